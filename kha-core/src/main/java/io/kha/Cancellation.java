@@ -1,6 +1,6 @@
 package io.kha;
 
-import io.kha.internal.document.PlanCodes;
+import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.util.Diagnostics;
 import java.time.Duration;
 import java.util.List;
@@ -86,7 +86,7 @@ public final class Cancellation {
             return outcome;
         }
         var why = Diagnostics.error(ErrorCode.DEADLINE_EXCEEDED, "", "the deadline has passed: " + it, "apply again");
-        return new Outcome.Cancelled(it.changes(), PlanCodes.ended(it.remaining(), List.of(why)));
+        return new Outcome.Cancelled(it.changes(), PlanOrigin.ended(it.remaining(), List.of(why)));
     }
 
     ErrorCode code() {

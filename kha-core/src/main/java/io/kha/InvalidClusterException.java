@@ -3,7 +3,6 @@ package io.kha;
 import io.kha.internal.util.Diagnostics;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /** Thrown when the definition of a cluster has errors. Contains all of them, each with its remedy. */
 public final class InvalidClusterException extends KhaException {
@@ -22,10 +21,7 @@ public final class InvalidClusterException extends KhaException {
 
     /** The problems of a document have their positions in words. */
     InvalidClusterException(List<Diagnostic> errors, List<Problem> problems, String what) {
-        super(
-                errors,
-                problems.stream().map(it -> "\n  - " + it).collect(Collectors.joining("", what + " is not valid:", "")),
-                null);
+        super(errors, what + " is not valid", listed(what + " is not valid", problems), null);
         this.problems = problems;
     }
 

@@ -2,6 +2,9 @@ package io.kha;
 
 import io.kha.internal.util.Diagnostics;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +16,7 @@ public class KhaException extends RuntimeException implements JsonDocument {
 
     private final ErrorCode code;
     private final transient @Nullable List<Diagnostic> diagnostics;
+    private final transient @Nullable String summary;
 
     /** Creates an exception with a message, and the code {@link ErrorCode#UNKNOWN}. */
     public KhaException(String message) {
@@ -29,6 +33,7 @@ public class KhaException extends RuntimeException implements JsonDocument {
         super(message);
         this.code = code;
         this.diagnostics = null;
+        this.summary = null;
     }
 
     /** Creates an exception with a code, a message and a cause. */
@@ -36,13 +41,41 @@ public class KhaException extends RuntimeException implements JsonDocument {
         super(message, cause);
         this.code = code;
         this.diagnostics = null;
+        this.summary = null;
     }
 
     /** Creates an exception for several problems, which give it its {@link #code()}. */
     public KhaException(List<Diagnostic> diagnostics, String message, @Nullable Throwable cause) {
+        this(diagnostics, null, message, cause);
+    }
+
+    KhaException(List<Diagnostic> diagnostics, @Nullable String summary, String message, @Nullable Throwable cause) {
         super(message, cause);
         this.code = Diagnostics.code(diagnostics);
+        this.summary = summary;
         this.diagnostics = diagnostics.isEmpty() ? null : List.copyOf(diagnostics);
+    }
+
+    /** Creates an exception that lists problems below a summary, such as "no backup was made". */
+    public static KhaException listing(String summary, List<Diagnostic> diagnostics) {
+        return new KhaException(diagnostics, summary, listed(summary, Problem.merged(Diagnostics.problems(diagnostics))), null);
+    }
+
+    /** Creates an exception for one problem. */
+    public static KhaException about(Diagnostic it) {
+        var message = Stream.of(it.where(), it.what(), it.remedy())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining(": "));
+        return new KhaException(List.of(it), "", message, null);
+    }
+
+    static String listed(String summary, List<Problem> problems) {
+        return problems.stream().map(it -> "\n  - " + it).collect(Collectors.joining("", summary + ":", ""));
+    }
+
+    /** What the message has besides the diagnostics; absent if it is not made of them. */
+    Optional<String> summary() {
+        return Optional.ofNullable(summary);
     }
 
     /** The kind of error. Among several errors, this is the code of the likely cause. */

@@ -1,7 +1,6 @@
 package io.kha;
 
 import io.kha.internal.document.ProblemLayout;
-import io.kha.internal.document.ResultLayout;
 import java.util.List;
 
 /**

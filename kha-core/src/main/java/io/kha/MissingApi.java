@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.document.PlanCodes;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import java.util.List;
@@ -16,7 +15,7 @@ final class MissingApi {
     static Plan addTo(Plan plan) {
         var error =
                 Diagnostics.error(ErrorCode.MISSING_DEPENDENCY, plan.cluster().name(), WHAT, REMEDY);
-        return PlanCodes.adding(plan, List.of(error));
+        return plan.plus(List.of(error));
     }
 
     static Report addTo(Report report) {

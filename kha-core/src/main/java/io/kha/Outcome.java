@@ -49,11 +49,19 @@ public sealed interface Outcome extends JsonDocument {
 
         @Override
         public String toString() {
-            // Only a refusal gives a saved plan back as it is.
-            if (changes == 0 && (remaining.saved() || failure.step().equals("plan"))) {
-                return failure.message() + "\n  the plan was refused: nothing was changed or destroyed";
+            return failure.message() + "\n  " + counts();
+        }
+
+        /** Only a refusal gives a saved plan back as it is. */
+        boolean isRefusal() {
+            return changes == 0 && (remaining.saved() || failure.step().equals("plan"));
+        }
+
+        String counts() {
+            if (isRefusal()) {
+                return "the plan was refused: nothing was changed or destroyed";
             }
-            return failure.message() + "\n  " + Plan.counted(changes, "change") + (changes == 1 ? " was" : " were")
+            return Plan.counted(changes, "change") + (changes == 1 ? " was" : " were")
                     + (changedHosts().isEmpty() ? " made, " : " completed, ") + remain(remaining);
         }
     }
@@ -83,22 +91,26 @@ public sealed interface Outcome extends JsonDocument {
 
         /** Says that the window is closed and which nodes remain, or else why work is postponed; empty after a mere cancellation. */
         public Optional<Problem> reason() {
-            return remaining.problems().stream()
-                    .filter(problem -> problem.where().equals(WINDOW))
+            return cause().map(Diagnostic::problem);
+        }
+
+        Optional<Diagnostic> cause() {
+            return remaining
+                    .coded(ErrorCode.WINDOW_CLOSED)
                     .findFirst()
-                    .or(() -> remaining.postponed().stream()
-                            .filter(any -> remaining.isEmpty())
-                            .findFirst());
+                    .or(() -> remaining.coded(ErrorCode.POSTPONED).findFirst().filter(any -> remaining.isEmpty()));
         }
 
         @Override
         public String toString() {
+            return counts() + reason().map(why -> ": " + why.what() + "\n  what to do: " + why.remedy()).orElse("");
+        }
+
+        String counts() {
             var rest = remaining.isEmpty() && !remaining.postponed().isEmpty()
                     ? "the rest is postponed"
                     : remain(remaining);
-            var counts = " after " + Plan.counted(changes, "change") + ", " + rest;
-            return reason().map(why -> "stopped" + counts + ": " + why.what() + "\n  what to do: " + why.remedy())
-                    .orElse("cancelled" + counts);
+            return (cause().isPresent() ? "stopped" : "cancelled") + " after " + Plan.counted(changes, "change") + ", " + rest;
         }
     }
 
@@ -108,10 +120,7 @@ public sealed interface Outcome extends JsonDocument {
                 a -> List.of(),
                 f -> f.remaining.end(
                         Diagnostics.error(ErrorCode.UNKNOWN, f.failure.host(), f.failure.said(), f.failure.remedy())),
-                c -> c.remaining.end(c.reason()
-                        .map(why -> c.remaining
-                                .diagnostics()
-                                .get(c.remaining.problems().indexOf(why)))
+                c -> c.remaining.end(c.cause()
                         .orElseGet(() -> Diagnostics.error(ErrorCode.CANCELLED, "", c.toString(), ""))));
     }
 

@@ -3,7 +3,6 @@ package io.kha;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.document.Forms;
 import io.kha.internal.document.HighlightsText;
-import io.kha.internal.document.PlanCodes;
 import io.kha.internal.document.PlanDocument;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.SavedProblem;
@@ -11,6 +10,7 @@ import io.kha.internal.document.StepLosses;
 import io.kha.internal.document.StepsText;
 import io.kha.internal.document.WorkText;
 import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.Lists;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The changes that an apply will make. {@link Kha#plan} reads the hosts to create a plan, and changes none of them. Immutable. */
@@ -30,13 +31,13 @@ public final class Plan implements JsonDocument {
 
     private final Cluster cluster;
     private final List<PlannedStep> steps;
-    private final List<Problem> problems;
+    private final List<Diagnostic> problems;
     private final int executions;
     private final Set<String> absent;
     private final boolean saved;
     private final Basis basis;
     private final PlanOrigin origin;
-    private final PlanCodes codes;
+    private final List<Diagnostic> end;
     private final List<Highlight> highlights;
     final PartialApply partial;
 
@@ -46,17 +47,17 @@ public final class Plan implements JsonDocument {
     private Plan(
             Cluster cluster,
             List<PlannedStep> steps,
-            List<Problem> problems,
+            List<Diagnostic> problems,
             int executions,
             Collection<String> absent,
             boolean saved,
             Basis basis,
             PlanOrigin origin,
             List<Highlight> highlights,
-            PlanCodes codes,
+            List<Diagnostic> end,
             PartialApply partial) {
         this.partial = partial;
-        this.codes = codes;
+        this.end = end;
         this.cluster = cluster;
         this.steps = List.copyOf(steps);
         this.problems = List.copyOf(problems);
@@ -69,24 +70,24 @@ public final class Plan implements JsonDocument {
     }
 
     private Plan copy(Basis basis, PlanOrigin origin, List<Highlight> highlights) {
-        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, codes, partial);
+        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, end, partial);
     }
 
     /** This plan as the rest of an apply. */
     Plan after(PartialApply apply) {
         return apply.equals(partial)
                 ? this
-                : new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, codes, apply);
+                : new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, end, apply);
     }
 
-    /** For {@link PlanCodes}. */
-    Plan withCodes(PlanCodes other) {
-        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, other, partial);
+    /** For {@link PlanOrigin#ended}. */
+    Plan ended(Diagnostic[] why) {
+        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, List.of(why), partial);
     }
 
     /** Why an apply has left this plan undone. */
     List<Diagnostic> end(Diagnostic otherwise) {
-        return codes.end().isEmpty() ? List.of(otherwise) : codes.end();
+        return end.isEmpty() ? List.of(otherwise) : end;
     }
 
     /** For {@link PlanOrigin#of}. */
@@ -116,9 +117,9 @@ public final class Plan implements JsonDocument {
             Collection<String> absent) {
         var resolved = Resolution.recorded(cluster, Map.of());
         var basis = new Basis(PlanDocument.FORMAT, "", 0, false);
-        var none = PlanCodes.of(List.of(), List.of());
+        var plain = problems.stream().map(it -> Diagnostics.of(it, ErrorCode.UNKNOWN)).toList();
         return new Plan(
-                resolved, steps, problems, executions, absent, false, basis, PlanOrigin.UNKNOWN, List.of(), none, PartialApply.NONE);
+                resolved, steps, plain, executions, absent, false, basis, PlanOrigin.UNKNOWN, List.of(), List.of(), PartialApply.NONE);
     }
 
     /**
@@ -141,14 +142,14 @@ public final class Plan implements JsonDocument {
         return new Plan(
                 Resolution.recorded(cluster, document.addresses()),
                 document.steps(),
-                Diagnostics.problems(problems),
+                problems,
                 document.executions(),
                 document.absent(),
                 true,
                 new Basis(document.format(), document.identity(), document.revision(), document.updatesHistory()),
                 document.origin(),
                 document.highlights().stream().map(PlanDocument.Said::read).toList(),
-                PlanCodes.of(problems, List.of()),
+                List.of(),
                 PartialApply.NONE);
     }
 
@@ -196,8 +197,17 @@ public final class Plan implements JsonDocument {
         var kept = highlights.stream()
                 .filter(it -> steps.equals(this.steps) || (!steps.isEmpty() && OF_THE_DEFINITION.contains(it.kind())))
                 .toList();
-        var known = new PlanCodes(codes.problems(), List.of());
-        return new Plan(cluster, steps, problems, executions, absent, false, basis, origin, kept, known, partial);
+        var own = problems();
+        var known = problems.stream()
+                .map(it -> own.contains(it) ? this.problems.get(own.indexOf(it)) : Diagnostics.of(it, ErrorCode.UNKNOWN))
+                .toList();
+        return new Plan(cluster, steps, known, executions, absent, false, basis, origin, kept, List.of(), partial);
+    }
+
+    /** Returns this plan with more problems, such as those of a program's own policy. An error prevents the apply. */
+    public Plan plus(List<Diagnostic> more) {
+        var all = Lists.concat(problems, more);
+        return new Plan(cluster, steps, all, executions, absent, saved, basis, origin, highlights, end, partial);
     }
 
     /**
@@ -300,11 +310,11 @@ public final class Plan implements JsonDocument {
      * #steps()}. An apply does those, and then ends as {@link Outcome.Cancelled}.
      */
     public List<Problem> postponed() {
-        return problems.stream().filter(Plan::postpones).toList();
+        return coded(ErrorCode.POSTPONED).map(Diagnostic::problem).toList();
     }
 
-    static boolean postpones(Problem problem) {
-        return problem.where().equals(Outcome.Cancelled.POSTPONED);
+    Stream<Diagnostic> coded(ErrorCode code) {
+        return problems.stream().filter(it -> it.code().equals(code));
     }
 
     /**
@@ -340,13 +350,13 @@ public final class Plan implements JsonDocument {
 
     /** Errors and warnings. A plan with errors cannot be applied. */
     public List<Problem> problems() {
-        return problems;
+        return Diagnostics.problems(problems);
     }
 
     /** The {@link #problems()} with their codes, in the same order. */
     public List<Diagnostic> diagnostics() {
         return problems.stream()
-                .map(it -> cluster.sources.located(codes.diagnostic(it)))
+                .map(cluster.sources::located)
                 .toList();
     }
 
@@ -362,7 +372,7 @@ public final class Plan implements JsonDocument {
 
     /** The errors among the problems. The plan can be applied if there are none. */
     public List<Problem> errors() {
-        return problems.stream()
+        return problems().stream()
                 .filter(p -> p.severity() == Problem.Severity.ERROR)
                 .toList();
     }
@@ -423,9 +433,10 @@ public final class Plan implements JsonDocument {
     @Override
     public String toString() {
         var errors = ProblemsText.errorCount(this);
-        var warnings = Problem.merged(problems).stream()
+        var others = problems.stream().filter(it -> !it.code().equals(ErrorCode.POSTPONED)).toList();
+        var warnings = Problem.merged(Diagnostics.problems(others)).stream()
                 .filter(it -> it.severity() == Problem.Severity.WARNING)
-                .filter(it -> !postpones(it) && !ProblemsText.isEffect(it, this))
+                .filter(it -> !ProblemsText.isEffect(it, this))
                 .count();
         var text = cluster.name() + ": ";
         if (errors > 0) {

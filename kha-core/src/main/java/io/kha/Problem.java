@@ -8,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * A problem in the definition of a cluster, or one that affects a plan. Immutable. Control characters in the texts are escaped.
@@ -66,10 +65,7 @@ public record Problem(Severity severity, String where, String what, String remed
                 "plan again");
         var errors = saved && Diagnostics.code(found).retryable() ? Lists.concat(List.of(stale), found) : found;
         if (!errors.isEmpty()) {
-            var message = merged(Diagnostics.problems(errors)).stream()
-                    .map(problem -> "\n  - " + problem)
-                    .collect(Collectors.joining("", "the plan has errors, so nothing was changed:", ""));
-            throw new KhaException(errors, message, null);
+            throw KhaException.listing("the plan has errors, so nothing was changed", errors);
         }
     }
 

@@ -7,6 +7,7 @@ import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** A plan's problems for people, each shown once. */
@@ -35,7 +36,7 @@ final class ProblemsText {
         var errors = Diagnostics.errors(plan.diagnostics()).stream()
                 .sorted(Comparator.comparing(it -> !it.code().equals(ErrorCode.ETCD_QUORUM)))
                 .toList();
-        return ProblemLayout.all(errors, plan.cluster().hosts());
+        return ProblemLayout.all(errors, plan.cluster().hosts(), Optional.of(plan.cluster().wording()));
     }
 
     /** The number of blocks that {@link #errors} shows. */
@@ -91,7 +92,7 @@ final class ProblemsText {
         var warnings = plan.diagnostics().stream()
                 .filter(it -> it.severity() == Problem.Severity.WARNING)
                 .filter(it -> !isCause(it.problem()) && !isEffect(it.problem(), plan))
-                .map(it -> Diagnostic.of(it.code(), it.problem())) // its place already has the line
+                .map(it -> it.at("", 0, 0)) // its place already has the line
                 .distinct()
                 .sorted(Comparator.comparing(
                         it -> BY_HARM.indexOf(BY_HARM.contains(it.code()) ? it.code() : ErrorCode.UNKNOWN)))
@@ -115,9 +116,8 @@ final class ProblemsText {
         if (alike.stream().anyMatch(it -> !it.where().equals(first.where()))) {
             return ProblemLayout.all(alike, List.of());
         }
-        var where = Plan.postpones(first.problem()) ? "" : first.where(); // the code says it
-        var facts = alike.stream().map(Diagnostic::what).collect(Collectors.joining("\n  also: "));
-        return ProblemLayout.block(ProblemLayout.label(first), where, facts, first.remedy());
+        var where = first.code().equals(ErrorCode.POSTPONED) ? "" : first.where(); // the code says it
+        return ProblemLayout.block(ProblemLayout.label(first), where, ProblemLayout.what(alike), first.remedies());
     }
 
     private static boolean isCause(Problem problem) {

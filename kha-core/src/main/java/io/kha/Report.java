@@ -18,13 +18,27 @@ public record Report(List<String> checks, List<Finding> findings) implements Jso
         findings = List.copyOf(findings);
     }
 
-    /** The {@link #findings()} with their codes, in the same order. */
+    /** The {@link #findings()} with their codes, in the same order. In a deserialized report, each code is {@code unknown}. */
     public List<Diagnostic> diagnostics() {
         var known = new HashMap<Finding, Symptom>();
         CheckIds.symptoms(checks).forEach(it -> known.put(it.finding(), it));
         return findings.stream()
-                .map(it -> known.computeIfAbsent(it, Symptom::new).diagnostic())
+                .map(it -> diagnostic(known.computeIfAbsent(it, Symptom::new)))
                 .toList();
+    }
+
+    /** A check's usual code could be the wrong one, so a report that has lost its symptoms does not guess. */
+    Diagnostic diagnostic(Symptom it) {
+        return checks instanceof CheckIds ? it.diagnostic() : it.diagnostic().withCode(ErrorCode.UNKNOWN);
+    }
+
+    String counts() {
+        return (healthy() ? "healthy: " : "NOT healthy: ") + Plan.counted(checks.size(), "check") + ", "
+                + Plan.counted(findings.size(), "finding");
+    }
+
+    String verdict() {
+        return counts() + health().map(it -> "; " + it).orElse("");
     }
 
     /** Returns whether no finding is an error. Warnings do not count. */
@@ -55,9 +69,7 @@ public record Report(List<String> checks, List<Finding> findings) implements Jso
     /** Returns the state, the root cause and what to do next, then the findings with their consequences counted, and the leaders. */
     @Override
     public String toString() {
-        var text = new StringBuilder((healthy() ? "healthy: " : "NOT healthy: ") + Plan.counted(checks.size(), "check")
-                + ", " + Plan.counted(findings.size(), "finding")
-                + health().map(it -> "; " + it).orElse(""));
+        var text = new StringBuilder(verdict());
         CheckIds.causes(checks).lines(findings).forEach(line -> text.append("\n  ")
                 .append(line));
         var leaders = CheckIds.leaders(checks);

@@ -3,7 +3,6 @@ package io.kha;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.document.PlanCodes;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,9 +10,7 @@ class PlanWarningsTest {
     private static final Cluster CLUSTER =
             Cluster.of("prod", c -> c.kubernetes("1.36.2").masters("10.0.0.1").network(Cni.bridge("10.244.0.0/16")));
 
-    private final Plan plan = PlanCodes.adding(
-                    Plan.of(CLUSTER, List.of(), List.of(), 0, List.of()),
-                    List.of(
+    private final Plan plan = Plan.of(CLUSTER, List.of(), List.of(), 0, List.of()).plus(List.of(
                             Diagnostic.of(ErrorCode.INVALID_DEFINITION, Problem.warning("dns", "risky", "edit")),
                             Diagnostic.of(ErrorCode.UNSAFE_CHANGE, Problem.warning("prod", "no API", "wait")),
                             Diagnostic.of(ErrorCode.DRAIN_BLOCKED, Problem.warning("drain", "a is down", "scale")),
@@ -39,7 +36,7 @@ class PlanWarningsTest {
 
     @Test
     void errorsComeBeforeAllWarnings() {
-        var refused = PlanCodes.adding(plan, List.of(Diagnostic.of(ErrorCode.DRIFT, Problem.error("", "bad", "fix"))));
+        var refused = plan.plus(List.of(Diagnostic.of(ErrorCode.DRIFT, Problem.error("", "bad", "fix"))));
         assertTrue(refused.summary().startsWith(refused + "\nerror[drift]: bad\n"), refused::summary);
     }
 }

@@ -50,10 +50,7 @@ final class Apply extends ChangingCommand {
         super.checkOptions();
         cancellation(); // a wrong window is told before any host is asked
         if (saved != null && saved.toString().matches(".*\\.ya?ml")) {
-            throw new KhaException(
-                    ErrorCode.INVALID_CALL,
-                    "a saved plan was expected, not " + saved + ". For a definition, run `kha apply --file " + saved
-                            + "`");
+            throw Refusals.of(ErrorCode.INVALID_CALL, "a saved plan was expected, not " + saved, Refusals.run("for a definition", "apply", "--file " + saved));
         }
     }
 

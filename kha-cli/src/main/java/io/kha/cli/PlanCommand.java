@@ -3,7 +3,6 @@ package io.kha.cli;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Kha;
-import io.kha.KhaException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,10 +39,7 @@ final class PlanCommand extends ClusterCommand {
     void checkOptions() throws IOException {
         if (out != null) {
             if (out.toString().matches("json|yaml|wide|text")) {
-                throw new KhaException(
-                        ErrorCode.INVALID_CALL,
-                        "-o names a file for the saved plan, not an output format. To print JSON, run `kha plan --json`."
-                                + " To save the plan under this name, run `kha plan --out ./" + out + "`");
+                throw Refusals.of(ErrorCode.INVALID_CALL, "-o names a file for the saved plan, not an output format", Refusals.run("to print JSON", "plan", "--json"), Refusals.run("to save the plan under this name", "plan", "--out ./" + out));
             }
             requireReplaceable(out, "{\"format\":");
         }

@@ -4,7 +4,6 @@ import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.KeptSnapshot;
 import io.kha.Kha;
-import io.kha.KhaException;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
@@ -23,10 +22,7 @@ final class Snapshots extends ClusterCommand {
                 .filter(each -> name(each).equals(snapshot)
                         || snapshot.equals(each.master().address() + ":" + each.name()))
                 .findFirst()
-                .orElseThrow(() -> new KhaException(
-                        ErrorCode.NOT_FOUND,
-                        "no reachable host has the snapshot " + snapshot
-                                + ". To list the snapshots, run `kha snapshots`"));
+                .orElseThrow(() -> Refusals.of(ErrorCode.NOT_FOUND, "no reachable host has the snapshot " + snapshot, Refusals.run("to list the snapshots", "snapshots", "")));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.DefinitionFiles;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
+import io.kha.Fix;
 import io.kha.JsonDocument;
 import io.kha.KhaException;
 import io.kha.Problem;
@@ -61,12 +62,13 @@ abstract class Subcommand implements Callable<Integer> {
     final DefinitionFiles files() {
         for (var file : files) {
             if (Files.notExists(file)) {
-                throw new KhaException(
+                throw Refusals.of(
                         ErrorCode.LOCAL_IO,
-                        "no such file: " + file
-                                + ". To create a definition, run `kha init`. To use another file, add --file."
-                                + " To recover a lost definition from the cluster, run `kha adopt MASTER`."
-                                + " To list the cluster's last applies, run `kha history MASTER`");
+                        "no such file: " + file,
+                        Refusals.run("to create a definition", "init", ""),
+                        Fix.of("to use another file, add --file", List.of()),
+                        Refusals.run("to recover a lost definition from the cluster", "adopt", "MASTER"),
+                        Refusals.run("to list the cluster's last applies", "history", "MASTER"));
             }
         }
         return DefinitionFiles.of(files)

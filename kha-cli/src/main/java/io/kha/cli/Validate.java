@@ -9,7 +9,6 @@ import io.kha.Wording;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,8 +86,7 @@ final class Validate extends Subcommand {
                 .filter(it -> it.severity() == Problem.Severity.ERROR)
                 .toList();
         if (!errors.isEmpty()) {
-            var lines = errors.stream().map(it -> "\n  - " + it).collect(Collectors.joining());
-            throw new KhaException(errors, "the definition is not valid:" + lines, null);
+            throw KhaException.listing("the definition is not valid", errors);
         }
         return found;
     }

@@ -160,7 +160,7 @@ class KeptHostsTest {
         kha(1, "plan", "unknown value \"nodeproxy\"", "endpoint: nodeProxy");
         writeWeb("[], nodeSelector: {disk: none}");
         define(ONE_MASTER + "addons: {install: [{name: web, manifests: web.yaml}]}");
-        kha(1, "apply --yes", "]: timed out waiting until Deployment default/web", "\nthe apply failed: ");
+        kha(1, "apply --yes", "]: timed out: wait until Deployment default/web", "\nthe apply failed: ");
     }
 
     @Test

@@ -36,12 +36,14 @@ public class TransportException extends KhaException {
 
     private final Kind kind;
     private final String host;
+    private final String reason;
 
     /** Creates an exception about the host of this name. */
     public TransportException(Kind kind, String host, String message) {
         super(codeOf(kind, host), host + ": " + message);
         this.kind = kind;
         this.host = host;
+        this.reason = String.valueOf(message);
     }
 
     /** Creates an exception about the host of this name, with a cause. */
@@ -49,6 +51,7 @@ public class TransportException extends KhaException {
         super(behind(codeOf(kind, host), cause), host + ": " + message, cause);
         this.kind = kind;
         this.host = host;
+        this.reason = String.valueOf(message);
     }
 
     /** No retry reaches the API if the reason is lasting, such as an sshd that forbids forwarding. */
@@ -81,8 +84,13 @@ public class TransportException extends KhaException {
 
     @Override
     public List<Diagnostic> diagnostics() {
-        var what = String.valueOf(super.getMessage()).substring((host + ": ").length());
-        return List.of(Diagnostics.error(code(), host, what, ""));
+
+        return List.of(Diagnostics.error(code(), host, reason, ""));
+    }
+
+    /** The message without the name of the host. */
+    public String reason() {
+        return reason;
     }
 
     /** The name of the host. */

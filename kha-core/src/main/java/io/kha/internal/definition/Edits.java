@@ -26,6 +26,8 @@ public final class Edits {
     /** Settings that have no default: without them, something is off. */
     private static final List<String> OPTIONAL = List.of("maintenance.snapshots", "hardening", "system.proxy");
 
+    private static final Pattern FILE = Pattern.compile("[^\\n?]*(/[^/\\s?]{1,100}\\.(?:tar|gz|tgz|ya?ml|json))");
+
     /** Settings that go to another tool with their types, so that {@code "200"} is not {@code 200}. */
     private static final Pattern TYPED =
             Pattern.compile("(kubeadm\\.(kubelet|kubeProxy)|pools\\.[^.]+\\.kubelet|.*\\.values)\\..*");
@@ -237,7 +239,7 @@ public final class Edits {
         if (!item.has("name")) {
             return item.path("command").isTextual()
                     ? "command: " + beginning(item.get("command").asText())
-                    : item.isObject() ? beginning(flow(item)) : shown(item);
+                    : item.isObject() ? beginning(flow(item)) : listed(item);
         }
         var hosts = item.has("hosts")
                 ? "with " + Lists.few(List.copyOf(entries(item.get("hosts")).keySet()))
@@ -250,6 +252,12 @@ public final class Edits {
                         hosts)
                 .filter(word -> !word.isEmpty())
                 .collect(Collectors.joining(" "));
+    }
+
+    /** Of a long path, the file's name tells the entries apart. */
+    private static String listed(JsonNode item) {
+        var file = FILE.matcher(item.asText());
+        return item.asText().length() > LONGEST && file.matches() ? HIDDEN + file.group(1) : shown(item);
     }
 
     private static String shown(JsonNode value) {

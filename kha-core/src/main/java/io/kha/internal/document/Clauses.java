@@ -1,13 +1,14 @@
 package io.kha.internal.document;
 
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds the parts of a message for its layout. Quoted text, text in brackets and YAML are never divided. */
-final class Clauses {
+/** Finds where prose may be broken into lines. Quoted text, text in brackets and YAML are never divided. */
+public final class Clauses {
 
     /** Text in quotes of any kind. An apostrophe opens none. */
     static final String QUOTED = "`[^`]*+`|\"(?:[^\"\\\\]++|\\\\.)*+\"|(?<![^ =(])'[^']*+'(?!\\w)";
@@ -23,14 +24,14 @@ final class Clauses {
 
     /** The words before a snippet that tell the reader to type it. */
     private static final Pattern INSTRUCTION =
-            Pattern.compile("(?i)(\\b(run|with|write|set|merge|add|use|give|as in|example)|:) $");
+            Pattern.compile("(?i)(\\b(run|with|write|set|merge|add|use|give|as in|such as|example|or)|:) $");
 
     private record Span(int start, int end) {}
 
     private Clauses() {}
 
     /** Splits a text after each ": ", "; " and ". ". The parts keep their separators. */
-    static List<String> of(String text) {
+    private static List<String> of(String text) {
         if (text.length() > LONGEST) {
             return List.of(text);
         }
@@ -45,8 +46,25 @@ final class Clauses {
         return parts;
     }
 
-    /** The alternatives and sentences of a remedy, without their separators. */
-    static List<String> sentences(String remedy) {
+    /** The sentences of a problem. What follows a colon may be a list or a program's output, so it stays in its line. */
+    static List<String> lines(String what) {
+        var lines = new ArrayList<String>();
+        var line = new StringBuilder();
+        boolean quoting = false;
+        for (var clause : of(what)) {
+            line.append(clause);
+            quoting |= clause.endsWith(": ");
+            if (clause.endsWith(". ") ? !quoting || lines.isEmpty() : clause.endsWith("; ") && !quoting) {
+                lines.add(line.substring(0, line.length() - 2).strip());
+                line.setLength(0);
+                quoting = false;
+            }
+        }
+        return line.isEmpty() ? lines : Lists.with(lines, line.toString().strip());
+    }
+
+    /** The sentences of a remedy, without their separators. */
+    public static List<String> sentences(String remedy) {
         return of(remedy).stream()
                 .map(clause -> clause.replaceFirst("[;.] $", "\n"))
                 .collect(Collectors.joining())
@@ -65,7 +83,9 @@ final class Clauses {
         for (var it : units(sentence)) {
             var before = sentence.substring(at, it.start);
             var unit = sentence.substring(it.start, it.end);
-            boolean typed = it.end == sentence.length()
+            // Without backticks, only the words before it tell a key from the last word of a sentence.
+            boolean marked = unit.startsWith("`") || unit.startsWith("--");
+            boolean typed = it.end == sentence.length() && marked
                     ? before.endsWith(" ")
                     : INSTRUCTION.matcher(before).find() && !unit.matches("`\\w+ [\\w-]+`");
             if (typed && SNIPPET.matcher(unit).matches()) {
@@ -78,7 +98,7 @@ final class Clauses {
     }
 
     /** The commands and YAML in a text, with their backticks. The mere name of a key is not among them. */
-    static List<String> snippets(String text) {
+    public static List<String> snippets(String text) {
         return units(text).stream()
                 .map(it -> text.substring(it.start, it.end))
                 .filter(SNIPPET.asMatchPredicate())

@@ -80,7 +80,9 @@ public final class HighlightsText {
     private static String shared(List<Highlight> some) {
         var line = new StringBuilder(some.get(0).toString());
         int shown = 1;
-        while (shown < some.size() && line.length() + some.get(shown).toString().length() < WIDTH) {
+        while (shown < some.size()
+                && !texts(some.subList(0, shown)).contains(some.get(shown).toString())
+                && line.length() + some.get(shown).toString().length() < WIDTH) {
             line.append("; ").append(some.get(shown++));
         }
         var parts =

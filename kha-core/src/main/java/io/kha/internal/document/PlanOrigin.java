@@ -1,6 +1,7 @@
 package io.kha.internal.document;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.Plan;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.step.Agenda;
@@ -32,7 +33,12 @@ public record PlanOrigin(String kha, String definition, List<String> job, List<S
         return (Plan) call(plan, "withOrigin", this);
     }
 
-    static Object call(Plan plan, String name, Object... arguments) {
+    /** The plan as the rest of an apply that has ended for these reasons. The records of outcomes have no room for them. */
+    public static Plan ended(Plan rest, List<Diagnostic> why) {
+        return (Plan) call(rest, "ended", (Object) why.toArray(Diagnostic[]::new));
+    }
+
+    private static Object call(Plan plan, String name, Object... arguments) {
         try {
             var method = Plan.class.getDeclaredMethod(
                     name, Stream.of(arguments).map(Object::getClass).toArray(Class<?>[]::new));

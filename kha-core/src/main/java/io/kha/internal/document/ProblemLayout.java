@@ -2,6 +2,7 @@ package io.kha.internal.document;
 
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
+import io.kha.Fix;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.Wording;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,7 +32,7 @@ import java.util.stream.Stream;
 public final class ProblemLayout {
 
     /** Begins a line of a program's output. */
-    static final String OUTPUT = "  | ";
+    public static final String OUTPUT = "  | ";
 
     private static final String SNIPPET = " ".repeat(10);
     private static final String CONTINUED = " ".repeat(8);
@@ -48,8 +50,13 @@ public final class ProblemLayout {
      * @param hosts the hosts that the texts may name; may be empty
      */
     public static String all(List<Diagnostic> problems, List<Host> hosts) {
+        return all(problems, hosts, Optional.empty());
+    }
+
+    /** @param wording lets a merged remedy name a call for all its hosts */
+    public static String all(List<Diagnostic> problems, List<Host> hosts, Optional<Wording> wording) {
         return groups(problems, hosts).stream()
-                .map(alike -> alike(alike, Integer.MAX_VALUE))
+                .map(alike -> alike(alike, Integer.MAX_VALUE, wording))
                 .collect(Collectors.joining());
     }
 
@@ -61,30 +68,45 @@ public final class ProblemLayout {
     }
 
     /** One block for problems that differ only in their host. If their texts are too many to show, the first is the example. A list of more than {@code most} places is shortened. */
-    static String alike(List<Diagnostic> alike, int most) {
+    public static String alike(List<Diagnostic> alike, int most, Optional<Wording> wording) {
         var first = alike.get(0);
         var places = alike.stream().map(ProblemLayout::place).distinct().toList();
         var facts = alike.stream().map(Diagnostic::what).distinct().toList();
-        var remedies = alike.stream()
-                .map(it -> forAll(it.remedy(), it.where(), places))
-                .distinct()
-                .toList();
+        var remedies = new ArrayList<Fix>();
+        boolean forAll = true;
+        for (var fix : first.remedies()) {
+            var text = merged(alike, remedies.size(), wording);
+            remedies.add(Fix.of(text.orElse(fix.text()), List.of()));
+            forAll &= text.isPresent();
+        }
         boolean few = facts.size() == 1 || (facts.size() <= 3 && first.what().length() <= SHORT);
-        var what = few ? String.join("\n  also: ", facts) : first.what();
+        var what = what(few ? alike : List.of(first));
         var example = "  note: this text is for " + places.get(0) + ", and applies to each host listed\n";
-        return block(label(first), named(places, most), what, remedies.get(0))
-                + (few && remedies.size() == 1 ? "" : example);
+        return block(label(first), named(places, most), what, remedies)
+                + (few && forAll ? "" : example);
     }
 
-    /** Makes the advice for one unreachable host name all of them. */
-    static String forAll(String remedy, String host, List<String> hosts) {
-        if (host.isEmpty() || hosts.size() == 1) {
-            return remedy;
+    /** The headline of a problem with its details below, or the texts of several. */
+    public static String what(List<Diagnostic> alike) {
+        var facts = alike.stream().map(Diagnostic::what).distinct().toList();
+        return facts.size() > 1
+                ? String.join("\n  also: ", facts)
+                : String.join("\n  ", Lists.concat(List.of(alike.get(0).headline()), alike.get(0).details()));
+    }
+
+    /** One alternative in words that hold for all these problems; empty if its actions have no such words. */
+    public static Optional<String> merged(List<Diagnostic> alike, int index, Optional<Wording> wording) {
+        var fixes = alike.stream().flatMap(it -> it.remedies().stream().skip(index).limit(1)).toList();
+        if (fixes.stream().map(Fix::text).distinct().count() <= 1) {
+            return fixes.stream().findFirst().map(Fix::text);
         }
-        var words = Wording.COMMAND;
-        return remedy.replace(Remedy.REACH.in(words, host), Remedy.REACH.in(words, Lists.few(hosts)))
-                .replace("it: " + Remedy.PLAN_WITHOUT.in(words, host), "them: " + Remedy.PLAN_WITHOUT.in(words, hosts))
-                .replace("if it is lost", "if a host is lost");
+        var actions = fixes.get(0).actions();
+        var hosts = fixes.stream().flatMap(it -> it.actions().get(0).hosts().stream()).distinct().toList();
+        if (Remedy.REACH.is(actions.get(0)) && actions.stream().skip(1).allMatch(Remedy.RETRY::is)) {
+            return Optional.of(Remedy.REACH.in(Wording.COMMAND, Lists.few(hosts)) + (actions.size() > 1 ? ", then plan again" : ""));
+        }
+        return wording.filter(any -> actions.stream().allMatch(Remedy.RETRY::is) && hosts.size() > 1)
+                .map(it -> "or plan without them: " + Remedy.PLAN_WITHOUT.in(it, hosts));
     }
 
     private static String named(List<String> places, int most) {
@@ -115,52 +137,27 @@ public final class ProblemLayout {
         return label(it.severity(), it.code());
     }
 
-    static String label(Problem.Severity severity, ErrorCode code) {
+    public static String label(Problem.Severity severity, ErrorCode code) {
         return severity.name().toLowerCase(Locale.ROOT) + (code.equals(ErrorCode.UNKNOWN) ? "" : "[" + code + "]");
     }
 
     /** One problem. An empty place or remedy is left out, and further lines of {@code what} stay as they are. */
-    public static String block(String label, String where, String what, String remedy) {
+    public static String block(String label, String where, String what, List<Fix> remedies) {
         var lines = what.strip().split("\n", 2);
-        var facts = facts(lines[0]);
+        var facts = lines[0].length() <= SHORT ? List.of(lines[0]) : Clauses.lines(lines[0]);
         var text = new StringBuilder(label + ": " + facts.get(0) + "\n");
         if (!where.isEmpty()) {
             text.append("  --> ").append(where).append('\n');
         }
-        for (var fact : facts.subList(1, facts.size())) { // an exception has its advice among its facts
-            text.append(remedy.isEmpty() && fact.contains("`kha ") ? items("  help: ", fact) : "  " + fact + "\n");
-        }
+        facts.stream().skip(1).forEach(fact -> text.append("  ").append(fact).append('\n'));
         if (lines.length > 1) {
             text.append(lines[1]).append('\n');
         }
-        return text.append(items("  help: ", remedy)).toString();
+        remedies.forEach(fix -> text.append(items("  help: ", fix.text())));
+        return text.toString();
     }
 
-    /** The headline, then the details. What follows a colon may be a program's output, and stays whole. */
-    private static List<String> facts(String what) {
-        var facts = new ArrayList<String>();
-        var fact = new StringBuilder();
-        boolean whole = what.length() <= SHORT;
-        var clauses = Clauses.of(what);
-        for (int i = 0; i < clauses.size(); i++) {
-            var clause = clauses.get(i);
-            fact.append(clause);
-            boolean colon = clause.endsWith(": ");
-            boolean place = clause.matches(".*, line \\d+: ");
-            boolean sentence = !place && fact.chars().filter(c -> c == ' ').count() > 2;
-            boolean nameFollows = i + 1 < clauses.size() && clauses.get(i + 1).matches("\\S+(\\. )?");
-            if (!whole && sentence && (!colon || (facts.isEmpty() && !nameFollows))) {
-                facts.add(fact.toString().replaceFirst("[:;.] $", "").strip());
-                fact.setLength(0);
-            }
-            whole |= colon && !facts.isEmpty();
-        }
-        return fact.isEmpty() && !facts.isEmpty()
-                ? facts
-                : Lists.with(facts, fact.toString().strip());
-    }
-
-    /** The alternatives and sentences of a remedy, one below the other. */
+    /** The sentences of a remedy, one below the other. */
     public static String items(String prefix, String remedy) {
         return Clauses.sentences(remedy).stream().map(it -> item(prefix, it)).collect(Collectors.joining());
     }

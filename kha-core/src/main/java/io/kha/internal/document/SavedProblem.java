@@ -5,6 +5,7 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Fix;
 import io.kha.Problem;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.JsonTrees;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ public record SavedProblem(
     }
 
     public Diagnostic read() {
-        var plain = Diagnostic.of(ErrorCode.of(code), new Problem(severity, where, what, remedy)).withHosts(hosts);
+        var plain = Diagnostics.of(new Problem(severity, where, what, remedy), ErrorCode.of(code)).withHosts(hosts);
         var it = details.isEmpty() ? plain : plain.withText(headline, details);
         return remedies.isEmpty() ? it : it.withRemedies(remedy, remedies.stream().map(SavedFix::read).toList());
     }

@@ -14,7 +14,7 @@ import io.kha.KhaException;
 import io.kha.Leader;
 import io.kha.Report;
 import io.kha.internal.document.DrillText;
-import io.kha.internal.document.ResultLayout;
+import io.kha.internal.document.Unhealthy;
 import io.kha.internal.operations.DrillTarget;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.util.Diagnostics;
@@ -85,7 +85,7 @@ public final class DrillRun {
                     report.diagnostics(),
                     verdict + ":"
                             + errors(report).map(finding -> "\n  - " + finding).collect(Collectors.joining()),
-                    new ResultLayout.Unhealthy(verdict, report));
+                    new Unhealthy(verdict, report));
         }
         return report;
     }

@@ -12,7 +12,6 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Report;
 import io.kha.RunEvent;
-import io.kha.internal.document.PlanCodes;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.engine.OwnerCheck.Foreign;
 import io.kha.internal.handover.Handover;
@@ -38,7 +37,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Plans, applies and verifies, one call at a time. */
@@ -176,7 +174,7 @@ public final class Engine implements AutoCloseable {
                     .on(given)
                     .with(fresh.steps(), List.of(), fresh.executions())
                     .withRevision(given.revision(), records && overtaken.isEmpty());
-            plan = PlanCodes.adding(plan, fresh.diagnostics());
+            plan = plan.plus(fresh.diagnostics());
             var stale = job.otherCluster(given, fleet)
                     .or(() -> overtaken.filter(
                             why -> SavedPlanCheck.hasWork(fresh, planner) || !job.isInForce(given, fleet)))
@@ -186,7 +184,7 @@ public final class Engine implements AutoCloseable {
                 var failure = stale.get().failure();
                 reporter.accept(new Event.Failed(failure.host(), failure.step(), failure.said()));
                 return new Outcome.Failed(
-                        failure, 0, PlanCodes.ended(given, stale.get().diagnostics()));
+                        failure, 0, PlanOrigin.ended(given, stale.get().diagnostics()));
             }
         }
         if (plan.isEmpty() && !plan.postponed().isEmpty()) {
@@ -229,8 +227,7 @@ public final class Engine implements AutoCloseable {
     public void carryOut(Cluster cluster, Job job, String otherwise) throws InterruptedException {
         var plan = plan(cluster, job);
         if (!plan.errors().isEmpty()) {
-            var errors = plan.errors().stream().map(Object::toString).collect(Collectors.joining("; "));
-            throw new KhaException(Diagnostics.errors(plan.diagnostics()), otherwise + ": " + errors, null);
+            throw KhaException.listing(otherwise, Diagnostics.errors(plan.diagnostics()));
         }
         var before = outages;
         outages = outages(cluster, SHORT_OUTAGE, event -> {}, host -> false);

@@ -129,9 +129,8 @@ final class Facts {
 
     /** Notes that a host does not answer, or refuses this user. */
     void silent(Host host, TransportException trouble) {
-        var message = String.valueOf(trouble.getMessage());
-        var named = host.name() + ": "; // who shows it names the host
-        var why = message.startsWith(named) ? message.substring(named.length()) : message;
+        // Whoever shows it names the host. The API's trouble may be that of a master.
+        var why = trouble.host().equals(host.name()) ? trouble.reason() : String.valueOf(trouble.getMessage());
         silent(host, trouble.code(), why);
         of(host).kind = trouble.kind();
         of(host).trouble = redactor.masked(trouble);

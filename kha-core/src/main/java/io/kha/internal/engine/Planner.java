@@ -9,7 +9,6 @@ import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.Problem;
-import io.kha.internal.document.PlanCodes;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.model.ReadName;
@@ -377,6 +376,6 @@ final class Planner {
                 .filter(name -> steps.stream().noneMatch(step -> step.host().equals(name)))
                 .forEach(accepted::add);
         return new PlanOrigin("", "", job.name(), unfit.leftOut(), postponements.agenda())
-                .on(PlanCodes.adding(Plan.of(cluster, steps, List.of(), executions, accepted), diagnostics()));
+                .on(Plan.of(cluster, steps, List.of(), executions, accepted).plus(diagnostics()));
     }
 }

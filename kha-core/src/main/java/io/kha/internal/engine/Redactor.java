@@ -302,11 +302,11 @@ public final class Redactor {
         var trace = new StringWriter();
         e.printStackTrace(new PrintWriter(trace));
         var shown = masked(trace.toString());
-        var why = String.valueOf(e.getMessage()).replaceFirst("^" + Pattern.quote(e.host() + ": "), "");
+
         return shown.equals(trace.toString())
                 ? e
                 : new TransportException(
-                        e.kind(), e.host(), masked(why), e.code().exception(shown));
+                        e.kind(), e.host(), masked(e.reason()), e.code().exception(shown));
     }
 
     private BitSet secrets(String text) {

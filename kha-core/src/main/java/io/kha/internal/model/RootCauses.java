@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -48,7 +49,7 @@ public final class RootCauses {
     /** The lines below a report's first. */
     public List<String> lines(List<Finding> findings) {
         var lines = groups(findings).stream().map(equal -> line(onAnyHost(equal.get(0)), equal));
-        return Lists.concat(summary(findings), lines.toList());
+        return Lists.concat(summary(findings).map(Summary::lines).orElse(List.of()), lines.toList());
     }
 
     /** The findings that no other explains, the most urgent first. Those that differ only in their host form a group. */
@@ -56,10 +57,16 @@ public final class RootCauses {
         return List.copyOf(Lists.grouped(folded(findings), this::onAnyHost).values());
     }
 
-    /** The root cause and the first thing to do, a line each; empty without an error. */
-    public List<String> summary(List<Finding> findings) {
+    /** The root cause and the first thing to do. */
+    public record Summary(String cause, String next) {
+        List<String> lines() {
+            return List.of("cause: " + cause, "next: " + next);
+        }
+    }
+
+    /** Empty without an error. */
+    public Optional<Summary> summary(List<Finding> findings) {
         var shown = folded(findings);
-        var lines = new ArrayList<String>();
         if (!addresses.isEmpty() && !shown.isEmpty() && isError(shown.get(0))) {
             var first = shown.get(0).brief();
             var hosts = shown.stream()
@@ -68,15 +75,15 @@ public final class RootCauses {
                     .flatMap(other -> other.hosts().stream())
                     .distinct()
                     .toList();
-            lines.add("cause: " + (hosts.isEmpty() ? "" : Lists.few(hosts) + ": ") + shortened(first.cause()));
+            var cause = (hosts.isEmpty() ? "" : Lists.few(hosts) + ": ") + shortened(first.cause());
             var next = first.next().length() > LONG ? "follow the remedy of the first error below" : first.next();
             var unnamed = hosts.stream()
                     .filter(host -> general(next, host, addresses).equals(next))
                     .toList();
             boolean forOne = first.hosts().size() == 1 && hosts.size() > 1 && unnamed.size() == hosts.size() - 1;
-            lines.add("next: " + next + (forOne ? " (likewise " + Lists.few(unnamed) + ")" : ""));
+            return Optional.of(new Summary(cause, next + (forOne ? " (likewise " + Lists.few(unnamed) + ")" : "")));
         }
-        return lines;
+        return Optional.empty();
     }
 
     private List<Symptom> folded(List<Finding> findings) {

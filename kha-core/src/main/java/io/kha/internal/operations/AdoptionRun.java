@@ -36,7 +36,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Reads the definition of a cluster of kubeadm: first the API through one master, then every node.
@@ -204,9 +203,6 @@ public record AdoptionRun(Engine engine, Cluster entry) {
     }
 
     private KhaException refusal(List<Diagnostic> problems) {
-        var message = Diagnostics.problems(problems).stream()
-                .map(problem -> "\n  - " + problem)
-                .collect(Collectors.joining("", "the cluster of " + master() + " cannot be adopted:", ""));
-        return new KhaException(problems, message, null);
+        return KhaException.listing("the cluster of " + master() + " cannot be adopted", problems);
     }
 }

@@ -5,7 +5,6 @@ import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Plan;
 import io.kha.Problem;
-import io.kha.internal.document.PlanCodes;
 import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Job;
@@ -83,7 +82,7 @@ public final class Restores implements AutoCloseable {
     }
 
     private static Plan with(Plan plan, List<Problem> warnings) {
-        return PlanCodes.adding(plan, Diagnostics.all(ErrorCode.UNSAFE_CHANGE, warnings));
+        return plan.plus(Diagnostics.all(ErrorCode.UNSAFE_CHANGE, warnings));
     }
 
     public Plan plan(Cluster cluster, Job apply, Backup backup) throws InterruptedException {

@@ -4,12 +4,11 @@ import io.kha.ErrorCode;
 import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.Problem;
-import io.kha.internal.document.PlanCodes;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.HostReset;
 import io.kha.internal.step.Refusal;
-import io.kha.internal.util.Diagnostics;
+import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import java.util.List;
@@ -31,9 +30,11 @@ public final class PlanIdentity {
                 .filter(why -> plan.problems().stream()
                         .noneMatch(problem ->
                                 problem.what().equals(why.what()) && problem.severity() == Problem.Severity.ERROR))
-                .map(why -> Problem.warning(why.where(), "not reset, because " + why.what(), why.remedy()))
+                .map(why -> Reported.help(fleet, why)
+                        .error(ErrorCode.OTHER_CLUSTER, plan.cluster().wording(), "", "not reset, because " + why.what())
+                        .as(Problem.Severity.WARNING, why.where()))
                 .toList();
-        return PlanCodes.adding(plan, Diagnostics.all(ErrorCode.OTHER_CLUSTER, warnings))
+        return plan.plus(warnings)
                 .withIdentity(Known.orEmpty(
                                 () -> ownership.witnesses().stream().findFirst().map(ownership::of))
                         .map(identity -> identity.names().collect(Collectors.joining(" ")))

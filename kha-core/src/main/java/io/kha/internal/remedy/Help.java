@@ -162,8 +162,7 @@ public final class Help {
     }
 
     public KhaException exception(ErrorCode code, Wording wording, String headline, String... details) {
-        var it = error(code, wording, "", headline, details);
-        return new KhaException(List.of(it), it.what() + ": " + it.remedy(), null);
+        return KhaException.about(error(code, wording, "", headline, details));
     }
 
     private static Stream<Object> opened(Object part) {

@@ -1,6 +1,7 @@
 package io.kha.internal.remedy;
 
 import io.kha.Cluster;
+import io.kha.Fix;
 import io.kha.Wording;
 import io.kha.step.Fleet;
 import java.util.Collection;
@@ -226,6 +227,11 @@ public enum Remedy {
     /** Tells to carry out an operation: a program gets a plan from its call, and the command also applies it. */
     public Help run(Object... arguments) {
         return Help.of(new Help.Words("apply the plan of ", "run "), of(arguments));
+    }
+
+    /** Whether an action is this constant's, with any hosts. Only for a constant whose arguments are hosts. */
+    public boolean is(Fix.Action action) {
+        return Actions.of(this, List.of()).equals(Actions.on(action, List.of()));
     }
 
     /** Returns the words without the action. */

@@ -6,6 +6,7 @@ import io.kha.Finding;
 import io.kha.Outcome;
 import io.kha.Problem;
 import io.kha.internal.remedy.Help;
+import io.kha.internal.util.Diagnostics;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import java.util.HashMap;
@@ -87,10 +88,11 @@ public final class Reported {
 
         public Diagnostic of(Problem problem, ErrorCode otherwise) {
             var it = all.get(key(problem));
+            var bare = Diagnostics.of(problem, otherwise);
             return it == null
-                    ? Diagnostic.of(otherwise, problem)
+                    ? bare
                     : it.as(problem.severity(), problem.where())
-                            .withCode(it.code().equals(ErrorCode.UNKNOWN) ? otherwise : it.code());
+                            .withCode(it.code().equals(ErrorCode.UNKNOWN) ? bare.code() : it.code());
         }
 
         public Diagnostic of(Decision.Refused it, ErrorCode otherwise) {

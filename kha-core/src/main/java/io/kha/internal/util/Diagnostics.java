@@ -3,6 +3,7 @@ package io.kha.internal.util;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
+import io.kha.Outcome;
 import io.kha.Problem;
 import io.kha.step.UnknownRead;
 import java.util.Collection;
@@ -31,6 +32,17 @@ public final class Diagnostics {
     public static Diagnostic error(ErrorCode code, String where, String what, String remedy) {
         var line = what.strip().lines().map(String::strip).collect(Collectors.joining(" "));
         return Diagnostic.of(code, Problem.error(where, line, remedy));
+    }
+
+    /** For a bare record, as programs and old saved plans give it. Two places of warnings are released, and stand for their codes. */
+    public static Diagnostic of(Problem it, ErrorCode otherwise) {
+        var code =
+                switch (it.severity() == Problem.Severity.WARNING ? it.where() : "") {
+                    case Outcome.Cancelled.POSTPONED -> ErrorCode.POSTPONED;
+                    case Outcome.Cancelled.WINDOW -> ErrorCode.WINDOW_CLOSED;
+                    default -> otherwise;
+                };
+        return Diagnostic.of(code, it);
     }
 
     public static List<Diagnostic> all(ErrorCode code, Collection<Problem> problems) {

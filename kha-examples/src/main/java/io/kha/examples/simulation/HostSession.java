@@ -54,7 +54,7 @@ final class HostSession implements AutoCloseable {
             wire.send(new Messages.Answer(carryOut(request), fleet.clock().instant()));
         } catch (TransportException e) {
             wire.send(new Messages.Refusal(
-                    e.kind(), String.valueOf(e.getMessage()).substring(e.host().length() + 2)));
+                    e.kind(), e.reason()));
         }
     }
 

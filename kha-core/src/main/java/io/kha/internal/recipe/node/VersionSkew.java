@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Problem;
 import io.kha.Version;
 import io.kha.internal.nodes.KubeletSkew;
@@ -51,10 +52,9 @@ public final class VersionSkew {
         }
         var to = plan.fleet().cluster().kubernetes();
         return Known.orEmpty(() -> running(plan.fleet())).filter(has -> has.compareTo(to) > 0).stream()
-                .map(has -> Reported.warning(plan.fleet(),
-                        "kubernetes",
-                        "this plan is a downgrade: the cluster runs " + has + ", and the definition has " + to,
-                        Remedy.SET_VERSION.of(has).as("if you do not want that, define " + has + ". Your copy of the definition may be outdated")))
+                .map(has -> Help.of("if you do not want that, ", Remedy.SET_VERSION.of(has).as("define " + has), ". Your copy of the definition may be outdated")
+                        .error(ErrorCode.UNKNOWN, plan.fleet().cluster().wording(), "", "this plan is a downgrade", "the cluster runs " + has + ", and the definition has " + to))
+                .map(it -> Reported.problem(plan.fleet(), it.as(Problem.Severity.WARNING, "kubernetes")))
                 .toList();
     }
 

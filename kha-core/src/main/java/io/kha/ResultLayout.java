@@ -1,13 +1,8 @@
-package io.kha.internal.document;
+package io.kha;
 
-import io.kha.Diagnostic;
-import io.kha.ErrorCode;
-import io.kha.Health;
-import io.kha.KhaException;
-import io.kha.Outcome;
-import io.kha.Problem;
-import io.kha.Report;
-import io.kha.RunFailedException;
+import io.kha.internal.document.Clauses;
+import io.kha.internal.document.ProblemLayout;
+import io.kha.internal.document.Unhealthy;
 import io.kha.internal.model.CheckIds;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
@@ -15,11 +10,11 @@ import io.kha.internal.util.Diagnostics;
 import io.kha.transport.CommandAnswer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Lays out exceptions, outcomes and reports with {@link ProblemLayout}, without the ids of steps and checks. */
-public final class ResultLayout {
+final class ResultLayout {
 
     /** How many rows of 100 columns a failure gives to a command's output, so that it fits a screen of 30 rows. */
     private static final int OUTPUT_ROWS = 14;
@@ -31,51 +26,31 @@ public final class ResultLayout {
 
     private ResultLayout() {}
 
-    /** The cause of a refusal that is shown as the report behind it, so that the root cause comes first. */
-    public static final class Unhealthy extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        private final transient @Nullable Report report;
-
-        public Unhealthy(String verdict, Report report) {
-            super(verdict);
-            this.report = report;
-        }
-    }
-
-    /** A message that lists its problems gets a block for each, and its introduction as the last line. */
-    public static String of(KhaException error) {
-        if (error.getCause() instanceof Unhealthy cause && cause.report != null) {
-            return of(cause.report) + "\n" + cause.getMessage();
+    /** An exception that was made of its problems gets a block for each, and its summary as the last line. */
+    static String of(KhaException error) {
+        if (error.getCause() instanceof Unhealthy cause && cause.report().isPresent()) {
+            return of(cause.report().get()) + "\n" + cause.getMessage();
         }
         var message = String.valueOf(error.getMessage()).strip();
-        var whole = ProblemLayout.block(ProblemLayout.label(Problem.Severity.ERROR, error.code()), "", message, "");
+        var whole = ProblemLayout.block(ProblemLayout.label(Problem.Severity.ERROR, error.code()), "", message, List.of());
         if (error instanceof RunFailedException run) {
             return run.outcome()
                     .map(ResultLayout::of)
                     .or(() -> run.report().map(ResultLayout::of))
                     .orElse(whole);
         }
-        var errors = Diagnostics.errors(error.diagnostics());
-        if (errors.stream().noneMatch(it -> message.endsWith(it.what() + ": " + it.remedy()))) {
-            return whole;
-        }
-        int list = message.contains(":\n  - ")
-                ? message.indexOf(":\n  - ")
-                : message.indexOf(": " + errors.get(0).problem());
-        return list < 0 ? whole : ProblemLayout.all(errors, List.of()) + message.substring(0, list);
+        return error.summary()
+                .map(summary -> ProblemLayout.all(Diagnostics.errors(error.diagnostics()), List.of()) + summary)
+                .orElse(whole);
     }
 
-    public static String of(Outcome outcome) {
+    static String of(Outcome outcome) {
         return outcome.match(Object::toString, ResultLayout::failed, ResultLayout::stopped);
     }
 
     private static String stopped(Outcome.Cancelled outcome) {
-        var counts = outcome.toString().split(": ", 2)[0];
-        var label = ProblemLayout.label(Problem.Severity.WARNING, Diagnostics.code(outcome.diagnostics()));
-        return outcome.reason()
-                .map(why -> counts + "\n" + ProblemLayout.block(label, "", why.what(), why.remedy()))
-                .orElse(counts);
+        var why = outcome.cause().map(it -> it.as(Problem.Severity.WARNING, ""));
+        return outcome.counts() + "\n" + ProblemLayout.all(why.stream().toList(), List.of());
     }
 
     /** The start of a long output comes before the block, where it may scroll away without taking the headline along. */
@@ -87,8 +62,8 @@ public final class ResultLayout {
             what.append(output.get(0)).append('\n');
             output = output.subList(1, output.size());
         } else if (outcome.code().equals(ErrorCode.WAIT_TIMED_OUT)
-                && it.operation().startsWith("wait until ")) {
-            what.append(it.operation().replaceFirst("wait", "timed out waiting"))
+                && !it.operation().isEmpty()) {
+            what.append("timed out: ").append(it.operation())
                     .append('\n');
         } else {
             what.append("an operation ")
@@ -107,10 +82,13 @@ public final class ResultLayout {
                 .map(planned -> ", in the step \"" + planned.title() + '"')
                 .orElse("");
         var label = ProblemLayout.label(Problem.Severity.ERROR, outcome.code());
-        var ending = outcome.toString().substring(it.message().length()).strip();
+        // A refused plan may have several diagnostics, of which the failure repeats one.
+        var help = outcome.diagnostics().size() == 1
+                ? outcome.diagnostics().get(0).remedies()
+                : List.of(Fix.of(it.remedy(), List.of()));
         return (early == 0 ? "" : "Earlier output of the failure below:\n" + quoted(output.subList(0, early)) + "\n")
-                + ProblemLayout.block(label, it.host() + step, what.toString(), it.remedy())
-                + (ending.contains("refused") ? ending : "the apply failed: " + ending);
+                + ProblemLayout.block(label, it.host() + step, what.toString(), help)
+                + (outcome.isRefusal() ? "" : "the apply failed: ") + outcome.counts();
     }
 
     private static String quoted(List<String> output) {
@@ -118,26 +96,26 @@ public final class ResultLayout {
     }
 
     /** An outage or a risk comes first. Otherwise the verdict does, which scripts may read. */
-    public static String of(Report report) {
-        var verdict = report.toString().split("\n", 2)[0];
+    static String of(Report report) {
+        var verdict = report.verdict();
         var text = new StringBuilder(report.health()
                 .filter(it -> !report.healthy() && it.state() != Health.State.HEALTHY)
-                .map(it -> it + "\n" + verdict.replace("; " + it, ""))
+                .map(it -> it + "\n" + report.counts())
                 .orElse(verdict));
         var causes = CheckIds.causes(report.checks());
         var groups = causes.groups(report.findings());
         var summary = causes.summary(report.findings());
         text.append('\n');
         List<String> next = List.of();
-        if (!summary.isEmpty() && hasSummary(groups.get(0).get(0))) {
-            next = next(groups.get(0), summary.get(1).substring("next: ".length()));
-            text.append("  " + summary.get(0) + "\n").append(ProblemLayout.items("  next: ", String.join("; ", next)));
+        if (summary.isPresent() && hasSummary(groups.get(0).get(0))) {
+            next = next(groups.get(0), summary.get().next());
+            text.append("  cause: " + summary.get().cause() + "\n").append(ProblemLayout.items("  next: ", String.join("; ", next)));
         }
         text.append(groups.isEmpty() ? "  " : "\n");
         for (var group : groups) {
             var said = group.equals(groups.get(0)) ? next : List.<String>of();
             text.append(ProblemLayout.alike(
-                    group.stream().map(it -> brief(it, said)).toList(), NAMED_HOSTS));
+                    group.stream().map(it -> brief(report.diagnostic(it), it, said)).toList(), NAMED_HOSTS, Optional.empty()));
             int more = group.stream().mapToInt(it -> it.brief().consequences()).sum();
             if (more > 0) {
                 text.append(
@@ -153,8 +131,12 @@ public final class ResultLayout {
     private static List<String> next(List<Symptom> root, String advice) {
         var first = root.get(0);
         if (isUnreachable(first)) {
-            var hosts = root.stream().map(it -> it.finding().host()).toList();
-            return Clauses.sentences(ProblemLayout.forAll(first.brief().next(), hosts.get(0), hosts));
+            var sentences = new ArrayList<>(Clauses.sentences(first.brief().next()));
+            if (root.size() > 1) {
+                var alike = root.stream().map(Symptom::diagnostic).toList();
+                sentences.set(0, ProblemLayout.merged(alike, 0, Optional.empty()).orElse(sentences.get(0)));
+            }
+            return sentences;
         }
         var next = new ArrayList<String>();
         for (var sentence : Clauses.sentences(advice)) {
@@ -179,12 +161,10 @@ public final class ResultLayout {
     }
 
     /** A finding without the advice that the summary has given. */
-    private static Diagnostic brief(Symptom symptom, List<String> said) {
-        var it = symptom.finding();
+    private static Diagnostic brief(Diagnostic it, Symptom symptom, List<String> said) {
         boolean repeats =
                 !said.isEmpty() && (isUnreachable(symptom) || said.containsAll(Clauses.sentences(it.remedy())));
-        var severity = Problem.Severity.valueOf(it.severity().name());
-        return Diagnostic.of(
-                symptom.code(), new Problem(severity, it.host(), symptom.brief().detail(), repeats ? "" : it.remedy()));
+        var shorter = it.withText(symptom.brief().detail(), List.of());
+        return repeats ? shorter.withRemedies("", List.of()) : shorter;
     }
 }
