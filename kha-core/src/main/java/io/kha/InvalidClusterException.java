@@ -27,11 +27,11 @@ public final class InvalidClusterException extends KhaException {
 
     /** Throws an exception with the errors among some problems, if there are any. */
     static void throwIfInvalid(String what, List<Problem> problems) {
-        throwIfInvalid(what, problems, it -> it);
+        throwIfInvalid(what, Diagnostics.all(ErrorCode.INVALID_DEFINITION, problems), it -> it);
     }
 
-    static void throwIfInvalid(String what, List<Problem> problems, UnaryOperator<Diagnostic> coded) {
-        var errors = Diagnostics.errors(Diagnostics.all(ErrorCode.INVALID_DEFINITION, problems));
+    static void throwIfInvalid(String what, List<Diagnostic> problems, UnaryOperator<Diagnostic> coded) {
+        var errors = Diagnostics.errors(problems);
         if (!errors.isEmpty()) {
             throw new InvalidClusterException(errors.stream().map(coded).toList(), what);
         }

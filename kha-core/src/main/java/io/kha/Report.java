@@ -28,7 +28,7 @@ public record Report(List<String> checks, List<Finding> findings) implements Jso
     }
 
     /** A check's usual code could be the wrong one, so a report that has lost its symptoms does not guess. */
-    Diagnostic diagnostic(Symptom it) {
+    private Diagnostic diagnostic(Symptom it) {
         return checks instanceof CheckIds ? it.diagnostic() : it.diagnostic().withCode(ErrorCode.UNKNOWN);
     }
 

@@ -6,6 +6,7 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.DaemonThreads;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Shown;
 import io.kha.transport.Transport;
@@ -163,7 +164,7 @@ final class Resolution {
         var problems = Validation.of(draft, Instant.now(), wording);
         InvalidClusterException.throwIfInvalid(
                 title(draft, !dnsNames.isEmpty()), problems, it -> ManifestUrls.coded(it, draft));
-        return new Cluster(draft, problems, dnsNames, wording, Sources.NONE);
+        return new Cluster(draft, Diagnostics.problems(problems), dnsNames, wording, Sources.NONE);
     }
 
     /** A changed copy still knows the names of its secrets, and whether its definition was trusted. */

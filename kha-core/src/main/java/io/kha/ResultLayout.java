@@ -104,6 +104,7 @@ final class ResultLayout {
                 .orElse(verdict));
         var causes = CheckIds.causes(report.checks());
         var groups = causes.groups(report.findings());
+        var diagnostics = report.diagnostics();
         var summary = causes.summary(report.findings());
         text.append('\n');
         List<String> next = List.of();
@@ -115,7 +116,7 @@ final class ResultLayout {
         for (var group : groups) {
             var said = group.equals(groups.get(0)) ? next : List.<String>of();
             text.append(ProblemLayout.alike(
-                    group.stream().map(it -> brief(report.diagnostic(it), it, said)).toList(), NAMED_HOSTS, Optional.empty()));
+                    group.stream().map(it -> brief(diagnostics.get(report.findings().indexOf(it.finding())), it, said)).toList(), NAMED_HOSTS, Optional.empty()));
             int more = group.stream().mapToInt(it -> it.brief().consequences()).sum();
             if (more > 0) {
                 text.append(

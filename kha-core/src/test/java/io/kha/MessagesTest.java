@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -65,6 +67,21 @@ class MessagesTest {
             var text = part.repeat(500_000).strip();
             assertTrue(Messages.wrap(Messages.of(new KhaException(text)), 40).endsWith(text), part);
         }
+    }
+
+    @Test
+    void aColonDoesNotCutAMessage() {
+        var what = "the label of this update may have only letters, digits, _, : and - in it";
+        var remedy = "give the worker's address: {name: w3, address: ..}";
+        assertEquals("error[node-problem]: " + what + "\n  help: " + remedy, Messages.of(List.of(error("", what, remedy))));
+    }
+
+    @Test
+    void anExceptionIsLaidOutFromItsParts() {
+        var error = Help.of("wait").orAfter(", ", "or ", Remedy.RENEW.run())
+                .exception(ErrorCode.LOCKED, Wording.COMMAND, "busy", "a: 1", "b");
+        assertEquals("busy: a: 1; b: wait, or run `kha renew`", error.getMessage());
+        assertEquals("error[locked]: busy\n  a: 1\n  b\n  help: wait\n  help: or run\n          kha renew", Messages.of(error));
     }
 
     @Test

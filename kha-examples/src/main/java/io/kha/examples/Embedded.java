@@ -114,4 +114,16 @@ final class Embedded {
         }
         // end::client[]
     }
+
+    /** The hosts that a refused plan offers to leave out. */
+    public static String[] mayBeAbsent(Plan plan) {
+        // tag::remedies[]
+        return plan.diagnostics().stream()
+                .flatMap(problem -> problem.remedies().stream())
+                .flatMap(fix -> fix.actions().stream())
+                .filter(action -> action.id().equals("retry"))
+                .flatMap(action -> action.hosts().stream())
+                .toArray(String[]::new);
+        // end::remedies[]
+    }
 }

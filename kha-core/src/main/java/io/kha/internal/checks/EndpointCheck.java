@@ -7,6 +7,7 @@ import io.kha.Nginx;
 import io.kha.NodeProxy;
 import io.kha.Vip;
 import io.kha.internal.model.Draft;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.NameForms;
@@ -26,9 +27,7 @@ final class EndpointCheck implements Check {
                 findings.error(
                         "endpoint",
                         "several masters need a common address for the Kubernetes API",
-                        "set an endpoint, for example "
-                                + findings.syntax(Remedy.SET_VIP)
-                                + ", or in a cloud " + findings.syntax(Remedy.NODE_PROXY));
+                        Help.of("set an endpoint, for example ", findings.edit(Remedy.SET_VIP)).orAfter(", ", "or in a cloud ", findings.edit(Remedy.NODE_PROXY)));
             }
             return;
         }
@@ -97,7 +96,7 @@ final class EndpointCheck implements Check {
             findings.error(
                     "endpoint.nginx",
                     "nginx in a container needs Docker, but the runtime is containerd",
-                    "use " + findings.syntax(Remedy.NGINX_PACKAGED));
+                    Help.of("use ", findings.edit(Remedy.NGINX_PACKAGED)));
         }
         if (!nginx.image().equals(Nginx.IMAGE)
                 && draft.effectiveRuntime().filter(r -> !nginx.containers(r)).isPresent()) {

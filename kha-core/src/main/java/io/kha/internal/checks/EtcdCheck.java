@@ -6,6 +6,7 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.EtcdFlags;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
@@ -85,7 +86,7 @@ final class EtcdCheck implements Check {
             findings.error(
                     "etcd",
                     "etcd in a container needs Docker, but the runtime is containerd",
-                    "use " + findings.syntax(Remedy.ETCD_UNIT));
+                    Help.of("use ", findings.edit(Remedy.ETCD_UNIT)));
         }
     }
 
@@ -116,7 +117,7 @@ final class EtcdCheck implements Check {
             findings.error(
                     "etcd.programs",
                     "etcd runs in containers, which use the binaries in their image",
-                    "remove `programs`, or use " + findings.syntax(Remedy.ETCD_UNIT));
+                    Help.of("remove `programs`", Help.remove("etcd.programs")).orAfter(", ", "or use ", findings.edit(Remedy.ETCD_UNIT)));
         } else if (!etcd.containers(runtime) && etcd.image().isPresent()) {
             findings.error(
                     "etcd.image",

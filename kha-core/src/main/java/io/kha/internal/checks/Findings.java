@@ -1,7 +1,10 @@
 package io.kha.internal.checks;
 
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Problem;
 import io.kha.Wording;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
@@ -13,7 +16,7 @@ import java.util.Map;
 final class Findings {
     private static final int LONGEST = 4096;
 
-    private final List<Problem> problems = new ArrayList<>();
+    private final List<Diagnostic> problems = new ArrayList<>();
     final boolean document;
     final Wording wording;
     boolean needsFiles = true;
@@ -33,8 +36,17 @@ final class Findings {
         return document ? setting.inDocument(arguments) : setting.in(wording, arguments);
     }
 
+    /** The same words, with the edit that they stand for. */
+    Help edit(Remedy setting, Object... arguments) {
+        return setting.of(arguments).as(syntax(setting, arguments));
+    }
+
     void error(String where, String what, String remedy) {
-        problems.add(Problem.error(where, what, remedy));
+        error(where, what, Help.of(remedy));
+    }
+
+    void error(String where, String what, Help help) {
+        problems.add(help.error(ErrorCode.INVALID_DEFINITION, wording, where, what));
     }
 
     /** A file that an apply sends to hosts is missing or unusable. */
@@ -47,13 +59,13 @@ final class Findings {
     }
 
     void warning(String where, String what, String remedy) {
-        problems.add(Problem.warning(where, what, remedy));
+        problems.add(Diagnostic.of(ErrorCode.INVALID_DEFINITION, Problem.warning(where, what, remedy)));
     }
 
     /** Adds the problems of files as problems of the setting that names the files. */
     void beneath(String where, Findings files) {
         files.problems.forEach(
-                p -> problems.add(new Problem(p.severity(), where, p.where() + ": " + p.what(), p.remedy())));
+                p -> problems.add(p.withText(p.where() + ": " + p.headline(), p.details()).as(p.severity(), where)));
     }
 
     void port(String where, int port) {
@@ -90,7 +102,7 @@ final class Findings {
         });
     }
 
-    List<Problem> all() {
+    List<Diagnostic> all() {
         return List.copyOf(problems);
     }
 }

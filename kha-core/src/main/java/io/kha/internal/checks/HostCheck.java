@@ -4,6 +4,7 @@ import inet.ipaddr.IPAddress;
 import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.internal.model.Draft;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
@@ -35,7 +36,7 @@ final class HostCheck implements Check {
             findings.error(
                     "masters",
                     "no master is defined",
-                    "define one or, better, three: " + findings.syntax(Remedy.MASTERS));
+                    Help.of("define one or, better, three: ", findings.edit(Remedy.MASTERS)));
         }
         var all = new ArrayList<Named>();
         add(all, Role.MASTER, "masters", draft.masters());

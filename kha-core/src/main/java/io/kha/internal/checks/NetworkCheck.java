@@ -7,6 +7,7 @@ import io.kha.Kubeadm;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.model.PodSubnetPlaced;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.Ip;
@@ -34,7 +35,7 @@ final class NetworkCheck implements Check {
             findings.error(
                     "network",
                     "no pod network is set",
-                    "set a network, for example " + findings.syntax(Remedy.SET_FLANNEL));
+                    Help.of("set a network, for example ", findings.edit(Remedy.SET_FLANNEL)));
         } else {
             pods = network("network", cni.podSubnet(), "10.244.0.0/16", findings);
             pods.ifPresent(p -> shares("network", cni.nodePrefix(), p, draft, findings));
@@ -64,8 +65,7 @@ final class NetworkCheck implements Check {
             findings.error(
                     where,
                     Shown.quoted(text) + " is more than one network",
-                    "give one network here; for both IPv4 and IPv6, set the second family with "
-                            + findings.syntax(Remedy.SET_DUAL_STACK));
+                    Help.of("give one network here; for both IPv4 and IPv6, set the second family with ", findings.edit(Remedy.SET_DUAL_STACK)));
             return network;
         }
         if (network.isEmpty()) {

@@ -7,6 +7,7 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.ProgramFolder;
 import io.kha.internal.util.NameForms;
@@ -57,9 +58,7 @@ final class ProgramCheck implements Check {
             findings.error(
                     "programs",
                     "a cluster from binaries needs kube-apiserver, which Kubernetes' own packages lack",
-                    "remove `programs`, and kha downloads the binaries; or give the release's server archive: "
-                            + findings.syntax(Remedy.SET_ARCHIVE)
-                            + "; or use a directory, or binaries that are already on the hosts");
+                    Help.of("remove `programs`, and kha downloads the binaries", Help.remove("programs")).or("or give the release's server archive: ", findings.edit(Remedy.SET_ARCHIVE)).or("or use a directory, or binaries that are already on the hosts"));
         } else if (programs instanceof AptPrograms apt) {
             apt(apt, draft, findings);
         }

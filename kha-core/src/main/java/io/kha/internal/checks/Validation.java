@@ -1,6 +1,6 @@
 package io.kha.internal.checks;
 
-import io.kha.Problem;
+import io.kha.Diagnostic;
 import io.kha.Wording;
 import io.kha.internal.model.Draft;
 import java.time.Instant;
@@ -15,16 +15,16 @@ public final class Validation {
      *
      * @param now the time that given certificates must be valid at
      */
-    public static List<Problem> of(Draft draft, Instant now, Wording wording) {
+    public static List<Diagnostic> of(Draft draft, Instant now, Wording wording) {
         return of(draft, now, new Findings(false, wording));
     }
 
     /** The same for a cluster from a document: the remedies tell what to write there. */
-    public static List<Problem> ofDocument(Draft draft, Instant now, Wording wording) {
+    public static List<Diagnostic> ofDocument(Draft draft, Instant now, Wording wording) {
         return of(draft, now, new Findings(true, wording));
     }
 
-    private static List<Problem> of(Draft draft, Instant now, Findings findings) {
+    private static List<Diagnostic> of(Draft draft, Instant now, Findings findings) {
         findings.needsFiles = !draft.forRenewal();
         List<Check> checks = List.of(
                 new NameCheck(),

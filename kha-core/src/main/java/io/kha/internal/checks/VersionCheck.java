@@ -3,6 +3,7 @@ package io.kha.internal.checks;
 import io.kha.Version;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Shown;
 import io.kha.transport.Engine;
@@ -20,7 +21,7 @@ final class VersionCheck implements Check {
     public void check(Draft draft, Findings findings) {
         if (draft.kubernetes() == null) {
             findings.error(
-                    "kubernetes", "no version is set", "set a version, for example " + findings.syntax(Remedy.VERSION));
+                    "kubernetes", "no version is set", Help.of("set a version, for example ", findings.edit(Remedy.VERSION)));
             return;
         }
         var version = draft.version();
@@ -59,13 +60,13 @@ final class VersionCheck implements Check {
             findings.error(
                     "runtime",
                     "Kubernetes " + v + " has no dockershim, and kha does not support cri-dockerd",
-                    "use " + findings.syntax(Remedy.CONTAINERD) + ", or Kubernetes before 1.24");
+                    Help.of("use ", findings.edit(Remedy.CONTAINERD)).orAfter(", ", "or Kubernetes before 1.24"));
         }
         if (!v.atLeast(1, 15) && draft.runtime() != null && draft.runtime().engine() != Engine.DOCKER) {
             findings.error(
                     "runtime",
                     "kha installs Kubernetes before 1.15 with Docker only",
-                    "use " + findings.syntax(Remedy.DOCKER) + ", or Kubernetes 1.15 or later");
+                    Help.of("use ", findings.edit(Remedy.DOCKER)).orAfter(", ", "or Kubernetes 1.15 or later"));
         }
     }
 

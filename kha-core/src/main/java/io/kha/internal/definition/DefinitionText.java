@@ -1,6 +1,7 @@
 package io.kha.internal.definition;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Problem;
@@ -104,7 +105,7 @@ public final class DefinitionText {
     /** Returns the problems of the text and those that the model's checks found, with their lines, in the order of the text. */
     public List<Located> problems(Draft draft) {
         var model =
-                context.isStopped() ? List.<Problem>of() : Validation.ofDocument(draft, Instant.now(), context.wording);
+                context.isStopped() ? List.<Diagnostic>of() : Validation.ofDocument(draft, Instant.now(), context.wording);
         if (context.all(model).stream().noneMatch(it -> it.problem().severity() == Problem.Severity.ERROR)) {
             context.checkAddresses(draft);
         }

@@ -34,9 +34,9 @@ final class ReadContext {
     private static final Position START = new Position(1, 1);
     private static final String OTHER_SOURCE = "remove the key, or use a source that is allowed here";
 
-    private record Found(Position position, Problem problem, ErrorCode code) {
+    private record Found(Position position, Diagnostic diagnostic) {
         Found(Position position, Problem problem) {
-            this(position, problem, ErrorCode.INVALID_DEFINITION);
+            this(position, Diagnostic.of(ErrorCode.INVALID_DEFINITION, problem));
         }
     }
 
@@ -174,7 +174,7 @@ final class ReadContext {
     void refuse(Value value, String what, String remedy) {
         var problem = Problem.error(Shown.plain(value.where()), what, remedy);
         if (refusals.add(List.of(value.position(), problem))) {
-            found.add(new Found(located(value.position()), problem, ErrorCode.NOT_ALLOWED));
+            found.add(new Found(located(value.position()), Diagnostic.of(ErrorCode.NOT_ALLOWED, problem)));
         }
         markInvalid(value.where());
         stop();
@@ -232,11 +232,11 @@ final class ReadContext {
 
     private Located withPosition(Found it) {
         var at = layers.size() > 1 ? it.position().withFile() : it.position().toString();
-        var problem = it.problem();
+        var problem = it.diagnostic();
         var where = problem.where().isEmpty() ? at : at + ", " + problem.where();
         var position = located(it.position());
         var source = Layer.TEXT.equals(position.layer()) ? "" : String.valueOf(position.layer());
-        var diagnostic = Diagnostic.of(it.code(), problem).at(source, position.line(), position.column());
+        var diagnostic = problem.at(source, position.line(), position.column());
         sources.positions().put(Shown.visible(where), diagnostic);
         return new Located(diagnostic, new Problem(problem.severity(), where, problem.what(), problem.remedy()));
     }
@@ -320,7 +320,7 @@ final class ReadContext {
     }
 
     /** Returns the problems of the document and those that the model's checks found, in the order of the lines. */
-    List<Located> all(List<Problem> model) {
+    List<Located> all(List<Diagnostic> model) {
         var all = new ArrayList<>(found);
         for (var problem : model) {
             var where = redirected(problem.where());
@@ -328,7 +328,7 @@ final class ReadContext {
                 var position = located(nearest(where));
                 all.add(new Found(
                         position,
-                        new Problem(problem.severity(), Shown.plain(where), problem.what(), problem.remedy())));
+                        problem.as(problem.severity(), Shown.plain(where))));
             }
         }
         all.sort(

@@ -42,13 +42,17 @@ final class Actions {
             case FORGET -> on(edit("remove-hosts", ""), first);
             case HOST -> Action.of(Action.EDIT, "rename-host", List.of(), Map.of("name", text));
             case KEEP_MASTERS -> on(edit("move-hosts", "masters"), first);
-            case ADD_MASTER -> edit("add", "masters");
+            case ADD_MASTER, MASTERS -> edit("add", "masters");
             case ACCEPT_PDBS -> edit("add", "maintenance.acceptPdbs", json(names(first)));
             case IGNORE_PREFLIGHT -> edit("add", "kubeadm.ignorePreflight", json(names(first)));
             case MERGE_SETTINGS -> text.contains(SecretRule.MASK) ? edit("merge", "") : edit("merge", "", text);
             case SET_VERSION -> set("kubernetes", text);
             case DOWNLOAD_VERSION -> set("downloads.versions." + text, arguments.get(1).toString());
-            case SET_NODE_PROXY -> set("endpoint", "nodeProxy");
+            case CONTAINERD -> set("runtime", "containerd");
+            case DOCKER -> set("runtime", "docker");
+            case ETCD_UNIT -> set("etcd.mode", "unit");
+            case DOWNLOADS -> set("downloads", Map.of());
+            case SET_NODE_PROXY, NODE_PROXY -> set("endpoint", "nodeProxy");
             case NGINX_PACKAGED -> set("endpoint.nginx.mode", "packaged");
             case APISERVER_PROXY -> set("kubeadm.apiserverProxy", true);
             case KUBEADM_TIMEOUT -> set("kubeadm.timeout", "15m");
@@ -56,11 +60,16 @@ final class Actions {
             case SET_ETCD_MODE -> set("etcd.mode", text);
             case ETCD_FLAG -> set("etcd.extraArgs." + arguments.get(1), arguments.get(2).toString());
             case DEFINE_STACKED -> set("etcd.stacked", true);
-            case PROGRAMS_PRESENT -> set("programs", "present");
+            case PROGRAMS_PRESENT, SET_PRESENT -> set("programs", "present");
             case PROGRAMS_APT -> edit("remove", "programs");
             case SELINUX_PERMISSIVE -> set("system.selinuxPermissive", true);
             case CGROUPS_V1 ->
                 edit("merge", "kubeadm", "{kubelet: {failCgroupV1: false}, ignorePreflight: [SystemVerification]}");
+            case VERSION -> edit("set", "kubernetes");
+            case SET_VIP -> edit("set", "endpoint.vip");
+            case SET_FLANNEL -> edit("set", "network");
+            case SET_DUAL_STACK -> edit("set", "dualStack");
+            case HELM -> edit("set", "addons.helm");
             case GIVE_KEYS -> edit("set", "kubeadm.encryptionKeys");
             case MTU -> edit("set", "network.mtu");
             case DNS_UPSTREAM -> edit("set", "dns.upstream");
@@ -71,7 +80,7 @@ final class Actions {
             case ETCD_PEER_PORT -> edit("set", "etcd.peerPort");
             case EXISTING_ETCD, ETCD_CREDENTIALS -> edit("set", "etcd.existing");
             case PROGRAMS_FOLDER -> edit("set", "programs.folder");
-            case PROGRAMS_ARCHIVE -> edit("set", "programs.archive");
+            case PROGRAMS_ARCHIVE, SET_ARCHIVE -> edit("set", "programs.archive");
             case EXTRA_VOLUMES -> edit("set", "kubeadm.extraVolumes");
             case SIGNED_IN -> edit("set", "binaries.signedIn");
             case CLUSTER_CA -> edit("set", "pki.clusterCa");

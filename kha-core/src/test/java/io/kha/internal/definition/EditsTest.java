@@ -49,6 +49,13 @@ class EditsTest {
     }
 
     @Test
+    void longPathsInAListShowTheirFiles() {
+        var directory = "/srv/images".repeat(12);
+        var edits = edits("{images: {archives: [%1$s/etcd.tar, %1$s/pause.tar]}}".formatted(directory), "{}");
+        assertEquals("[images archives: - .../etcd.tar, images archives: - .../pause.tar]", edits.toString());
+    }
+
+    @Test
     void noEffectIsCut() {
         var effects = IntStream.range(0, 12)
                 .mapToObj(i -> Highlight.of(Highlight.EFFECT, "drain", "", "", List.of(), "drains the worker " + i))

@@ -18,7 +18,6 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.KubeadmTimeouts;
 import io.kha.internal.render.OlderDocuments;
-import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.SecondTry;
@@ -99,13 +98,10 @@ public record KubeadmRun(String verb, String mark) {
     /** The refusal to change settings of a node. */
     public static Decision settingsRefusal(Seen seen, Fleet fleet, List<String> changed, String said) {
         var cluster = fleet.cluster();
-        return ErrorCodes.refused(
-                fleet,
-                ErrorCode.UNSUPPORTED,
-                seen.host().name(),
-                "the host is already a node, and its settings in " + said + " differ from the definition: "
-                        + String.join(", ", changed),
-                Help.of("keep the cluster's settings. kha does not change them on existing nodes", changed.stream().anyMatch(name -> name.matches(".*[eE]ndpoint.*")) ? Help.NONE : changed.stream().anyMatch(name -> name.startsWith("cloudProvider.providerId")) ? Help.alternative("; ", "or ", Help.rejoin(cluster, seen.host())) : Help.alternative("; ", "or change them by hand on all hosts, as in Kubernetes' documentation, and then in ", said)));
+        var help =
+                Help.of("keep the cluster's settings. kha does not change them on existing nodes", changed.stream().anyMatch(name -> name.matches(".*[eE]ndpoint.*")) ? Help.NONE : changed.stream().anyMatch(name -> name.startsWith("cloudProvider.providerId")) ? Help.alternative("; ", "or ", Help.rejoin(cluster, seen.host())) : Help.alternative("; ", "or change them by hand on all hosts, as in Kubernetes' documentation, and then in ", said));
+        var what = "the host is already a node, and its settings in " + said + " differ from the definition";
+        return Reported.refused(fleet, help.error(ErrorCode.UNSUPPORTED, cluster.wording(), seen.host().name(), what, String.join(", ", changed)));
     }
 
     String id() {
