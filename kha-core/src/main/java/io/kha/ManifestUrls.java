@@ -11,6 +11,7 @@ import io.kha.internal.userfiles.LateManifest;
 import io.kha.internal.util.Shown;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -84,7 +85,7 @@ final class ManifestUrls {
         if (!jdks.trouble().isEmpty() && network.hasEnvironmentProxy()) {
             return download(url, () -> network);
         }
-        return GivenManifest.isDownloadFailure(jdks.trouble())
+        return List.of(ErrorCode.DOWNLOAD_FAILED, ErrorCode.DOWNLOAD_REFUSED).contains(jdks.code())
                 ? new GivenManifest(jdks.source(), "", jdks.trouble() + network.proxyNote(url), jdks.code())
                 : jdks;
     }

@@ -24,7 +24,7 @@ public final class Clauses {
 
     /** The words before a snippet that tell the reader to type it. */
     private static final Pattern INSTRUCTION =
-            Pattern.compile("(?i)(\\b(run|with|write|set|merge|add|use|give|as in|such as|example|or)|:) $");
+            Pattern.compile("(?i)(\\b(run|with|write|set|merge|add|use|give|as in|example)|:) $");
 
     private record Span(int start, int end) {}
 
@@ -84,7 +84,7 @@ public final class Clauses {
             var before = sentence.substring(at, it.start);
             var unit = sentence.substring(it.start, it.end);
             // Without backticks, only the words before it tell a key from the last word of a sentence.
-            boolean marked = unit.startsWith("`") || unit.startsWith("--");
+            boolean marked = unit.startsWith("`") || unit.startsWith("--") || before.endsWith(" as ") || before.endsWith(" or ");
             boolean typed = it.end == sentence.length() && marked
                     ? before.endsWith(" ")
                     : INSTRUCTION.matcher(before).find() && !unit.matches("`\\w+ [\\w-]+`");

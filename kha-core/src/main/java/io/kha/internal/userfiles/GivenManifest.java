@@ -176,7 +176,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
     }
 
     /** Whether a trouble is that a URL gave no content. */
-    public static boolean isDownloadFailure(String trouble) {
+    private static boolean isDownloadFailure(String trouble) {
         return trouble.startsWith(NOT_DOWNLOADED) || trouble.matches("(?i)https?://\\S+ answered .*");
     }
 

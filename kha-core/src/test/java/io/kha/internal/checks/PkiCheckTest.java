@@ -11,6 +11,7 @@ import io.kha.Problem;
 import io.kha.Secret;
 import io.kha.ServiceProxy;
 import io.kha.internal.model.Draft;
+import io.kha.internal.util.Diagnostics;
 import java.io.StringWriter;
 import java.math.BigInteger;
 import java.security.KeyPair;
@@ -106,7 +107,7 @@ class PkiCheckTest {
                                 null,
                                 false),
                         findings);
-        return findings.all();
+        return Diagnostics.problems(findings.all());
     }
 
     private static String problems(String certificate, String key) {
