@@ -140,7 +140,7 @@ final class Redundancy {
     private Group etcd() {
         var voters = new ArrayList<Optional<Boolean>>();
         for (var member : Verdict.voters(status)) {
-            voters.add(isGone(member.name()) ? Optional.of(false) : member.healthy());
+            voters.add(member.healthy().isEmpty() && isGone(member.name()) ? Optional.of(false) : member.healthy());
         }
         for (var url : cluster.etcd().existing().map(it -> it.endpoints()).orElse(List.of())) {
             voters.add(Optional.ofNullable(told(Leader.ETCD).get(url)));
@@ -149,7 +149,8 @@ final class Redundancy {
     }
 
     private Group onMasters(String component, String noun) {
-        var told = told(component);
+        var told = new HashMap<>(told(component));
+        told.putAll(told(HealthPart.rejected(component)));
         var all = cluster.masters().stream()
                 .map(Host::name)
                 .filter(name -> !unjoined.contains(name))
@@ -157,9 +158,10 @@ final class Redundancy {
         return Group.of(noun, all.toList(), 1);
     }
 
-    /** A master whose apiserver answers lacks only SSH. kha does not connect to other nodes, so their Node has to tell. */
+    /** A host that refuses the login, or whose apiserver answers, lacks only SSH. kha does not connect to other nodes, so their Node has to tell. */
     private boolean isGone(String name) {
         var silent = status.hosts().stream()
+                .filter(host -> !told(HealthPart.NO_LOGIN).containsKey(host.name()))
                 .filter(host -> host.outForRepair()
                         || !(host.reachable() || host.apiserver().orElse(false)));
         var others = status.otherNodes().stream().filter(node -> !node.ready().orElse(true));
@@ -178,7 +180,8 @@ final class Redundancy {
                 .filter(host -> host.node().isPresent() && !host.outForRepair())
                 .filter(host -> !host.ready().orElse(true))
                 .toList();
-        return Stream.concat(alarms, leaders).findFirst().or(() -> nodes.stream()
+        var disks = told(HealthPart.BAD_DISK).keySet().stream().map(host -> host + " cannot write to a disk");
+        return Stream.of(alarms, leaders, disks).flatMap(it -> it).findFirst().or(() -> nodes.stream()
                 .findFirst()
                 .map(first -> (nodes.size() == 1 ? first.name() + " is" : nodes.size() + " nodes are") + " not Ready"));
     }

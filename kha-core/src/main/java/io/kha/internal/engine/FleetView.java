@@ -96,6 +96,11 @@ final class FleetView implements PlannedFleet, FleetCache {
     }
 
     @Override
+    public boolean refuses(Host host) {
+        return !answers(host) && facts.refuses(host);
+    }
+
+    @Override
     public Optional<TransportException> trouble(Host host) {
         return facts.trouble(host) instanceof TransportException it && !answers(host)
                 ? Optional.of(it)

@@ -107,6 +107,9 @@ final class StatusReader {
                 var silence = facts.silence(host);
                 if (silence != null) {
                     status.host(host.name()).unreachable(silence);
+                    if (facts.refuses(host)) {
+                        status.instance(HealthPart.NO_LOGIN, host.name(), false);
+                    }
                 }
             }
             var silence = facts.silence(Fleet.API);

@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
+import io.kha.ClusterStatus;
 import io.kha.ErrorCode;
 import io.kha.Finding;
 import io.kha.Host;
@@ -18,6 +19,7 @@ import io.kha.internal.step.Harmless;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Symptom.Sign;
 import io.kha.internal.util.Lists;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
@@ -92,7 +94,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var judged = status.otherEndpoint()
                 .map(inUse -> inUse.judged(findings.symptoms(), checks, facts))
                 .orElseGet(findings::symptoms);
-        var clean = judged.stream()
+        var clean = withoutNewHosts(judged, asked, live).stream()
                 .map(found -> found.redacted(facts.redactor()::clean))
                 .toList();
         var explained = explain.apply(clean);
@@ -110,6 +112,22 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         return new Engine.Examined(new Report(ids, shown), live);
     }
 
+    /** Leaves out what does not run on a host that has yet to join. The finding that it has no Node stays. */
+    private List<Symptom> withoutNewHosts(List<Symptom> found, List<Check> checks, ClusterStatus live) {
+        var unjoined = Verdict.unjoined(live);
+        var hosts = found.stream()
+                .filter(it -> it.is(Sign.NO_NODE))
+                .map(it -> it.finding().host())
+                .filter(host -> unjoined.contains(host) && !hasJoined(host))
+                .collect(Collectors.toSet());
+        var running = checks.stream().filter(NeedsControlPlane::is).map(Check::id).toList();
+        return found.stream()
+                .filter(it -> it.is(Sign.NO_NODE)
+                        || !hosts.contains(it.finding().host())
+                        || !running.contains(it.finding().check()))
+                .toList();
+    }
+
     private Symptom silent(Host host, String silence) throws InterruptedException {
         var out = facts.leftOut(host);
         if (out != null && out.severity() == Problem.Severity.ERROR) {
@@ -125,8 +143,9 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var what = cause.isEmpty() ? silence : silence + "; " + cause.replace("\n", "; ");
         var help = cause.isEmpty() ? remedy(host) : Help.manual("fix that cause");
         var remedy = help.text(cluster.wording());
+        var sign = !api && facts.refuses(host) ? Sign.NO_LOGIN : Sign.NONE;
         boolean canLeave = Remedies.canLeave(host, cluster, facts);
-        var symptom = new Symptom(new Finding(Finding.Severity.ERROR, ANSWERS, host.name(), what, ""))
+        var symptom = new Symptom(new Finding(Finding.Severity.ERROR, ANSWERS, host.name(), what, ""), sign)
                 .helped(help.and(", then verify again", Remedies.ifLost(host).when(canLeave)), cluster.wording());
         if (api) {
             var next = remedy + "; " + Remedy.DIAGNOSE.in(cluster) + " collects the logs";

@@ -26,7 +26,8 @@ import java.util.stream.Collectors;
 
 /**
  * Which etcd members and apiservers are alive at each step of a plan. A host that is absent or out for repair is not, a leaving member is
- * until its removal, and a new master from its join on. A member whose host answers counts, because every restart first waits for it.
+ * until its removal, and a new master from its join on. A member whose host answers counts, because every restart first waits for it,
+ * and {@link DamagedHosts} postpones those that would wait in vain. An apiserver that does not serve counts once the plan has waited for it.
  */
 final class Availability {
     /**
@@ -40,6 +41,7 @@ final class Availability {
 
     private final Cluster cluster;
     private final Set<Host> apiservers;
+    private final Set<Host> notServing = new HashSet<>();
     private final boolean hasApi;
 
     // Members go by their peer URLs, since etcd may have some that the definition lacks.
@@ -51,6 +53,9 @@ final class Availability {
         cluster = fleet.cluster();
         apiservers = new HashSet<>(apiservers(fleet));
         hasApi = !apiservers.isEmpty();
+        apiservers.stream()
+                .filter(master -> cluster.binaries().isEmpty() && !Known.orElse(() -> Apiservers.runs(master, fleet), true))
+                .forEach(notServing::add);
         for (var member : cluster.etcdMembers()) {
             if (!fleet.answers(member)) {
                 voters.add(peer(member));
@@ -95,6 +100,7 @@ final class Availability {
         for (var planned : plan.steps()) {
             var host = hosts.named(planned.host());
             var ops = plan.ops().apply(planned);
+            now.notServing.removeIf(master -> ops.contains(Apiservers.awaitReady(master, now.cluster)));
             if (steps.get(planned.id()) instanceof Disruptive step) {
                 step.outages(host, now.cluster, ops)
                         .forEach(outage -> all.add(new Disruption(
@@ -114,7 +120,8 @@ final class Availability {
         int others = alive.size() - (alive.contains(peer(host)) ? 1 : 0);
         return hasApi
                 && switch (outage) {
-                    case APISERVER_RESTART -> apiservers.equals(Set.of(host));
+                    case APISERVER_RESTART -> apiservers.contains(host)
+                            && apiservers.stream().allMatch(master -> master.equals(host) || notServing.contains(master));
                     case ETCD_RESTART, ETCD_DEFRAGMENTED -> 2 * others <= voters.size();
                     default -> false;
                 };

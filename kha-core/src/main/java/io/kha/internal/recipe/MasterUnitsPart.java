@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Leader;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.binaries.UnitHealth;
+import io.kha.internal.recipe.certificates.StaleProcesses;
 import io.kha.internal.recipe.endpoint.VipCheck;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
@@ -34,6 +35,7 @@ final class MasterUnitsPart implements HealthPart {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(List.of(Roles.KUBELET, readiness(scope.host(), scope.cluster())));
+        reads.addAll(StaleProcesses.reads(scope));
         units(scope.host(), scope.cluster()).values().forEach(unit -> reads.add(unit.read()));
         if (scope.cluster().endpoint().vip().isPresent()) {
             reads.addAll(VipCheck.services(scope.cluster()));
@@ -61,6 +63,9 @@ final class MasterUnitsPart implements HealthPart {
     public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
         var cluster = fleet.cluster();
         var name = seen.host().name();
+        for (var program : StaleProcesses.of(seen).rejected()) {
+            status.instance(HealthPart.rejected(program.substring("kube-".length())), name, false);
+        }
         units(seen.host(), cluster).forEach((component, unit) -> status.instance(component, name, unit.isWell(seen)));
         if (cluster.endpoint().vip().isPresent()) {
             status.instance(Leader.VIP, name, VipCheck.canHold(seen, cluster));

@@ -47,6 +47,7 @@ public final class Reviews {
             new Review(Topic.FILES_TO_SEND, plan -> NeededFiles.problems(plan.fleet(), plan.steps(), plan.ops())),
             new Review(Topic.REPAIR, RepairReview::problems),
             new Review(Topic.REPAIR, RepairFirst::review),
+            new Review(Topic.ROOT_CAUSE, ErrorCode.HOST_UNFIT, DamagedHosts::review),
             new Review(Topic.REPAIR, FilesFirst::review),
             new Review(Topic.REPAIR, ErrorCode.DRIFT, AddonsReview::keepChangesByHand),
             new Review(Topic.FILES_OF_FLAGS, ErrorCode.DRIFT, DriftReview::shadowed),
@@ -89,6 +90,7 @@ public final class Reviews {
                 RenewalRecipe.is(plan.recipe())
                         ? List.of(
                                 new Review(Topic.REPAIR, FilesFirst::ofRenewal),
+            new Review(Topic.ROOT_CAUSE, ErrorCode.HOST_UNFIT, DamagedHosts::review),
                                 new Review(Topic.FILES_OF_FLAGS, ErrorCode.DRIFT, DriftReview::shadowed),
                                 new Review(Topic.DISRUPTION, Outages::warnings))
                         : OF_EVERY_PLAN);

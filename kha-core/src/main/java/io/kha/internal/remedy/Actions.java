@@ -88,6 +88,7 @@ final class Actions {
 
             case REACH -> on(manual("make-reachable"), first);
             case FIX_LOGIN -> on(manual("fix-login"), first);
+            case REPAIR_DISK -> manual("repair-disk");
             case ALLOW_EVICTION -> manual("allow-eviction");
             case MAKE_ROOM -> manual("let-pods-run");
             case AS_IN_BACKUP -> manual("match-backup");

@@ -72,6 +72,7 @@ public enum Remedy {
     // What an operator does in an incident
     REACH("make %s reachable", "make %s reachable"),
     FIX_LOGIN("check the user and the key", "check the user and the key"),
+    REPAIR_DISK("repair or replace the disk", "repair or replace the disk"),
     ALLOW_EVICTION("let the PDB allow an eviction", "let the PDB allow an eviction"),
     MAKE_ROOM("fix what prevents the pods from running", "fix what prevents the pods from running"),
     GIVE_KEYS("define the encryption keys again", "define the encryption keys again"),

@@ -88,6 +88,14 @@ public final class ErrorCodes {
         return causes.isEmpty() ? otherwise.exception(message) : causedBy(causes, message + Shown.lines(lines));
     }
 
+    /** The same with a remedy, which is that of the silent hosts if there are any. */
+    public static KhaException lacking(Fleet fleet, List<Host> hosts, ErrorCode otherwise, String what, Help help) {
+        var wording = fleet.cluster().wording();
+        return hosts.stream().allMatch(fleet::answers)
+                ? help.exception(otherwise, wording, what)
+                : lacking(fleet, hosts, otherwise, what + ": " + help.text(wording));
+    }
+
     /** The exception for something that every master of a built cluster has. */
     public static KhaException noMasterHas(Fleet fleet, String what) {
         var cluster = fleet.cluster();

@@ -15,6 +15,17 @@ public interface HealthPart extends StatusPart {
     /** Has an instance if the hosts have no cluster yet. */
     String UNBUILT = "unbuilt";
 
+    /** Has an instance for each host that cannot write to a disk. */
+    String BAD_DISK = "bad disk";
+
+    /** Has an instance for each host that is up, but on which kha cannot log in. */
+    String NO_LOGIN = "no login";
+
+    /** Has those instances of a component that the API rejects, although their pods are Ready. */
+    static String rejected(String component) {
+        return "rejected " + component;
+    }
+
     static boolean is(StatusPart part) {
         return part instanceof HealthPart || part.findsLeaders();
     }

@@ -29,6 +29,13 @@ public interface PlannedFleet extends Fleet {
     /** Why a host that was asked does not answer. */
     Optional<TransportException> trouble(Host host);
 
+    /** Whether a host is up, but kha cannot log in. That says nothing of what runs there. */
+    boolean refuses(Host host);
+
+    static boolean refuses(Fleet fleet, Host host) {
+        return fleet instanceof PlannedFleet planned && planned.refuses(host);
+    }
+
     static boolean postpones(Fleet fleet, String step) {
         return fleet instanceof PlannedFleet planned && planned.postpones(step);
     }

@@ -93,23 +93,23 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
 
     /** The first member whose data is current. */
     public static Host source(Fleet fleet, Inventory inventory, Supplier<Optional<String>> knownCause) {
-        return fleet.cluster().etcdMembers().stream()
+        var members = fleet.cluster().etcdMembers();
+        return members.stream()
                 .filter(host -> isCurrent(host, fleet, inventory))
                 .findFirst()
-                .orElseThrow(() -> ErrorCodes.lacking(
-                        fleet,
-                        fleet.cluster().etcdMembers(),
-                        ErrorCode.ETCD_QUORUM,
-                        knownCause
-                                .get()
-                                .orElseGet(() -> "no etcd member is healthy, so a backup could be out of date: "
-                                        + SurvivingMembers.repair(fleet)
-                                                .map(repair -> repair + "; or save a member's data as it is, with "
-                                                        + Remedy.BACKUP_FROM.in(
-                                                                fleet,
-                                                                SurvivingMembers.of(fleet)
-                                                                        .get(0)))
-                                                .orElseGet(() -> SurvivingMembers.recovery(fleet)))));
+                .orElseThrow(() -> knownCause
+                        .get()
+                        .map(cause -> ErrorCodes.lacking(fleet, members, ErrorCode.ETCD_QUORUM, cause))
+                        .orElseGet(() -> ErrorCodes.lacking(
+                                fleet,
+                                members,
+                                ErrorCode.ETCD_QUORUM,
+                                "no etcd member is healthy, so a backup could be out of date",
+                                SurvivingMembers.repair(fleet)
+                                        .map(repair -> repair.or(
+                                                "or save a member's data as it is, with ",
+                                                Remedy.BACKUP_FROM.of(SurvivingMembers.of(fleet).get(0))))
+                                        .orElseGet(() -> SurvivingMembers.recovery(fleet)))));
     }
 
     @Override

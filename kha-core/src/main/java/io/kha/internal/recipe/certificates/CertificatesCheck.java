@@ -15,10 +15,14 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -39,6 +43,7 @@ public final class CertificatesCheck extends NamedCheck {
     /** For certificates that are valid for less than 300 days, the warning begins with the last tenth of that time. */
     static final int PART = 10;
 
+    private static final Help APPLY = Remedy.APPLY.as("apply a plan");
     private static final String KUBERNETES = "/etc/kubernetes/";
     private static final String ETCD_CLIENT = PkiFiles.ETCD_CLIENT + PkiFiles.CERTIFICATE;
     private static final String KUBELET = "/var/lib/kubelet/pki/kubelet-client-current.pem";
@@ -102,13 +107,14 @@ public final class CertificatesCheck extends NamedCheck {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return readsOf(scope);
+        return Lists.concat(readsOf(scope), StaleProcesses.reads(scope));
     }
 
     @Override
     public List<Finding> findings(Fleet fleet) {
         var findings = new ArrayList<Symptom>();
         for (var host : fleet.answering(fleet.cluster().hosts())) {
+            stale(host, fleet).ifPresent(findings::add);
             for (var path : paths(host, fleet.cluster())) {
                 var pem = fleet.seen(host).get(new Read.Certificates(path));
                 if (!pem.isEmpty()) {
@@ -117,6 +123,15 @@ public final class CertificatesCheck extends NamedCheck {
             }
         }
         return Symptom.findings(findings);
+    }
+
+    private Optional<Symptom> stale(Host host, Fleet fleet) {
+        var stale = StaleProcesses.of(fleet.seen(host));
+        var severity = stale.rejected().isEmpty() ? Severity.WARNING : Severity.ERROR;
+        var help = Help.of("to restart the control plane, ", Remedy.RENEW.run());
+        return stale.what()
+                .map(what -> new Symptom(Reported.finding(fleet, severity, ID, host.name(), what, help))
+                        .root(Rank.CERTIFICATE));
     }
 
     private Optional<Symptom> find(Host host, String path, String pem, Fleet fleet) {
@@ -137,27 +152,26 @@ public final class CertificatesCheck extends NamedCheck {
         }
         var renewed = ended && isRenewedByApply(path, fleet.cluster());
         return Optional.of(new Symptom(
-                new Finding(
+                Reported.finding(
+                        fleet,
                         ended ? Severity.ERROR : Severity.WARNING,
                         id(),
                         host.name(),
                         "the certificate in " + path + (ended ? " expired at " : " expires at ") + life.end(),
                         renewed
                                 ? renewal(fleet.cluster())
-                                        + ". kha renews expired certificates over SSH, and needs no running API for that"
+                                        .and(". kha renews expired certificates over SSH, and needs no running API for that")
                                 : remedy(host, path, fleet.cluster())
-                                        + (isEtcds(path)
-                                                        && !fleet.cluster().etcdMembers().stream()
-                                                                .allMatch(fleet::answers)
+                                        .and(isEtcds(path) && !fleet.cluster().etcdMembers().stream().allMatch(fleet::answers)
                                                 ? ". While an etcd member does not answer, an apply postpones the renewal as long as it can"
                                                 : "")),
                 renewed ? Sign.EXPIRED : Sign.NONE));
     }
 
-    static String renewal(Cluster cluster) {
+    static Help renewal(Cluster cluster) {
         return cluster.binaries().isPresent() || Release.of(cluster).isMaintained()
-                ? Remedy.RENEW.applied(cluster)
-                : "apply a plan";
+                ? Remedy.RENEW.run()
+                : APPLY;
     }
 
     private static Duration soon(Lifetime life) {
@@ -186,44 +200,48 @@ public final class CertificatesCheck extends NamedCheck {
         return path.startsWith(PkiFiles.ETCD_FOLDER + "/") || path.equals(ETCD_CLIENT);
     }
 
-    private static String remedy(Host host, String path, Cluster cluster) {
+    private static Help remedy(Host host, String path, Cluster cluster) {
         if (isExisting(path, cluster)) {
-            return "get new credentials from etcd's owner, give them to " + Remedy.EXISTING_ETCD.in(cluster)
-                    + ", and apply a plan";
+            return Help.of("get new credentials from etcd's owner, give them to ", Remedy.EXISTING_ETCD, ", and ", APPLY);
         }
         if (AUTHORITIES.contains(path)) {
-            return "replace this CA before it expires, with the three stages of "
-                    + Remedy.ROTATE.in(cluster)
-                    + ". Every certificate that the CA signed becomes invalid when the CA expires";
+            return Help.of(
+                    "replace this CA before it expires, with the three stages of ",
+                    Remedy.ROTATE,
+                    ". Every certificate that the CA signed becomes invalid when the CA expires");
         }
         if (OutsideAuthority.outside(cluster)) {
-            return OutsideAuthority.REMEDY + ". Then apply a plan";
+            return Help.manual(OutsideAuthority.REMEDY).and(". Then ", APPLY);
         }
         if (cluster.binaries().isPresent()
                 || isEtcds(path)
                 || path.equals(KubeletServing.FILE)
                 || (MASTER.contains(path) && Release.of(cluster).isMaintained())) {
-            return renewal(cluster) + ". kha renews the certificate when less than "
-                    + cluster.pki().renewBefore().toDays() + " days are left";
+            return renewal(cluster) .and(". kha renews the certificate when less than " + cluster.pki().renewBefore().toDays() + " days are left");
         }
         var file = path.substring(path.lastIndexOf('/') + 1);
         var renew = Release.of(cluster).renewCertificate();
         if (renew.isEmpty()) {
             return cluster.masters().contains(host)
-                    ? "on the host remove this file" + (file.endsWith(".crt") ? " and its key" : "") + ", run `"
-                            + String.join(" ", KubeadmRun.INIT.again(cluster)) + "`, which makes a new one"
-                            + restart(file) + ". Then apply a plan"
-                    : "remove this file on the host and apply a plan: the host joins with a new certificate";
+                    ? Help.of(
+                            Help.manual("on the host remove this file" + (file.endsWith(".crt") ? " and its key" : "")),
+                            ", run ",
+                            Help.command(host, String.join(" ", KubeadmRun.INIT.again(cluster))),
+                            Help.manual(", which makes a new one" + restart(file)),
+                            ". Then ",
+                            APPLY)
+                    : Help.manual("remove this file on the host and ").and(APPLY, ": the host joins with a new certificate");
         }
         if (path.equals(KUBELET) || path.equals(KUBELET_CONF)) {
-            return "read in `journalctl -u kubelet` on the host why the kubelet does not renew it. If the certificate has expired, "
-                    + (Release.of(cluster).isMaintained()
-                            ? "apply a plan. kha gives the kubelet a new one"
+            return Help.of("read in `journalctl -u kubelet` on the host why the kubelet does not renew it")
+                    .orAfter(". ", "If the certificate has expired, ", Release.of(cluster).isMaintained()
+                            ? APPLY.and(". kha gives the kubelet a new one")
                             : "make a new " + KUBELET_CONF
                                     + " on a master with `kubeadm alpha kubeconfig user --org system:nodes --client-name system:node:"
                                     + host.name() + "`, copy it to the host and restart the kubelet");
         }
-        return "run `" + renew + " " + file.replaceAll("\\.crt$", "") + "` on the host" + restart(file);
+        var command = Help.command(host, renew + " " + file.replaceAll("\\.crt$", ""));
+        return Help.of("run ", command, " on the host", Help.manual(restart(file)).when(!restart(file).isEmpty()));
     }
 
     /** The restart that makes a component read its new certificate. */

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
@@ -45,14 +46,18 @@ public final class ExpiredCertificates {
         var others = symptoms.stream()
                 .filter(symptom -> !symptom.is(Sign.EXPIRED))
                 .map(symptom -> mayCause(symptom)
-                        ? symptom.worded(
-                                symptom.finding().what(),
-                                "the cause may be the expired certificates that " + CertificatesCheck.ID + " reports: "
-                                        + CertificatesCheck.renewal(cluster) + " first, then verify again")
+                        ? symptom.helped(
+                                Help.of(
+                                        "the cause may be the expired certificates that " + CertificatesCheck.ID + " reports: ",
+                                        CertificatesCheck.renewal(cluster),
+                                        " first, then verify again"),
+                                cluster.wording())
                         : symptom);
         var what = expired.size() == 1 ? expired.get(0).what() : expired.size() + " certificates have expired";
+        var first = symptoms.stream().filter(it -> it.is(Sign.EXPIRED)).findFirst().orElseThrow();
         var root = new Symptom(merged(), Sign.EXPIRED)
-                .root(Rank.CERTIFICATE, hosts, what, CertificatesCheck.renewal(cluster));
+                .helped(Help.of(first.diagnostic()), cluster.wording())
+                .root(Rank.CERTIFICATE, hosts, what, CertificatesCheck.renewal(cluster).text(cluster.wording()));
         return Stream.concat(Stream.of(root), others).toList();
     }
 

@@ -14,6 +14,7 @@ import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
@@ -90,6 +91,12 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         reads.addAll(Pending.MANIFESTS);
         if (!unrepaired.equals(Unrepaired.NONE)) {
             reads.add(NodeFilesWhole.FILES);
+            reads.addAll(StaleProcesses.reads(scope));
+            // For the plan's reviews.
+            reads.addAll(Apiservers.states(scope.host(), scope.cluster()));
+            if (scope.cluster().masters().contains(scope.host())) {
+                reads.add(DiskFault.read(scope.host(), scope.cluster()));
+            }
         }
         return reads;
     }
@@ -103,7 +110,10 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         var due = fleet.now().plus(Collections.min(List.of(cluster.pki().renewBefore(), EARLIEST)));
         var end = end(seen, cluster).filter(due::isAfter);
         var reason = UNFINISHED.or(
-                seen, end.map(time -> "a certificate expires on " + LocalDate.ofInstant(time, ZoneOffset.UTC)));
+                seen, end.map(time -> "a certificate expires on " + LocalDate.ofInstant(time, ZoneOffset.UTC)))
+                .or(() -> unrepaired.equals(Unrepaired.NONE) // only a renewal restarts for a file's time
+                        ? Optional.empty()
+                        : StaleProcesses.of(PlannedFleet.advisory(fleet).seen(seen.host())).what());
         if (reason.isEmpty()) {
             return Decision.satisfied();
         }

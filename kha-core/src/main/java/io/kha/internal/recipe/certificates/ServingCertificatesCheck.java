@@ -5,6 +5,8 @@ import io.kha.internal.model.KubeletServing;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -16,7 +18,7 @@ import java.util.List;
 
 /** Checks that each kubelet of kubeadm has the right serving certificate and is set to use it, and that the apiservers check it. */
 public final class ServingCertificatesCheck extends NamedCheck {
-    private static final String REMEDY = "apply a plan";
+    private static final Help REMEDY = Remedy.APPLY.as("apply a plan");
 
     public ServingCertificatesCheck() {
         super("pki/kubelets", ServingCertificate::nodes);
@@ -38,12 +40,14 @@ public final class ServingCertificatesCheck extends NamedCheck {
             }
             if (ServingCertificate.isUnused(node, fleet)) {
                 findings.add(error(
+                        fleet,
                         node.name(),
                         "the kubelet is not set to serve with the certificate in " + KubeletServing.FILE,
                         REMEDY));
             } else {
                 ServingCertificate.reasonToRenew(seen, fleet, Duration.ZERO)
                         .map(reason -> error(
+                                fleet,
                                 node.name(),
                                 "the kubelet cannot serve with " + KubeletServing.FILE + ": " + reason,
                                 REMEDY))
@@ -54,12 +58,14 @@ public final class ServingCertificatesCheck extends NamedCheck {
             }
             if (seen.get(ServingCertificate.UNREAD.read()).exists()) {
                 findings.add(warning(
+                        fleet,
                         node.name(),
                         "the kubelet has not restarted since its serving certificate was renewed",
                         REMEDY));
             }
             if (ServingCertificate.isUnchecked(node, fleet)) {
                 findings.add(error(
+                        fleet,
                         node.name(),
                         "the apiserver lacks --" + KubeletServing.FLAG
                                 + ", so it does not check the kubelets' certificates",

@@ -12,6 +12,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -63,12 +64,13 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
         }
         var list = member.membership(seen);
         if (!list.known()) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     seen.host().name(),
                     "hosts are to join or leave, but etcd does not return its member list",
                     SurvivingMembers.remedy(fleet));
         }
-        var refusal = list.joinRefusal(cluster);
+        var refusal = list.joinRefusal(fleet);
         if (!bare.isEmpty() && refusal.isPresent()) {
             return refusal.get();
         }

@@ -8,7 +8,9 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,10 +38,11 @@ public final class EtcdAlarms {
         }
     }
 
-    public List<Finding> findings(String check) {
+    public List<Finding> findings(String check, Fleet fleet) {
         var findings = new ArrayList<Finding>();
         if (!full.isEmpty()) {
-            findings.add(new Finding(
+            findings.add(Reported.finding(
+                    fleet,
                     Severity.ERROR,
                     check,
                     "",
@@ -48,24 +51,25 @@ public final class EtcdAlarms {
                     EtcdInstructions.FULL));
         }
         for (var id : corrupt) {
-            findings.add(new Finding(
+            findings.add(Reported.finding(
+                    fleet,
                     Severity.ERROR,
                     check,
                     members.containsKey(id) ? members.get(id).host().name() : "",
                     "the data of etcd member " + names(List.of(id)) + " differ from the other members (alarm CORRUPT)",
-                    "take a snapshot of a member without this alarm. Then replace this member: " + replaced(id)));
+                    Help.manual("take a snapshot of a member without this alarm").and(". Then replace this member: ", replaced(id))));
         }
         return findings;
     }
 
-    private String replaced(String id) {
+    private Help replaced(String id) {
         var gone = members.get(id);
         var other = members.entrySet().stream()
                 .filter(member -> !corrupt.contains(member.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst();
         return gone == null || other.isEmpty()
-                ? "see \"Data corruption\" at etcd.io/docs"
+                ? Help.of("see \"Data corruption\" at etcd.io/docs")
                 : new EtcdInstructions(gone).replacement();
     }
 

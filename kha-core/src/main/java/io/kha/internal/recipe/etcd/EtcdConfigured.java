@@ -10,9 +10,11 @@ import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.RaftSnapshot;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -53,7 +55,7 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
         }
         member.requireMemberList(seen);
         var waits = afterRemovals(seen, fleet);
-        return member.strangers(seen)
+        return member.strangers(seen, fleet)
                 .filter(any -> waits.isEmpty())
                 .or(() -> member.addressChange(seen))
                 .or(() -> FullEtcd.quotaRefusal(seen, fleet))
@@ -78,9 +80,10 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
         if (leaving.isEmpty() || !list.forgotten(cluster).isEmpty() || holdsUpRemovals(list, fleet)) {
             return Optional.empty();
         }
-        return Optional.of(Decision.postponed(
+        return Optional.of(Reported.postponed(
+                fleet,
                 "an etcd member cannot restart until these hosts have left: " + leaving,
-                "then apply " + Remedy.NEW_PLAN.in(cluster)));
+                Help.of("then apply ", Remedy.NEW_PLAN)));
     }
 
     /** An upgrade waits for this step, joins for the upgrade, and removals for joins. Only a new member removes dead ones earlier. */

@@ -3,12 +3,15 @@ package io.kha.internal.recipe.etcd;
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ResetScope;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -66,22 +69,25 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
         // A member that the definition does not match may be this one, so no reset is advised yet.
         return Optional.of(
                 list.forgotten(cluster).isEmpty()
-                        ? new Decision.Refused(
+                        ? Reported.refused(
+                                fleet,
                                 name,
                                 what + ": an interrupted apply has removed it, or a restore left it out",
-                                "after a restore, first save the host's data if you may need it, by giving its name to "
-                                        + Remedy.BACKUP_FROM_ANY.in(fleet)
-                                        + ". Then let the host leave, which resets it: apply a definition that has it only in "
-                                        + Remedy.LEAVING.in(fleet) + ". After that, add it again")
-                        : new Decision.Refused(
+                                Help.of(
+                                        "after a restore, first save the host's data if you may need it, by giving its name to ",
+                                        Remedy.BACKUP_FROM_ANY.mention(),
+                                        ". Then let the host leave, which resets it: apply a definition that has it only in ",
+                                        Remedy.LEAVING.on(name),
+                                        Remedy.APPLY.as(""),
+                                        ". After that, add it again"))
+                        : Reported.refused(
+                                fleet,
                                 name,
                                 what + ", and has members that are not in the definition: "
                                         + String.join(", ", list.forgotten(cluster)),
-                                "if an apply was interrupted, apply its definition again. If one of these members is this host, give it its former name and address again. Otherwise, "
-                                        + list.wayOut(
-                                                cluster,
-                                                "add them to the definition, or name them in "
-                                                        + Remedy.LEAVING.in(fleet))));
+                                Help.of("if an apply was interrupted, apply its definition again")
+                                        .orAfter(". ", "If one of these members is this host, give it its former name and address again")
+                                        .orAfter(". ", "Otherwise, ", list.wayOut(cluster, EtcdInstructions.addOrLeave(list.forgotten(cluster))))));
     }
 
     /** The restored data would lie under the mount point, and the next boot would bring the old data back. */

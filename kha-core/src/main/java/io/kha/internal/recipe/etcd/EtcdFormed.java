@@ -6,6 +6,8 @@ import io.kha.internal.recipe.etcdmember.EtcdImage;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
@@ -107,10 +109,15 @@ public final class EtcdFormed extends NamedStep {
                 || member.mayServe(seen)) {
             return Decision.satisfied();
         }
-        return Decision.refused(
+        return Reported.refused(
+                fleet,
                 seen.host().name(),
                 "etcd was first started with other members or addresses, still waits for these, and has no quorum",
-                "restore these addresses; or, if this etcd never had a quorum and so holds no data, run `"
-                        + member.stopping() + "; rm -rf " + member.data() + "` on every member, then plan again");
+                Help.of("restore these addresses")
+                        .or(
+                                "or, if this etcd never had a quorum and so holds no data, run ",
+                                Help.command(fleet.cluster().etcdMembers(), member.stopping() + "; rm -rf " + member.data()),
+                                " on every member, then ",
+                                Remedy.RETRY));
     }
 }

@@ -99,7 +99,7 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
                 .filter(m -> !m.equals(host) && !waiting.contains(m))
                 .toList();
         var list = membership(voters, fleet);
-        var refusal = list.joinRefusal(cluster);
+        var refusal = list.joinRefusal(fleet);
         if (refusal.isPresent()) {
             return refusal.get();
         }

@@ -66,6 +66,6 @@ public final class EtcdMovedToUnit extends NamedStep implements MaintenanceStep,
         ops.addAll(NeededOps.containerRemoved(EtcdContainer.NAME));
         ops.addAll(member.start(seen));
         ops.add(member.awaitHealthy());
-        return member.strangers(seen).orElse(Decision.change("the member is a Docker container", ops));
+        return member.strangers(seen, fleet).orElse(Decision.change("the member is a Docker container", ops));
     }
 }

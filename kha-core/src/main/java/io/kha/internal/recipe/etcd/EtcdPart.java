@@ -10,9 +10,11 @@ import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.AsksFurther;
 import io.kha.internal.step.HealthPart;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -48,20 +50,29 @@ public final class EtcdPart implements StatusPart, AsksFurther {
     public Map<Host, List<Read<?>>> furtherReads(Fleet fleet) {
         var wanted = new LinkedHashMap<Host, List<Read<?>>>();
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
-            wanted.put(host, List.copyOf(ofStrangers(host, fleet).values()));
+            wanted.put(host, List.copyOf(ofUnread(host, fleet).values()));
         }
         if (noneHasData(fleet)) {
-            var marks = List.<Read<?>>of(Read.file(Notes.ETCD_FORMED), Roles.KUBELET, Roles.ADMIN);
+            var marks = Lists.<Read<?>>with(Roles.reads(), Read.file(Notes.ETCD_FORMED), Read.text(Notes.CLUSTER), Roles.ADMIN);
             fleet.answering(fleet.cluster().hosts()).forEach(host -> wanted.put(host, marks));
         }
         wanted.values().removeIf(List::isEmpty);
         return wanted;
     }
 
-    /** kha does not log in to a voter that the definition lacks, so the first healthy member asks it. */
-    static Map<String, Read.Command> ofStrangers(Host host, Fleet fleet) {
-        var reads = EtcdHealth.ofStrangers(EtcdMember.of(host, fleet), fleet.seen(host));
+    /**
+     * The first healthy member asks the voters whose hosts kha cannot read: those that the definition lacks, those that refuse the login,
+     * and silent ones if its quorum proves that some of them work. Asking a dead one takes seconds.
+     */
+    static Map<String, Read.Command> ofUnread(Host host, Fleet fleet) {
         var members = fleet.cluster().etcdMembers();
+        var away = Repairs.away(members, fleet);
+        var asked = away.stream()
+                .filter(it -> PlannedFleet.refuses(fleet, it) || 2 * away.size() >= members.size())
+                .filter(it -> !fleet.cluster().outForRepair().contains(it))
+                .map(Host::name)
+                .toList();
+        var reads = EtcdHealth.ofOthers(EtcdMember.of(host, fleet), fleet.seen(host), asked);
         return reads.isEmpty() || EtcdMember.healthyAmong(members, fleet).indexOf(host) == 0 ? reads : Map.of();
     }
 
@@ -76,12 +87,15 @@ public final class EtcdPart implements StatusPart, AsksFurther {
         answer.corrupt().forEach(id -> status.member(name(id, all, fleet)).alarm("CORRUPT"));
         var own = status.member(seen.host().name());
         if (!answer.member().isEmpty()) {
+            // A stalled member still names the leader that it last knew, which may be itself.
+            boolean current = member.healthy(seen)
+                    || EtcdMember.healthyAmong(fleet.cluster().etcdMembers(), fleet).isEmpty();
             own.version(answer.version())
                     .size(answer.size())
-                    .leader(answer.leader().equals(answer.member()));
+                    .leader(current && answer.leader().equals(answer.member()));
             if (answer.leader().isEmpty()) {
                 status.nobodyLeads(Leader.ETCD, "the members that answer have no quorum");
-            } else {
+            } else if (current) {
                 var leader = name(answer.leader(), all, fleet);
                 status.leads(Leader.ETCD, leader, null).member(leader).leader(true);
             }
@@ -92,7 +106,7 @@ public final class EtcdPart implements StatusPart, AsksFurther {
         if (member.healthy(seen) || !member.mayServe(seen)) {
             own.healthy(member.healthy(seen));
         }
-        ofStrangers(seen.host(), fleet).forEach((name, read) -> {
+        ofUnread(seen.host(), fleet).forEach((name, read) -> {
             if (seen.get(read).exit() != CommandAnswer.NO_TIME) {
                 status.member(name).healthy(seen.get(read).ok());
             }

@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
 import io.kha.Host;
-import io.kha.Problem;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Notes;
@@ -18,6 +17,7 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -69,9 +69,12 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep, Revi
                 .toList();
         return lost.size() < survivors.size() + whole.size()
                 ? Decision.satisfied()
-                : Decision.refused(
+                : Reported.refused(
+                        fleet,
                         "etcd",
-                        "etcd has no quorum, so the API is down: the members " + lost
+                        SurvivingMembers.readFirst(fleet).isPresent()
+                                ? "no etcd member that kha could read has a quorum"
+                                : "etcd has no quorum, so the API is down: the members " + lost
                                 + " do not answer or have no data. Without a quorum, no member can be removed or added",
                         SurvivingMembers.recovery(fleet));
     }
@@ -81,10 +84,11 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep, Revi
     public Review review() {
         return new Review(Topic.ROOT_CAUSE, plan -> StartFault.ofMembers(plan.fleet()).entrySet().stream()
                 .filter(it -> it.getKey().cure() != StartFault.Cure.APPLY)
-                .map(it -> Problem.warning(
+                .map(it -> Reported.warning(
+                        plan.fleet(),
                         RootCauses.IN_PLAN,
                         String.join(", ", it.getValue()) + ": " + it.getKey().what(),
-                        it.getKey().byHand() + ", unless this plan repairs it"))
+                        it.getKey().byHand(it.getValue()).and(", unless this plan repairs it")))
                 .toList());
     }
 

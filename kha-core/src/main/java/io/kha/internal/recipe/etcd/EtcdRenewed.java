@@ -57,7 +57,7 @@ public final class EtcdRenewed extends NamedStep {
                 .silentOwner(fleet)
                 .or(() -> member.membership(seen).forgotten(fleet.cluster()).isEmpty()
                         ? Optional.empty()
-                        : member.strangers(seen))
+                        : member.strangers(seen, fleet))
                 .or(() ->
                         absent.isEmpty() ? Optional.empty() : Optional.of(absentRefusal(seen.host(), reason, absent)));
         if (refusal.isPresent()) {

@@ -5,6 +5,7 @@ import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
@@ -35,10 +36,11 @@ public final class EtcdServersCheck extends NamedCheck implements NeedsControlPl
             missing.removeAll(servers);
             if (!missing.isEmpty()) {
                 findings.add(error(
+                        fleet,
                         master.name(),
                         "the apiserver does not know the etcd members at " + String.join(", ", missing)
                                 + ", so it fails if the other members fail",
-                        "apply a plan, which updates the apiservers one at a time"));
+                        Remedy.APPLY.as("apply a plan, which updates the apiservers one at a time")));
             }
         }
         return Symptom.differences(findings);

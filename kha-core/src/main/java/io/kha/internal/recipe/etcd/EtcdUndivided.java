@@ -3,8 +3,10 @@ package io.kha.internal.recipe.etcd;
 import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -67,11 +69,11 @@ public final class EtcdUndivided extends FixedReadsStep {
     }
 
     private static Decision.Refused refused(Fleet fleet, String how) {
-        return new Decision.Refused(
+        return Reported.refused(
+                fleet,
                 "etcd",
                 "the members belong to different etcd clusters, each with separate data: " + how,
-                "decide which data to keep. After a restore, keep the data of the hosts that took part in it. If you may need the other data, save it by giving a member's name to "
-                        + Remedy.BACKUP_FROM_ANY.in(fleet) + ". Then name the other hosts in "
-                        + Remedy.LEAVING.in(fleet) + ", apply that, and add them again");
+                Help.manual("decide which data to keep. After a restore, keep the data of the hosts that took part in it. If you may need the other data, save it by giving a member's name to ")
+                        .and(Remedy.BACKUP_FROM_ANY.mention(), ". Then name the other hosts in ", Remedy.LEAVING, Remedy.APPLY.as(", apply that, and add them again")));
     }
 }

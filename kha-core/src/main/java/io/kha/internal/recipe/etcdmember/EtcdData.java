@@ -4,8 +4,10 @@ import io.kha.Cluster;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.ClusterIdentity;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.Words;
+import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -65,26 +67,30 @@ public final class EtcdData {
             return Optional.of(missing(seen, fleet));
         }
         if (lacksIdentity(seen, cluster)) {
-            return Optional.of(new Decision.Refused(
+            return Optional.of(Reported.refused(
+                    fleet,
                     seen.host().name(),
                     "the etcd data in " + folder
                             + " lacks the cluster's identity, so it is not the data that the member had, and may be empty",
-                    "if a disk belongs there, mount it and restart the host. If you put this data there yourself, run `cp "
-                            + ClusterIdentity.FILE.path() + " "
-                            + Words.quote(List.of(identity(cluster).path())) + "`. If the data is lost, "
-                            + afterLoss(seen, fleet)));
+                    Help.of("if a disk belongs there, mount it and restart the host")
+                            .orAfter(
+                                    ". ",
+                                    "If you put this data there yourself, run ",
+                                    Help.command(seen.host(), "cp " + ClusterIdentity.FILE.path() + " " + Words.quote(List.of(identity(cluster).path()))))
+                            .orAfter(". ", "If the data is lost, ", afterLoss(seen, fleet))));
         }
         return foreign(seen, cluster);
     }
 
     public static Decision.Refused missing(Seen seen, Fleet fleet) {
         var folder = fleet.cluster().etcd().dataDir();
-        return new Decision.Refused(
+        return Reported.refused(
+                fleet,
                 seen.host().name(),
                 "the host has no etcd data in " + folder
                         + ", although it had data before, so its member does not start",
-                "if a disk belongs there, mount it. The member then starts by itself. Check too that the definition has the right dataDir. If the data is lost, "
-                        + afterLoss(seen, fleet));
+                Help.of("if a disk belongs there, mount it. The member then starts by itself. Check too that the definition has the right dataDir")
+                        .orAfter(". ", "If the data is lost, ", afterLoss(seen, fleet)));
     }
 
     /** Refuses the data of another cluster, as on a disk that was attached to the wrong host. */
@@ -102,22 +108,20 @@ public final class EtcdData {
     }
 
     /** Advises to delete anything only where enough other members have shown that they have the data. */
-    private static String afterLoss(Seen seen, Fleet fleet) {
+    private static Help afterLoss(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var others = cluster.etcdMembers().stream()
                 .filter(host ->
                         !host.equals(seen.host()) && (!fleet.answers(host) || isWhole(fleet.seen(host), cluster)))
                 .toList();
         if (others.isEmpty()) {
-            return "restore a backup with " + Remedy.RESTORE.in(fleet) + ". " + Remedy.SNAPSHOTS.in(fleet)
-                    + " lists the snapshots on the masters. Without a backup or snapshot, you can only build a new cluster, after "
-                    + Remedy.RESET.in(fleet);
+            return Help.of("restore a backup with ", Remedy.RESTORE, ". ", Remedy.SNAPSHOTS.mention(), " lists the snapshots on the masters")
+                    .orAfter(". ", "Without a backup or snapshot, you can only build a new cluster, after ", Remedy.RESET);
         }
         return EtcdMember.healthyAmong(others, fleet).size()
                         > cluster.etcdMembers().size() / 2
-                ? "the other members have a copy: "
-                        + new EtcdInstructions(EtcdMember.of(seen.host(), fleet)).replacement()
-                : "etcd has no quorum: " + SurvivingMembers.remedy(fleet);
+                ? Help.of("the other members have a copy: ", new EtcdInstructions(EtcdMember.of(seen.host(), fleet)).replacement())
+                : Help.of("etcd has no quorum: ", SurvivingMembers.remedy(fleet));
     }
 
     static boolean isWhole(Seen seen, Cluster cluster) {

@@ -47,21 +47,27 @@ public final class EtcdHealth {
                 Duration.ofSeconds(1));
     }
 
-    /** Asks from a member's host whether each voter that the definition lacks is healthy, by the voter's name. */
-    public static Map<String, Read.Command> ofStrangers(EtcdMember asking, Seen seen) {
-        var strangers = asking.membership(seen).strangers();
+    /** Asks from a member's host whether voters are healthy, by their names: those that the definition lacks, and those of these hosts. */
+    public static Map<String, Read.Command> ofOthers(EtcdMember asking, Seen seen, List<String> hosts) {
+        var list = asking.membership(seen);
         var etcdctl = Etcdctl.of(asking.cluster(), asking.inventory());
         var reads = new TreeMap<String, Read.Command>();
         for (var member :
                 JsonTrees.orMissing(seen.get(asking.membersRead()).out()).path("members")) {
-            var name = strangers.get(EtcdMembership.id(member));
+            var name = list.members().getOrDefault(member.path("ID").asText(), "");
+            boolean asked = list.strangers().containsKey(EtcdMembership.id(member)) || (hosts.contains(name) && list.votes(name));
             var url = member.path("clientURLs").path(0).asText();
-            if (name != null && !url.isEmpty()) {
+            if (asked && !url.isEmpty()) {
                 var argv = of(etcdctl.command(url, "endpoint", "health"));
                 reads.put(name, Read.passing(argv.toArray(String[]::new)));
             }
         }
         return reads;
+    }
+
+    /** Whether the script {@code etcd-pod} has found no process to ask. */
+    static boolean hasNoPod(CommandAnswer health) {
+        return health.err().contains("the static pod of etcd does not run");
     }
 
     /** Whether etcd reports members with different data. */

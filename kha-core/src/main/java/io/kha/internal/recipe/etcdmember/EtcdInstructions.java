@@ -1,42 +1,50 @@
 package io.kha.internal.recipe.etcdmember;
 
-import io.kha.Cluster;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.shell.Words;
+import java.util.Collection;
 import java.util.List;
 
 /** Instructions for operators: the commands for repairs that kha does not do. */
 public record EtcdInstructions(EtcdMember member) {
 
     /** What to do about a database that has reached its quota. */
-    public static final String FULL =
-            "apply a plan, which compacts etcd, defragments one member at a time, and disarms the alarm. If the data is still too large, the apply suggests a larger quota";
+    public static final Help FULL = Remedy.APPLY.as(
+            "apply a plan, which compacts etcd, defragments one member at a time, and disarms the alarm. If the data is still too large, the apply suggests a larger quota");
 
     /** Has kha replace this member by an empty one, which gets its data from the others. */
-    public String replacement() {
-        if (member.cluster().etcd().isStacked()) {
-            return "on " + member.host() + " run `"
-                    + Release.of(member.cluster()).reset() + "; rm -rf "
-                    + Words.quote(List.of(member.data())) + " " + Notes.ETCD_FORMED
-                    + "`, and apply a plan: the master joins again";
-        }
-        return "on " + member.host() + " run `" + member.stopping() + "; rm -rf " + member.data() + " "
-                + EtcdUnit.ENVIRONMENT + " " + Notes.ETCD_FORMED
-                + "`, and apply a plan: the member joins again";
+    public Help replacement() {
+        boolean stacked = member.cluster().etcd().isStacked();
+        var wipe = stacked
+                ? Release.of(member.cluster()).reset() + "; rm -rf " + Words.quote(List.of(member.data()))
+                : member.stopping() + "; rm -rf " + member.data() + " " + EtcdUnit.ENVIRONMENT;
+        return Help.of(
+                "on " + member.host() + " run ",
+                Help.command(member.host(), wipe + " " + Notes.ETCD_FORMED),
+                Remedy.APPLY.as(", and apply a plan: the " + (stacked ? "master" : "member") + " joins again"));
     }
 
     /** What to do about members that the definition does not have. */
-    public static String strangers(Cluster cluster) {
-        return "add them to the definition; or name them in " + Remedy.LEAVING.in(cluster)
-                + ", and apply that before other changes of etcd";
+    public static Help strangers(Collection<String> names) {
+        return Help.of("add them to the definition")
+                .or("or name them in ", Remedy.LEAVING.on(names), Remedy.APPLY.as(", and apply that before other changes of etcd"));
     }
 
-    /** What to do about a host that the definition keeps, but without a role that it has in the cluster. */
-    public static String otherRole(Cluster cluster) {
-        return "keep the role, because a host cannot give up only one of its roles; or first apply a definition that has the host only in "
-                + Remedy.LEAVING.in(cluster) + ", and then add it again";
+    public static Help addOrLeave(Collection<String> names) {
+        return Help.of("add them to the definition").orAfter(", ", "or name them in ", Remedy.LEAVING.on(names));
+    }
+
+    /** What to do about hosts that the definition keeps, but without a role that they have in the cluster. */
+    public static Help otherRole(Collection<?> hosts) {
+        return Help.of("keep the role, because a host cannot give up only one of its roles")
+                .or(
+                        "or first apply a definition that has the host only in ",
+                        Remedy.LEAVING.on(hosts),
+                        Remedy.APPLY.as(""),
+                        Help.manual(", and then add it again"));
     }
 }

@@ -10,11 +10,13 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Machine;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
+import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -288,22 +290,23 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
      * Refuses to touch a member while etcd has members that are not in the definition. Their state is unknown, and they count for the
      * quorum.
      */
-    public Optional<Decision> strangers(Seen seen) {
+    public Optional<Decision> strangers(Seen seen, Fleet fleet) {
         var strangers = membership(seen).strangers();
         if (!strangers.isEmpty() && membership(seen).forgotten(cluster).isEmpty()) {
-            return Optional.of(Decision.refused(
+            return Optional.of(Reported.refused(
+                    fleet,
                     "etcd",
                     "an etcd member cannot restart until these hosts have left: " + strangers.values(),
-                    "apply " + Remedy.NEW_PLAN.in(cluster)
-                            + " with only the hosts changed, and make other edits afterwards"));
+                    Help.of(Help.manual(""), "apply ", Remedy.NEW_PLAN, " with only the hosts changed, and make other edits afterwards")));
         }
         return strangers.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Decision.refused(
+                : Optional.of(Reported.refused(
+                        fleet,
                         host.name(),
                         "etcd has members that are not in the definition: " + strangers.values()
                                 + ". They count for the quorum, which this change could break",
-                        membership(seen).wayOut(cluster, EtcdInstructions.strangers(cluster))));
+                        membership(seen).wayOut(cluster, EtcdInstructions.strangers(strangers.values()))));
     }
 
     /** Refuses to restart a member with another address or port, because etcd keeps the URLs that the member was added with. */

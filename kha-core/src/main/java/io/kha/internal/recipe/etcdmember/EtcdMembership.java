@@ -3,11 +3,14 @@ package io.kha.internal.recipe.etcdmember;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.step.Reported;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
 import io.kha.transport.CommandAnswer;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -85,6 +88,11 @@ public record EtcdMembership(
         return !known || peers.containsKey(peer(host, cluster));
     }
 
+    /** Whether the list has a voting member of the host with this name. */
+    public boolean votes(String name) {
+        return members.entrySet().stream().anyMatch(it -> it.getValue().equals(name) && !learners.contains(it.getKey()));
+    }
+
     /** A peer URL of each member that votes. */
     public List<String> voters() {
         return Lists.grouped(peers.keySet().stream().sorted().toList(), url -> peers.getOrDefault(url, ""))
@@ -103,20 +111,23 @@ public record EtcdMembership(
     }
 
     /** What to do about the strangers. The definition cannot have a host and name it as leaving, so one that only lost this role needs two applies. */
-    public String wayOut(Cluster cluster, String usual) {
+    public Help wayOut(Cluster cluster, Help usual) {
         var stays = cluster.hosts().stream()
-                .anyMatch(host -> strangers.containsKey(peers.getOrDefault(peer(host, cluster), "")));
-        return stays ? EtcdInstructions.otherRole(cluster) : usual;
+                .filter(host -> strangers.containsKey(peers.getOrDefault(peer(host, cluster), "")))
+                .toList();
+        return stays.isEmpty() ? usual : EtcdInstructions.otherRole(stays);
     }
 
     /** Refuses to add a member beside members that the definition has forgotten. etcd takes one learner at a time. */
-    public Optional<Decision> joinRefusal(Cluster cluster) {
+    public Optional<Decision> joinRefusal(Fleet fleet) {
+        var cluster = fleet.cluster();
         if (!forgotten(cluster).isEmpty()) {
-            return Optional.of(Decision.refused(
+            return Optional.of(Reported.refused(
+                    fleet,
                     "etcd",
                     "an etcd member is to be added, but etcd has members that are not in the definition: "
                             + String.join(", ", forgotten(cluster)),
-                    wayOut(cluster, "add them to the definition, or name them in " + Remedy.LEAVING.in(cluster))));
+                    wayOut(cluster, EtcdInstructions.addOrLeave(forgotten(cluster)))));
         }
         var named = Stream.concat(cluster.etcdMembers().stream(), cluster.leaving().stream())
                 .map(host -> peer(host, cluster))
@@ -129,12 +140,13 @@ public record EtcdMembership(
                                 .noneMatch(flag -> flag.endsWith("max-learners")))
                 .sorted()
                 .findFirst()
-                .map(url -> Decision.refused(
+                .map(url -> Reported.refused(
+                        fleet,
                         "etcd",
                         "an etcd member is to be added, but the join of " + url
                                 + " never finished, and etcd allows only one learner at a time",
-                        "name that host in " + Remedy.LEAVING.in(cluster)
-                                + ", which removes its learner; or define it as an etcd member again"));
+                        Help.of("name that host in ", Remedy.LEAVING.on(url.replaceAll("^.*//\\[?|]?:\\d+$", "")), ", which removes its learner")
+                                .or("or define it as an etcd member again")));
     }
 
     /** The peer URL of a member according to the definition. */

@@ -7,6 +7,9 @@ import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
+import io.kha.internal.recipe.state.DiskFault;
+import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.Brief.Rank;
@@ -30,7 +33,7 @@ import java.util.stream.Stream;
  *
  * @param byHand the way out that needs no plan
  */
-public record StartFault(Rank rank, String what, String byHand, Cure cure) {
+public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
     public static final String FREE_SPACE =
             "free space there. `du -xh DIRECTORY | sort -h | tail` shows what uses the space";
 
@@ -51,8 +54,13 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
     }
 
     /** What to do first. */
-    public String next(Cluster cluster) {
-        return cure == Cure.APPLY ? Remedy.APPLY.applied(cluster) : byHand;
+    public Help next(Object hosts) {
+        return cure == Cure.APPLY ? Remedy.APPLY.run() : byHand(hosts);
+    }
+
+    /** The way out for these hosts. That for certificates is an apply, whose hosts are the absent ones. */
+    public Help byHand(Object hosts) {
+        return rank == Rank.CERTIFICATE ? byHand : byHand.on(hosts);
     }
 
     public static List<Read<?>> nodeReads(Cluster cluster) {
@@ -73,7 +81,7 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
         return switch (seen.unit(unit).active()) {
             case "inactive" ->
                 Optional.of(new StartFault(
-                        rank, name + " is stopped", "run `systemctl start " + name + "` there", Cure.APPLY));
+                        rank, name + " is stopped", Help.of("run ", Help.command(List.of(), "systemctl start " + name), " there"), Cure.APPLY));
             case "activating", "failed" ->
                 Optional.of(new StartFault(
                         rank, name + " fails to start" + lastWords(seen, name), readLog(name), Cure.BY_HAND));
@@ -91,8 +99,8 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
         return new LastErrors(seen.host().name(), LOGGING, seen.get(LOGS).out());
     }
 
-    private static String readLog(String unit) {
-        return "run `journalctl -eu " + unit + "` there, and fix what it names";
+    private static Help readLog(String unit) {
+        return Help.manual("run `journalctl -eu " + unit + "` there, and fix what it names");
     }
 
     /** What {@link #ofMember} uses. */
@@ -150,15 +158,22 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
     private static Optional<StartFault> ofDisk(Seen seen, Cluster cluster) {
         var folder = cluster.etcd().dataDir();
         return new FreeSpace(folder).mib(seen) < WAL_MIB
-                ? Optional.of(new StartFault(Rank.DISK, "the disk of " + folder + " is full", FREE_SPACE, Cure.BY_HAND))
-                : Optional.empty();
+                ? Optional.of(new StartFault(Rank.DISK, "the disk of " + folder + " is full", Help.manual(FREE_SPACE), Cure.BY_HAND))
+                : DiskFault.of(seen, cluster).stream()
+                        .filter(DiskFault::stopsEtcd)
+                        .findFirst()
+                        .map(disk -> new StartFault(Rank.DISK, disk.what(), disk.help(), Cure.BY_HAND));
+    }
+
+    static Help renewal(Fleet fleet) {
+        return Help.of(
+                "apply the unchanged definition, which renews them; name dead hosts as absent: ",
+                Remedy.PLAN_ABSENT.of().on(Repairs.away(fleet.cluster().hosts(), fleet)));
     }
 
     private static Optional<StartFault> ofCertificate(Seen seen, Fleet fleet) {
-        var renew = "apply the unchanged definition, which renews them; name dead hosts as absent: "
-                + Remedy.PLAN_ABSENT.in(fleet);
         return Expiry.passed(Stream.of(SurvivingMembers.CERTIFICATE), seen, fleet)
-                .map(end -> new StartFault(Rank.CERTIFICATE, "etcd's certificates have expired", renew, Cure.APPLY));
+                .map(end -> new StartFault(Rank.CERTIFICATE, "etcd's certificates have expired", renewal(fleet), Cure.APPLY));
     }
 
     private static Optional<StartFault> ofStarter(Seen seen, Cluster cluster) {
@@ -170,12 +185,12 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
         }
         return seen.get(StackedEtcd.MANIFEST).exists()
                 ? Known.orEmpty(() -> ContainerdPlaced.damagedRunc(seen))
-                        .map(what -> new StartFault(Rank.RUNTIME, what, "install a working runc there", Cure.APPLY))
+                        .map(what -> new StartFault(Rank.RUNTIME, what, Help.manual("install a working runc there"), Cure.APPLY))
                         .or(() -> ofNode(seen, cluster))
                 : Optional.of(new StartFault(
                         Rank.SETTING,
                         StackedEtcd.MANIFEST.path() + " is missing",
-                        "put the file back, or let an apply write it",
+                        Help.manual("put the file back, or let an apply write it"),
                         Cure.APPLY));
     }
 
@@ -189,7 +204,7 @@ public record StartFault(Rank rank, String what, String byHand, Cure cure) {
                         .map(why -> new StartFault(
                                 Rank.COMPONENT,
                                 "etcd exits: " + why,
-                                "fix that error. " + Remedy.DIAGNOSE.in(cluster) + " collects the whole log",
+                                Help.manual("fix that error. " + Remedy.DIAGNOSE.in(cluster) + " collects the whole log"),
                                 NOT_THE_DATA.matcher(why).find() ? Cure.BY_HAND : Cure.UNKNOWN)));
     }
 }

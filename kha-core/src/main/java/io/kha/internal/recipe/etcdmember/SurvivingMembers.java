@@ -23,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The members that still have etcd's data after the quorum is lost, and the way from their disks to a whole cluster. */
@@ -55,30 +54,61 @@ public final class SurvivingMembers {
         var lost = 2 * fleet.answering(members).size() <= members.size()
                 && of(fleet).stream()
                         .noneMatch(host -> EtcdMember.of(host, fleet).mayServe(fleet.seen(host)));
-        return lost ? Help.of(remedy(fleet)) : Repairs.wayBackAmong(members, fleet);
+        return lost ? remedy(fleet) : Repairs.wayBackAmong(members, fleet);
     }
 
     /** What to do about an etcd without a quorum. */
-    public static String remedy(Fleet fleet) {
+    public static Help remedy(Fleet fleet) {
         return repair(fleet).orElseGet(() -> recovery(fleet));
     }
 
     /** What to do if enough members have their data, and something else keeps them from running. A restore would not cure that. */
-    public static Optional<String> repair(Fleet planned) {
+    public static Optional<Help> repair(Fleet planned) {
         var fleet = PlannedFleet.advisory(planned);
         var faults = StartFault.ofMembers(fleet);
+        if (faults.isEmpty() && Known.orElse(() -> areOnlyDown(fleet), false)) {
+            return Optional.of(Help.of("etcd's data is in place, so ", start(fleet))
+                    .or("if they run, check the network between them")
+                    .or("if etcd has lost members that the definition lacks, list them in ", Remedy.LEAVING.mention()));
+        }
         if (faults.keySet().stream().allMatch(fault -> fault.cure() == StartFault.Cure.UNKNOWN)
                 || !Known.orElse(() -> areEnough(fleet), false)) {
             return Optional.empty();
         }
-        return Optional.of(faults.entrySet().stream()
-                .map(it -> "on " + String.join(", ", it.getValue()) + " "
-                        + it.getKey().what() + ": " + it.getKey().byHand())
-                .collect(Collectors.joining(". Also, ", "etcd's data is in place, but ", "")));
+        return faults.entrySet().stream()
+                .map(it -> Help.of(
+                        "on " + String.join(", ", it.getValue()) + " " + it.getKey().what() + ": ",
+                        it.getKey().byHand(it.getValue())))
+                .reduce((one, other) -> one.and(". Also, ", other))
+                .map(all -> Help.of("etcd's data is in place, but ", all));
+    }
+
+    public static Help start(Fleet fleet) {
+        return Remedy.APPLY
+                .as("apply a plan to start stopped members")
+                .on(Repairs.away(fleet.cluster().etcdMembers(), fleet))
+                .and(", or read the members' logs on the hosts");
+    }
+
+    /** Whether nothing suggests that most members are lost. One or two that run without a quorum miss members that the definition lacks. */
+    public static boolean areOnlyDown(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var survivors = of(fleet);
+        boolean stopped = survivors.stream().anyMatch(host -> {
+            var member = EtcdMember.of(host, fleet);
+            return cluster.etcd().isStacked()
+                    ? EtcdHealth.hasNoPod(fleet.seen(host).get(member.healthRead()))
+                    : !member.runs(fleet.seen(host));
+        });
+        return lead(fleet) > cluster.leaving().size() && (stopped || survivors.size() > 2);
     }
 
     /** Whether most members answer and have their data. A host that has yet to join does not count. */
     public static boolean areEnough(Fleet fleet) {
+        return lead(fleet) > 0;
+    }
+
+    private static int lead(Fleet fleet) {
         int lead = 0;
         for (var host : fleet.cluster().etcdMembers()) {
             if (fleet.answers(host) && EtcdData.isWhole(fleet.seen(host), fleet.cluster())) {
@@ -88,54 +118,73 @@ public final class SurvivingMembers {
                 lead--;
             }
         }
-        return lead > 0;
+        return lead;
+    }
+
+    /** What to do while kha has read too little to tell whether data is lost: a member's host refuses the login, or none answers. */
+    public static Optional<Help> readFirst(Fleet fleet) {
+        var members = fleet.cluster().etcdMembers();
+        var refusing = members.stream().filter(host -> PlannedFleet.refuses(fleet, host)).toList();
+        if (fleet.answering(members).isEmpty()) {
+            return Optional.of((refusing.isEmpty() ? Remedy.REACH.on(members) : Remedy.FIX_LOGIN.on(refusing))
+                    .as("check that these hosts are running, and that this machine can log in to them"));
+        }
+        return refusing.stream().findFirst().map(any -> Remedy.FIX_LOGIN
+                .on(refusing)
+                .as("first fix the SSH login to " + Lists.few(refusing.stream().map(Host::name).toList())
+                        + ", where etcd's state is unknown"));
     }
 
     /** What to do if too few members may be left. */
-    public static String recovery(Fleet fleet) {
+    public static Help recovery(Fleet fleet) {
+        return readFirst(fleet).orElseGet(() -> afterLoss(fleet));
+    }
+
+    private static Help afterLoss(Fleet fleet) {
         var survivors = of(fleet);
+        var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
+        var back = Remedy.REACH.on(silent).when(!silent.isEmpty());
         if (survivors.isEmpty()) {
-            return "bring more than half of etcd's members back with their data; or restore a backup, or a snapshot that "
-                    + Remedy.SNAPSHOTS.in(fleet) + " lists";
+            return back.as("bring more than half of etcd's members back with their data")
+                    .or(Remedy.RESTORE.as("or restore a backup, or a snapshot that "), Remedy.SNAPSHOTS.mention(), " lists");
         }
         var expired = survivors.stream().anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
                 .isPresent());
-        var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
-        return (expired
-                        ? "etcd's certificates have expired. If more than half of its members have their data, first apply the unchanged definition, which renews them; name dead hosts as absent: "
-                                + Remedy.PLAN_ABSENT.in(fleet)
-                        : "if more than half of etcd's members can come back with their data, start them")
-                + ". If not, save the data of the surviving member "
-                + survivors.get(0) + " with " + Remedy.BACKUP_FROM.in(fleet, survivors.get(0))
-                + (survivors.size() > 1
+        var first = expired
+                ? Help.of(
+                        "etcd's certificates have expired. If more than half of its members have their data, first ",
+                        StartFault.renewal(fleet))
+                : back.as("if more than half of etcd's members can come back with their data, start them");
+        return first.orAfter(
+                ". ",
+                "If not, save the data of the surviving member " + survivors.get(0) + " with ",
+                Remedy.BACKUP_FROM.of(survivors.get(0)),
+                survivors.size() > 1
                         ? ", which reports whether one of " + survivors.subList(1, survivors.size()) + " has newer data"
-                        : "")
-                + (silent.isEmpty()
+                        : "",
+                Help.of(", ", Remedy.FORGET.of(silent), " or put clean hosts in their place").when(!silent.isEmpty()),
+                silent.isEmpty() || silent.stream().anyMatch(fleet.cluster().outForRepair()::contains)
                         ? ""
-                        : ", " + Remedy.FORGET.in(fleet, silent) + " or put clean hosts in their place")
-                + (silent.isEmpty() || silent.stream().anyMatch(fleet.cluster().outForRepair()::contains)
-                        ? ""
-                        : " (list the deleted hosts under leaving, so that kha notices if they come back)")
-                + Known.orElse(() -> unfinishedEdits(PlannedFleet.advisory(fleet)), "")
-                + ", then " + Remedy.RESTORE.applied(fleet.cluster())
-                + ". Keep lost hosts switched off"
-                + (silent.isEmpty()
-                        ? ""
-                        : ": " + Lists.few(silent.stream().map(Host::name).toList()));
+                        : " (list the deleted hosts under leaving, so that kha notices if they come back)",
+                Known.orElse(() -> unfinishedEdits(PlannedFleet.advisory(fleet)), Help.NONE),
+                ", then ",
+                Remedy.RESTORE.run(),
+                ". Keep lost hosts switched off",
+                silent.isEmpty() ? "" : ": " + Lists.few(silent.stream().map(Host::name).toList()));
     }
 
     /** That backup gets the version and the endpoint that a master runs with, and its restore needs them in the definition. */
-    private static String unfinishedEdits(Fleet fleet) {
+    private static Help unfinishedEdits(Fleet fleet) {
         var cluster = fleet.cluster();
         var running = ControlPlane.existing(fleet).map(master -> new RunningSettings(fleet.seen(master), cluster));
         var version = running.map(RunningSettings::version)
                 .filter(has -> !has.equals(cluster.kubernetes().toString()))
-                .map(has -> ", with " + Remedy.SET_VERSION.in(cluster, has));
+                .map(has -> Help.of(", with ", Remedy.SET_VERSION.of(has)));
         var endpoint = running.map(RunningSettings::endpoint)
                 .filter(has -> !has.equals(cluster.endpoint().hostPort()))
-                .map(has -> ", " + Remedy.SET_ENDPOINT.in(cluster, has));
-        var edits = version.orElse("") + endpoint.orElse("");
-        return edits.isEmpty() ? "" : ", " + Remedy.AS_IN_BACKUP.in(cluster) + edits;
+                .map(has -> Help.of(", ", Remedy.SET_ENDPOINT.of(has)));
+        var edits = version.orElse(Help.NONE).and(endpoint.orElse(Help.NONE));
+        return Help.of(", ", Remedy.AS_IN_BACKUP, edits).when(!edits.isEmpty());
     }
 
     /** The members with the newest data; none if a log cannot be read, or if they are of several etcds. */
@@ -187,11 +236,15 @@ public final class SurvivingMembers {
         }
         if (EtcdLog.NEWER.compare(best.get().getValue(), own) > 0) {
             var newer = best.get().getKey();
-            throw ErrorCode.UNSAFE_CHANGE.exception(
-                    "no backup was made, because the surviving member " + newer + " has newer data than "
-                            + name + ": use " + Remedy.BACKUP_FROM.in(fleet, newer)
-                            + ". If that data turns out to be damaged, move " + EtcdFolder.path(cluster)
-                            + " aside on " + newer + ", and back up from " + name);
+            throw Help.of("use ", Remedy.BACKUP_FROM.of(newer))
+                    .orAfter(
+                            ". ",
+                            Help.manual("If that data turns out to be damaged, move " + EtcdFolder.path(cluster) + " aside on " + newer),
+                            Remedy.BACKUP_FROM.of(name).as(", and back up from " + name))
+                    .exception(
+                            ErrorCode.UNSAFE_CHANGE,
+                            cluster.wording(),
+                            "no backup was made, because the surviving member " + newer + " has newer data than " + name);
         }
         return named;
     }

@@ -35,7 +35,7 @@ public final class ExistingEtcdReached extends NamedCheck implements NeedsContro
             }
             if (!answers.data().isEmpty()) {
                 EtcdDataOurs.refusal(answers, fleet)
-                        .ifPresent(why -> findings.add(IdentityCheck.finding(id(), why, cluster)));
+                        .ifPresent(why -> findings.add(IdentityCheck.finding(id(), why, fleet)));
             }
         }
         return List.copyOf(findings);

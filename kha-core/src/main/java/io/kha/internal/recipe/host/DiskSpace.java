@@ -2,15 +2,13 @@ package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.Kubeadm;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.DiskFault;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
-import io.kha.transport.Engine;
 import io.kha.transport.Read;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -43,26 +41,13 @@ final class DiskSpace {
     private DiskSpace() {}
 
     static List<Read<?>> reads(Host host, Cluster cluster) {
-        return List.of(SYSTEM, data(host, cluster));
+        return List.of(SYSTEM, data(host, cluster), DiskFault.read(host, cluster));
     }
 
     /** df leaves out a folder that does not exist yet, so its parents follow it. On a node, the first line is the disk of images. */
     private static Read.Command data(Host host, Cluster cluster) {
-        var folders = new ArrayList<String>();
-        if (Where.isNode(cluster, host)) {
-            folders.add(
-                    cluster.runtime().engine() == Engine.DOCKER
-                            ? "/var/lib/docker"
-                            : cluster.node(host).system().containerd().root().orElse("/var/lib/containerd"));
-            folders.add(cluster.kubeadm()
-                    .extraArgs(Kubeadm.Component.KUBELET)
-                    .getOrDefault("root-dir", "/var/lib/kubelet"));
-        }
-        if (cluster.etcdMembers().contains(host)) {
-            folders.add(cluster.etcd().dataDir());
-        }
         var argv = new LinkedHashSet<>(List.of("df", "-Pk"));
-        for (var folder : folders) {
+        for (var folder : DiskFault.directories(host, cluster)) {
             var path = ("/" + folder).replaceAll("/+", "/");
             while (argv.add(path) && !path.equals("/") && !path.equals("/var/lib")) {
                 path = path.substring(0, Math.max(1, path.lastIndexOf('/')));

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.etcdmember.StartFault;
+import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
@@ -14,7 +15,7 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reports a wrong clock, a full disk, a missing file that a flag names, and files for another processor. */
+/** Reports a wrong clock, a full, read-only or stalled disk, a missing file that a flag names, and files for another processor. */
 public final class HostFitCheck extends NamedCheck {
     private static final String REFUSED = ", so plans refuse the host";
 
@@ -36,6 +37,9 @@ public final class HostFitCheck extends NamedCheck {
         var found = new ArrayList<Symptom>();
         for (var host : hosts) {
             var seen = fleet.seen(host);
+            for (var disk : DiskFault.of(seen, fleet.cluster())) {
+                found.add(new Symptom(error(fleet, host.name(), disk.what(), disk.help().on(host))).root(Rank.DISK));
+            }
             HostFacts.clock(seen).ifPresent(clock -> found.add(symptom(clock, REFUSED)));
             DiskSpace.ofSystem(seen).ifPresent(disk -> found.add(full(disk, REFUSED)));
             HostMachine.finding(seen, fleet).ifPresent(machine -> found.add(symptom(machine, REFUSED)));

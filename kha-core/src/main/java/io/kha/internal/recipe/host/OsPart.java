@@ -4,6 +4,9 @@ import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.recipe.state.DiskFault;
+import io.kha.internal.step.HealthPart;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -13,7 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Reads each host's operating system. */
+/** Reads each host's operating system, and whether its disks take writes. */
 public final class OsPart implements StatusPart {
     private static final Pattern NAME = Pattern.compile("(?m)^PRETTY_NAME=[\"']?([^\"'\\n]*)");
 
@@ -24,11 +27,14 @@ public final class OsPart implements StatusPart {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return OsRelease.READS;
+        return Lists.<Read<?>>with(OsRelease.READS, DiskFault.read(scope.host(), scope.cluster()));
     }
 
     @Override
     public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+        if (!DiskFault.of(seen, fleet.cluster()).isEmpty()) {
+            status.instance(HealthPart.BAD_DISK, seen.host().name(), false);
+        }
         var name = NAME.matcher(OsRelease.of(seen));
         if (name.find()) {
             status.host(seen.host().name()).os(name.group(1));

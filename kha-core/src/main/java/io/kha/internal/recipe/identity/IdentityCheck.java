@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -21,16 +22,17 @@ public final class IdentityCheck extends NamedCheck {
                 .filter(host -> Ownership.hasName(host, fleet))
                 .flatMap(host -> new Ownership(fleet).foreign(host).stream())
                 .distinct()
-                .map(why -> finding(id(), why, fleet.cluster()))
+                .map(why -> finding(id(), why, fleet))
                 .toList();
     }
 
     /** What a plan refuses, as a finding. */
-    public static Finding finding(String check, Decision.Refused why, Cluster cluster) {
-        var host = cluster.hosts().stream()
+    public static Finding finding(String check, Decision.Refused why, Fleet fleet) {
+        var host = fleet.cluster().hosts().stream()
                 .map(Host::name)
                 .filter(why.where()::equals)
                 .findFirst();
-        return new Finding(Finding.Severity.ERROR, check, host.orElse(""), why.what(), why.remedy());
+        return Reported.finding(
+                fleet, Finding.Severity.ERROR, check, host.orElse(""), why.what(), Reported.help(fleet, why));
     }
 }

@@ -74,7 +74,9 @@ public final class KubeletCheck extends NamedCheck {
     private Optional<Symptom> stopped(Seen seen, Cluster cluster) {
         var fault =
                 cluster.binaries().isEmpty() ? StartFault.ofNode(seen, cluster) : StartFault.ofRuntime(seen, cluster);
-        return fault.map(it -> new Symptom(error(seen.host().name(), it.what(), it.next(cluster))).root(it.rank()));
+        return fault.map(it -> new Symptom(error(seen.host().name(), it.what(), ""))
+                .helped(it.next(seen.host()), cluster.wording())
+                .root(it.rank()));
     }
 
     private Finding driver(Seen seen, String own, Cluster cluster) {

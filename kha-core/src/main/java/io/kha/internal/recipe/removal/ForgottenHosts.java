@@ -92,11 +92,12 @@ final class ForgottenHosts {
                 .toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Problem.error(
+                : Optional.of(Reported.error(
+                        fleet,
                         cluster.name(),
                         "the apply would cut off Kubernetes nodes that the definition lists only as etcd members: "
                                 + String.join(", ", names),
-                        EtcdInstructions.otherRole(cluster)));
+                        EtcdInstructions.otherRole(names)));
     }
 
     private String text(Host master, String path) {

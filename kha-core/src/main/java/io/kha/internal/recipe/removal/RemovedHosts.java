@@ -12,8 +12,9 @@ import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.host.HostNames;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.Keepalived;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
@@ -80,9 +81,7 @@ public final class RemovedHosts {
         }
         var warnings = new ArrayList<Problem>();
         if (!names.isEmpty()) {
-            warnings.add(Problem.warning(
-                    cluster.name(),
-                    "these nodes are in the cluster but not in the definition: " + String.join(", ", names)
+            warnings.add(Reported.warning(fleet, cluster.name(), "these nodes are in the cluster but not in the definition: " + String.join(", ", names)
                             + (cluster.network().kind() == Cni.Kind.BRIDGE ? "; no route leads to their pods" : ""),
                     wayOut(
                             cluster,
@@ -108,11 +107,9 @@ public final class RemovedHosts {
                 var strangers = list.forgotten(fleet.cluster());
                 return strangers.isEmpty()
                         ? List.of()
-                        : List.of(Problem.warning(
-                                fleet.cluster().name(),
-                                "these etcd members are not in the definition but count for the quorum: "
+                        : List.of(Reported.warning(fleet, fleet.cluster().name(), "these etcd members are not in the definition but count for the quorum: "
                                         + String.join(", ", strangers),
-                                list.wayOut(fleet.cluster(), addOrLeave(fleet.cluster()))));
+                                list.wayOut(fleet.cluster(), EtcdInstructions.addOrLeave(strangers))));
             });
             if (!found.isEmpty()) {
                 return found;
@@ -136,18 +133,17 @@ public final class RemovedHosts {
         }
         return retired.isEmpty()
                 ? List.of()
-                : List.of(Problem.warning(
-                        fleet.cluster().name(),
-                        "the VIP may be on a host that is no longer a master, because keepalived still has the peers "
+                : List.of(Reported.warning(fleet, fleet.cluster().name(), "the VIP may be on a host that is no longer a master, because keepalived still has the peers "
                                 + String.join(", ", retired),
                         wayOut(fleet.cluster(), retired)));
     }
 
     /** For hosts by their names or addresses. */
-    private static String wayOut(Cluster cluster, Collection<String> hosts) {
-        return cluster.hosts().stream().anyMatch(host -> hosts.contains(host.name()) || hosts.contains(host.address()))
-                ? EtcdInstructions.otherRole(cluster)
-                : addOrLeave(cluster);
+    private static Help wayOut(Cluster cluster, Collection<String> hosts) {
+        var kept = cluster.hosts().stream()
+                .filter(host -> hosts.contains(host.name()) || hosts.contains(host.address()))
+                .toList();
+        return kept.isEmpty() ? EtcdInstructions.addOrLeave(hosts) : EtcdInstructions.otherRole(kept);
     }
 
     /** Gives no warnings if the answers they need are unknown. */
@@ -155,7 +151,4 @@ public final class RemovedHosts {
         return Known.orElse(told, List.of());
     }
 
-    private static String addOrLeave(Cluster cluster) {
-        return "add them to the definition, or name them in " + Remedy.LEAVING.in(cluster);
     }
-}

@@ -134,7 +134,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         if (note.map(RotationNote::keys).orElse(keys).contains(Rotation.Key.ETCD_CA)
                 && cluster.etcdMembers().contains(seen.host())) {
             var member = EtcdMember.of(seen.host(), fleet);
-            var strangers = member.strangers(seen);
+            var strangers = member.strangers(seen, fleet);
             if (strangers.isPresent() && !joinsWait) {
                 return member.membership(seen).forgotten(cluster).isEmpty()
                         ? Reported.refused(fleet, WHERE, "etcd still has members of leaving hosts", applyFirst(fleet))

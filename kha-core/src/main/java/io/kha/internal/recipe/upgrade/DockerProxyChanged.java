@@ -72,7 +72,7 @@ public final class DockerProxyChanged extends DrainingStep {
                                 "etcd",
                                 "a restart of Docker stops an etcd member, and some members do not answer",
                                 Repairs.wayBackAmong(members, fleet)))
-                        : member.strangers(seen));
+                        : member.strangers(seen, fleet));
     }
 
     /** A restart of the runtime, with the waits for etcd around it. */

@@ -37,7 +37,7 @@ public final class RollingHostUpdate extends DrainingStep {
         var member = EtcdMember.of(seen.host(), fleet);
         return member.membership(seen).forgotten(fleet.cluster()).isEmpty()
                 ? super.decide(seen, fleet)
-                : member.strangers(seen).orElseThrow();
+                : member.strangers(seen, fleet).orElseThrow();
     }
 
     @Override

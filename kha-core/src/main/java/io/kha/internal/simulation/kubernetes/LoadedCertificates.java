@@ -2,9 +2,6 @@ package io.kha.internal.simulation.kubernetes;
 
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Processes;
-import io.kha.internal.simulation.host.Restarts;
-import io.kha.internal.simulation.host.StaticPods;
-import io.kha.internal.simulation.host.Trust;
 import io.kha.testing.SimulatedHost;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,14 +10,15 @@ import java.util.stream.Collectors;
 public final class LoadedCertificates {
     private static final String COPY = "/run/simulated-certificate-";
 
+    /** The apiserver and etcd read their certificates again by themselves. */
+    private static final List<String> PROGRAMS = List.of("kube-controller-manager", "kube-scheduler");
+
     private LoadedCertificates() {}
 
     /** Call it before {@code kubeadm certs renew NAME} writes. */
     public static void keep(SimulatedHost host, String name) {
-        for (var program : StaticPods.CONTROL_PLANE) {
-            var file = file(program);
-            if ((name.equals("all") || file.replace(".crt", "").endsWith("/" + name))
-                    && Processes.runs(host, program)) {
+        for (var program : PROGRAMS) {
+            if ((name.equals("all") || file(program).endsWith("/" + name)) && Processes.runs(host, program)) {
                 host.write(COPY + program, host.text(inUse(host, program)));
             }
         }
@@ -36,9 +34,9 @@ public final class LoadedCertificates {
 
     /** What kha's {@code stale-processes} prints. */
     public static String stale(SimulatedHost host) {
-        return StaticPods.CONTROL_PLANE.stream()
+        return PROGRAMS.stream()
                 .filter(program -> isStale(host, program) && Processes.runs(host, program))
-                .map(program -> (expired(host, program) && !program.equals(Restarts.APISERVER) ? "rejected " : "stale ")
+                .map(program -> (expired(host, program) ? "rejected " : "stale ")
                         + program + "\n")
                 .collect(Collectors.joining());
     }
@@ -52,8 +50,6 @@ public final class LoadedCertificates {
     }
 
     private static String file(String program) {
-        return program.equals(Restarts.APISERVER)
-                ? Trust.PKI + "apiserver-kubelet-client.crt"
-                : "/etc/kubernetes/" + program.replace("kube-", "") + ".conf";
+        return "/etc/kubernetes/" + program.replace("kube-", "") + ".conf";
     }
 }

@@ -2,7 +2,6 @@ package io.kha.internal.recipe.etcd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kha.Finding;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +23,6 @@ class EtcdCheckTest {
     void margin(int healthy, int members, String what) {
         assertEquals(
                 Optional.ofNullable(what),
-                EtcdCheck.margin(healthy, members, "").map(Finding::what));
+                EtcdCheck.margin(healthy, members));
     }
 }

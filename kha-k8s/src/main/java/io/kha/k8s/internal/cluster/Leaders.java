@@ -63,7 +63,7 @@ final class Leaders extends ApiCheck {
                         "find out which other cluster uses this API or etcd");
             }
             var age = Duration.between(leadership.renewed(), now);
-            if (leadership.lapsed(age)) {
+            if (leadership.lapsed(age) && !leadership.isBeingTaken(component, api, cluster, now)) {
                 findings.error(
                         leader.map(Host::name).orElse(""),
                         component + "'s leader has not renewed its lease for " + age.toSeconds() + " s",

@@ -4,12 +4,14 @@ import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
+import io.kha.internal.objects.UnexpectedAnswer;
 import io.kha.internal.step.AsksFurther;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.time.Instant;
@@ -119,6 +121,10 @@ final class LeadersPart extends ApiPart implements AsksFurther {
             if (leadership.holder().isEmpty()) {
                 status.nobodyLeads(name, "");
             } else if (silent.filter(leadership::lapsed).isPresent()) {
+                if (isBeingTaken(component, leadership, fleet)) {
+                    status.unknown("the " + name + " has just restarted, and its leader election is under way");
+                    continue;
+                }
                 status.nobodyLeads(
                         name,
                         "the last leader, " + leader + ", has not renewed its lease since "
@@ -129,6 +135,14 @@ final class LeadersPart extends ApiPart implements AsksFurther {
             } else {
                 status.leads(name, leader, leadership.since().orElse(null)).leaderChanged(name, leadership.changes());
             }
+        }
+    }
+
+    private static boolean isBeingTaken(String component, Leadership leadership, Fleet fleet) {
+        try {
+            return leadership.isBeingTaken(component, fleet.seen(Fleet.API), fleet.cluster(), now(fleet).orElseThrow());
+        } catch (UnknownRead | UnexpectedAnswer e) {
+            return false; // another part reads the pods, and tells if it cannot
         }
     }
 

@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.client.ApiRelease;
+import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Seen;
 import java.time.Duration;
 import java.time.Instant;
@@ -50,6 +51,17 @@ record Leadership(String holder, Duration duration, Instant acquired, Instant re
     /** When the process became leader; empty if unknown. */
     Optional<Instant> since() {
         return acquired.equals(Instant.EPOCH) ? Optional.empty() : Optional.of(acquired);
+    }
+
+    /** Whether a pod has only just started. It waits out the lease of its predecessor, however old that is. A crash loop is not excused for long. */
+    boolean isBeingTaken(String component, Seen api, Cluster cluster, Instant now) {
+        return cluster.binaries().isEmpty()
+                && renewed.plus(Duration.ofMinutes(5)).isAfter(now)
+                && cluster.masters().stream()
+                        .flatMap(master -> Pods.of(api).named(component + "-" + master.name()).stream())
+                        .flatMap(pod -> pod.at("status", "containerStatuses").items().stream())
+                        .map(container -> Doc.instant(container.text("state", "running", "startedAt")))
+                        .anyMatch(start -> !lapsed(Duration.between(start, now)));
     }
 
     /** Whether a lease that was last renewed this long ago has expired. */

@@ -56,7 +56,7 @@ final class NodesHealthy extends ApiCheck {
                 continue;
             }
             if (node == null) {
-                findings.error(host.name(), "the host is not a node of the cluster", NodesReady.join(host));
+                findings.error(Sign.NO_NODE, host.name(), "the host is not a node of the cluster", NodesReady.join(host));
                 continue;
             }
             if (!node.is("Ready")) {

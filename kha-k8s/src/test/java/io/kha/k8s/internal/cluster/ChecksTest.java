@@ -10,6 +10,7 @@ import io.kha.Wording;
 import io.kha.internal.nodes.HostPortRules;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.RepairWaits;
+import io.kha.internal.util.JsonTrees;
 import io.kha.k8s.ApiDocs;
 import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;
@@ -211,6 +212,21 @@ class ChecksTest {
                 List.of("ERROR control-plane/leaders m2: kube-scheduler's leader has not renewed its lease for 120 s:"
                         + " read the logs of its pods on the masters"),
                 found(new Leaders(), stale));
+    }
+
+    @Test
+    void aSchedulerThatHasJustStartedGetsTimeForItsElection() {
+        assertEquals(List.of(), leadersAfterRestart("09:58:37", "09:59:45"));
+        assertEquals(1, leadersAfterRestart("09:58:00", "09:58:30").size(), "it has had its time");
+        assertEquals(1, leadersAfterRestart("09:50:00", "09:59:45").size(), "it keeps crashing");
+    }
+
+    private List<String> leadersAfterRestart(String renewed, String started) {
+        var pods = JsonTrees.orMissing(ApiDocs.pods());
+        pods.path("items").forEach(pod -> pod.withObject("/status/containerStatuses/0/state/running")
+                .put("startedAt", "2026-11-21T" + started + "Z"));
+        var lease = ApiDocs.lease("kube-scheduler", "m2_4b1e", "2026-11-21T" + renewed + ".000000Z");
+        return found(new Leaders(), healthy().there(Pods.PATH, pods.toString()).there(LEASES + "kube-scheduler", lease));
     }
 
     @Test

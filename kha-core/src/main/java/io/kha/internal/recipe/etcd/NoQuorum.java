@@ -1,0 +1,128 @@
+package io.kha.internal.recipe.etcd;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+
+import io.kha.ErrorCode;
+import io.kha.Finding;
+import io.kha.Host;
+import io.kha.internal.recipe.etcdmember.StartFault;
+import io.kha.internal.recipe.etcdmember.SurvivingMembers;
+import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.Reported;
+import io.kha.internal.step.Symptom;
+import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The one finding for an etcd of which no member is healthy.
+ *
+ * @param unhealthy what each member that has data answers, by its host
+ */
+record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealthy) {
+    Symptom symptom(String margin) {
+        var finding = Reported.finding(fleet, Finding.Severity.ERROR, EtcdCheck.ID, "", what(margin), help());
+        var lost = new Symptom(finding, Sign.NO_QUORUM);
+        var unread = SurvivingMembers.readFirst(fleet);
+        if (unread.isPresent() && fleet.answering(fleet.cluster().etcdMembers()).isEmpty()) {
+            var what = "etcd's state is unknown, because no etcd host could be read";
+            return new Symptom(Reported.finding(fleet, finding.severity(), finding.check(), "", what, unread.get()), Sign.NO_QUORUM)
+                    .coded(ErrorCode.ETCD_PROBLEM)
+                    .root(Rank.COMPONENT);
+        }
+        return withCause(lost);
+    }
+
+    /** Says in short why the quorum is lost. */
+    private Symptom withCause(Symptom lost) {
+        var cluster = fleet.cluster();
+        var faults = StartFault.ofMembers(fleet);
+        if (!faults.isEmpty() && SurvivingMembers.areEnough(fleet)) {
+            var first = faults.entrySet().iterator().next();
+            var fault = first.getKey();
+            boolean absent = fault.cure() == StartFault.Cure.APPLY
+                    && cluster.hosts().stream()
+                            .anyMatch(it -> !fleet.answers(it)
+                                    && !cluster.outForRepair().contains(it));
+            var next = absent
+                    ? "apply, naming the dead hosts as absent: " + Remedy.PLAN_ABSENT.in(fleet)
+                    : fault.next(first.getValue()).text(cluster.wording());
+            return lost.root(Rank.QUORUM, first.getValue(), fault.what(), next);
+        }
+        if (!dataless.isEmpty()) {
+            return lost.root(
+                    Rank.QUORUM,
+                    dataless.stream().map(Finding::host).toList(),
+                    "etcd's data is not in " + cluster.etcd().dataDir(),
+                    "run `lsblk` there, and mount etcd's disk; if the data is lost, see below");
+        }
+        var silent = Repairs.away(cluster.etcdMembers(), fleet).stream()
+                .map(Host::name)
+                .toList();
+        var survivors = SurvivingMembers.of(fleet);
+        if (survivors.isEmpty() || SurvivingMembers.readFirst(fleet).isPresent()) {
+            // Why hosts do not answer says more, such as a wrong key.
+            return lost.root(Rank.COMPONENT);
+        }
+        int needed = cluster.etcdMembers().size() / 2 + 1 - survivors.size();
+        var enough = needed > 0 && needed < silent.size() ? "at least " + needed + " of " : "";
+        return SurvivingMembers.areEnough(fleet)
+                ? lost.root(
+                        Rank.QUORUM,
+                        "the API is down because etcd's members form no quorum, although they have their data",
+                        Remedy.APPLY.applied(cluster)
+                                + " to start stopped members; if they run, check the network between them")
+                : lost.root(
+                        Rank.QUORUM,
+                        silent,
+                        "no answer, so etcd has no quorum and the API is down",
+                        Remedy.REACH.in(cluster, enough + String.join(", ", silent)) + "; if lost for good, begin with "
+                                + Remedy.BACKUP_FROM.in(cluster, survivors.get(0)));
+    }
+
+    /** Adds the state of each member to the finding that none is healthy. */
+    private String what(String margin) {
+        var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
+        var what = new StringBuilder(
+                SurvivingMembers.readFirst(fleet).isPresent()
+                        ? "no etcd member that kha could read has a quorum: " + margin
+                        : "the API is down because etcd has no quorum: " + margin);
+        dataless.stream()
+                .collect(groupingBy(Finding::what, LinkedHashMap::new, mapping(Finding::host, joining(", "))))
+                .forEach((cause, hosts) -> what.append("; on " + hosts + " " + cause));
+        if (!silent.isEmpty()) {
+            what.append("; no answer from ")
+                    .append(silent.stream().map(Host::name).collect(joining(", ")));
+        }
+        unhealthy.keySet().stream()
+                .collect(groupingBy(unhealthy::get, LinkedHashMap::new, joining(", ")))
+                .forEach((cause, hosts) -> what.append("; not healthy on " + hosts + " (" + cause + ")"));
+        return what.toString();
+    }
+
+    private Help help() {
+        if (!dataless.isEmpty()) { // no advice to restore where a mount may do
+            return Lists.grouped(dataless, Finding::remedy).values().stream()
+                    .map(same -> Help.of(
+                            same.stream().map(Finding::host).collect(joining(", ", "on ", ": ")),
+                            Reported.help(fleet, same.get(0))))
+                    .reduce(Help.NONE, Help::or);
+        }
+        var faults = StartFault.ofMembers(fleet).keySet();
+        boolean stopped = faults.isEmpty()
+                ? !SurvivingMembers.areOnlyDown(fleet) // or the remedy says it already
+                : faults.stream().anyMatch(it -> it.cure() == StartFault.Cure.APPLY);
+        var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
+        return SurvivingMembers.start(fleet)
+                .when(stopped && unhealthy.size() > silent.size())
+                .or(SurvivingMembers.remedy(fleet));
+    }
+}

@@ -1,0 +1,84 @@
+package io.kha.internal.recipe.state;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Kubeadm;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.Templates;
+import io.kha.internal.shell.Words;
+import io.kha.internal.util.Lists;
+import io.kha.step.Seen;
+import io.kha.transport.Engine;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/**
+ * A disk of the runtime, the kubelet or etcd that takes no writes.
+ *
+ * @param help its actions have no hosts yet, so equal faults of several hosts are equal
+ * @param hangs whether writes hang, rather than fail
+ */
+public record DiskFault(String what, Help help, boolean hangs, boolean stopsEtcd) {
+    private static final String SCRIPT = Templates.text("disk-faults");
+
+    /** On a node, the first is the directory of images. */
+    public static List<String> directories(Host host, Cluster cluster) {
+        var all = new ArrayList<String>();
+        if (Where.isNode(cluster, host)) {
+            all.add(
+                    cluster.runtime().engine() == Engine.DOCKER
+                            ? "/var/lib/docker"
+                            : cluster.node(host).system().containerd().root().orElse("/var/lib/containerd"));
+            all.add(cluster.kubeadm()
+                    .extraArgs(Kubeadm.Component.KUBELET)
+                    .getOrDefault("root-dir", "/var/lib/kubelet"));
+        }
+        if (cluster.etcdMembers().contains(host)) {
+            all.add(cluster.etcd().dataDir());
+        }
+        return all;
+    }
+
+    public static Read.Command read(Host host, Cluster cluster) {
+        return Read.passing(Lists.concat(List.of("bash", "-c", SCRIPT, "disk-faults"), directories(host, cluster))
+                .toArray(String[]::new));
+    }
+
+    /** None if the disks were not read. */
+    public static List<DiskFault> of(Seen seen, Cluster cluster) {
+        var stalled = new ArrayList<String>();
+        var readOnly = new LinkedHashMap<String, List<String>>();
+        Known.orElse(() -> seen.get(read(seen.host(), cluster)).out(), "").lines().forEach(line -> {
+            var words = line.split("\t", -1);
+            if (words.length == 2 && words[0].equals("stalled")) {
+                stalled.add(words[1]);
+            } else if (words.length == 3 && words[0].equals("read-only")) {
+                readOnly.computeIfAbsent(words[2], any -> new ArrayList<>()).add(words[1]);
+            }
+        });
+        var faults = new ArrayList<DiskFault>();
+        if (!stalled.isEmpty()) {
+            faults.add(new DiskFault(
+                    "the disk is stalled: I/O hangs in " + String.join(", ", stalled),
+                    Help.of(Remedy.REPAIR_DISK, ". `dmesg` shows the kernel's errors"),
+                    true,
+                    stalled.contains("etcd")));
+        }
+        readOnly.forEach((mount, directories) -> faults.add(new DiskFault(
+                "the file system of " + String.join(", ", directories) + " is read-only",
+                Help.of("unless dmesg shows disk errors, run ", remount(mount)).or("otherwise ", Remedy.REPAIR_DISK),
+                false,
+                directories.contains(cluster.etcd().dataDir()))));
+        return faults;
+    }
+
+    private static Help remount(String mount) {
+        var word = mount.matches("[\\w/.-]+") ? mount : Words.quote(List.of(mount));
+        return Help.command(List.of(), "mount -o remount,rw " + word);
+    }
+}

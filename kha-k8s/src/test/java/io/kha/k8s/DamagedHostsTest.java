@@ -1,0 +1,216 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cluster;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
+import io.kha.Etcd;
+import io.kha.Finding;
+import io.kha.Fix;
+import io.kha.Host;
+import io.kha.Kha;
+import io.kha.Outcome;
+import io.kha.Report;
+import io.kha.internal.simulation.host.Disks;
+import io.kha.internal.simulation.host.FleetParts;
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.host.Restarts;
+import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Batch;
+import io.kha.transport.CommandAnswer;
+import io.kha.transport.Connection;
+import io.kha.transport.ForwardingConnection;
+import io.kha.transport.ForwardingTransport;
+import io.kha.transport.Read;
+import io.kha.transport.Reply;
+import io.kha.transport.Watch;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Hosts that are neither fine nor dead: what verify, status and plans say of them. */
+class DamagedHostsTest {
+    private static final List<Host> HOSTS = IntStream.rangeClosed(1, 6)
+            .mapToObj(i -> Host.of("h" + i, "10.0.0." + i))
+            .toList();
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod", c -> InitLayout.set(c.kubernetes("1.35.6").masters(hosts(1, 2, 3)).workers(hosts(4))));
+    private static final Cluster WITH_FLAG =
+            CLUSTER.with(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("heartbeat-interval", "150"))));
+
+    private final SimulatedFleet fleet = Built.fleet(CLUSTER, HOSTS);
+    private final Kha kha = Built.kha(fleet);
+
+    @AfterEach
+    void close() {
+        kha.close();
+    }
+
+    @Test
+    void aReadOnlyDirectory() {
+        Disks.makeReadOnly(fleet.host("h4"), "/var/lib/kubelet");
+        var report = verified(CLUSTER, "DEGRADED, can take 1 failure", "cause: h4: the file system of /var/lib/kubelet");
+        says(kha.status(CLUSTER).health(), "DEGRADED", "h4 cannot write");
+        says(kha.plan(CLUSTER).problems(), "is read-only");
+        var action = firstAction(report);
+        action.hosts().forEach(host -> run(host, action.arguments().getOrDefault("command", "")));
+        assertEquals(List.of(), kha.verify(CLUSTER).findings());
+    }
+
+    @Test
+    void aStalledDiskPostponesRestarts() {
+        Disks.stall(fleet.host("h3"));
+        var report = verified(CLUSTER, "can take no failure: 2 of 3 etcd members", "cause: h3: the disk is stalled");
+        assertEquals("manual repair-disk [h3]", firstAction(report).toString());
+        var plan = kha.plan(WITH_FLAG);
+        assertEquals(List.of(), plan.steps(), plan::summary);
+        says(plan.postponed(), "on h3 the disk is stalled");
+        assertInstanceOf(Outcome.Cancelled.class, kha.apply(plan));
+
+        var grown = CLUSTER.with(c -> c.workers(hosts(4, 5)));
+        says(kha.plan(grown).errors(), "the disk is stalled", "outForRepair");
+        Disks.stall(fleet.host("h2"));
+        verified(CLUSTER, "API DOWN", "cause: h2, h3: the disk is stalled");
+    }
+
+    @Test
+    void aMemberThatCommitsNothingPostponesRestarts() {
+        var transport = new ForwardingTransport(fleet) {
+            @Override
+            public Connection connect(Host host) throws InterruptedException {
+                return new ForwardingConnection(super.connect(host)) {
+                    @Override
+                    public Reply execute(Batch batch, Watch watch) throws InterruptedException {
+                        var reply = super.execute(batch, watch);
+                        var answers = new HashMap<>(reply.answers());
+                        answers.replaceAll((read, answer) -> host.name().equals("h3")
+                                        && read instanceof Read.Command it
+                                        && it.argv().contains("etcd-health")
+                                ? new CommandAnswer(1, "", "context deadline exceeded")
+                                : answer);
+                        return new Reply(reply.results(), answers);
+                    }
+                };
+            }
+        };
+        try (var other = Kha.over(transport, o -> o.executor(Runnable::run))) {
+            var plan = other.plan(WITH_FLAG);
+            says(plan.postponed(), "on h3 the etcd member runs, but commits nothing");
+            lacks(plan.summary(), "stays available");
+        }
+    }
+
+    @Test
+    void standbysWithOldCertificatesCountUntilTheseExpire() {
+        fleet.advance(Duration.ofDays(350));
+        Stream.of("h2", "h3").forEach(host -> run(host, "kubeadm certs renew all"));
+        verified(CLUSTER, "can take 1 failure", "h2, h3: a new kubeconfig is not in use");
+        kha.apply(kha.plan(CLUSTER)).orThrow();
+        fleet.advance(Duration.ofDays(20));
+        var report = verified(CLUSTER, "no failure: 1 of 3 controller managers work", "cause: h2, h3: the API rejects");
+        assertEquals("call renew", firstAction(report).toString());
+        kha.apply(kha.renew(CLUSTER)).orThrow();
+        assertEquals(List.of(), verified(CLUSTER, "can take 1 failure").findings());
+        assertTrue(kha.renew(CLUSTER).isEmpty());
+    }
+
+    @Test
+    void aRenewalCountsTheApiserversThatServe() {
+        fleet.advance(Duration.ofDays(350));
+        fleet.host("h1").delete("/etc/kubernetes/manifests/kube-apiserver.yaml");
+        says(kha.renew(CLUSTER).summary(), "the API stays available");
+        fleet.crash(fleet.host("h2"));
+        var summary = kha.renew(CLUSTER, "h2").summary();
+        says(summary, "the API is unavailable");
+        lacks(summary, "stays available");
+    }
+
+    @Test
+    void aRefusedLoginIsNoFailure() {
+        for (var host : List.of("h1", "h2")) {
+            HostParts.of(fleet.host(host)).refusesLogin = true;
+            var report = verified(CLUSTER, "NOT healthy", "can take 1 failure", "cause: h1");
+            lacks(report + " " + report.findings(), "DEGRADED", "etcd members");
+            assertEquals("fix-login", firstAction(report).id());
+            assertEquals("can take 1 failure", kha.status(CLUSTER).health().toString());
+        }
+        fleet.host("h3").stop("kubelet.service");
+        lacks(verified(CLUSTER, "cause: h1, h2"), "DOWN", "is down");
+        lacks(kha.plan(CLUSTER).problems(), "restore", "is down");
+        HostParts.of(fleet.host("h3")).refusesLogin = true;
+        verified(CLUSTER, "UNKNOWN", "cause: h1, h2, h3");
+        lacks(kha.plan(CLUSTER).problems(), "restore");
+    }
+
+    @Test
+    void aMasterThatHasYetToJoinIsOneFinding_andNoMember() {
+        var replaced = CLUSTER.with(c -> c.masters(hosts(2, 3, 5)).leaving(hosts(1)));
+        fleet.crash(fleet.host("h1"));
+        var report = verified(replaced, "2 of 3 etcd members are known");
+        var ofNew = report.findings().stream().filter(it -> it.host().equals("h5"));
+        assertEquals(List.of("nodes/healthy"), ofNew.map(Finding::check).toList(), report::toString);
+        var margin = report.diagnostics().stream().filter(it -> it.what().startsWith("one more failure"));
+        assertEquals(List.of(ErrorCode.ETCD_PROBLEM), margin.map(Diagnostic::code).toList());
+    }
+
+    @Test
+    void membersThatAreOnlyDownNeedNoRestore() {
+        var grown = CLUSTER.with(c -> c.masters(hosts(1, 2, 3, 5)));
+        var etcd = List.of(Restarts.ETCD);
+        Restarts.whileDown(FleetParts.of(fleet), Map.of("h1", etcd, "h2", etcd), () -> {
+            verified(grown, "API DOWN", "0 of 3 etcd members");
+            var problems = kha.plan(grown).problems();
+            says(problems, "etcd's data is in place");
+            lacks(problems, "restore");
+        });
+    }
+
+    @Test
+    void aFirstBuildThatFailedHasNothingToRestore() {
+        var other = CLUSTER.with(c -> c.masters(hosts(5)).workers(List.of()));
+        fleet.host("h5").write("/var/lib/kha/cluster", "prod\n");
+        for (var file : List.of("/etc/kubernetes/admin.conf", "/etc/kubernetes/kubelet.conf")) {
+            fleet.host("h5").write(file, fleet.host("h1").text(file));
+        }
+        CLUSTER.hosts().forEach(host -> fleet.crash(fleet.host(host.name())));
+        verified(other, "cause: the cluster has not been built");
+        says(kha.status(other).health(), "has not been built");
+    }
+
+    private Report verified(Cluster cluster, String... words) {
+        var report = kha.verify(cluster);
+        says(report, words);
+        lacks(report + " " + report.findings(), "restore", "backup", "kubeadm reset");
+        return report;
+    }
+
+    private static Fix.Action firstAction(Report report) {
+        return report.diagnostics().get(0).remedies().get(0).actions().get(0);
+    }
+
+    private void run(String host, String command) {
+        var parts = FleetParts.of(fleet);
+        parts.changing(() -> assertTrue(parts.runProgram(fleet.host(host), List.of(command.split(" ", -1)), new byte[0]).ok()));
+    }
+
+    private static List<Host> hosts(int... numbers) {
+        return IntStream.of(numbers).mapToObj(i -> HOSTS.get(i - 1)).toList();
+    }
+
+    private static void says(Object said, String... words) {
+        Stream.of(words).forEach(word -> assertTrue(said.toString().contains(word), () -> word + " in " + said));
+    }
+
+    private static void lacks(Object said, String... words) {
+        Stream.of(words).forEach(word -> assertFalse(said.toString().contains(word), () -> word + " in " + said));
+    }
+}
