@@ -121,13 +121,15 @@ class DamagedMastersTest extends OnTheLab {
         var two = masters().subList(0, 2);
         Set<String> wrong = ConcurrentHashMap.newKeySet();
         wrong.addAll(two);
+        var stranger = lab.ssh("no-such-user");
         var transport = new ForwardingTransport(lab.ssh()) {
             @Override
-            public Connection connect(Host host) throws InterruptedException {
-                return wrong.contains(host.name()) ? lab.ssh("no-such-user").connect(host) : super.connect(host);
+            public Connection connect(Host host, Cluster of) throws InterruptedException {
+                return wrong.contains(host.name()) ? stranger.connect(host, of) : super.connect(host, of);
             }
         };
-        try (var other = Kha.over(transport)) {
+        try (stranger;
+                var other = Kha.over(transport)) {
             for (var master : two) {
                 var action = remedy(other, List.of(master), "", 1);
                 assertEquals("fix-login", action.id());

@@ -20,16 +20,10 @@ import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Restarts;
 import io.kha.testing.SimulatedFleet;
-import io.kha.transport.Batch;
 import io.kha.transport.CommandAnswer;
-import io.kha.transport.Connection;
-import io.kha.transport.ForwardingConnection;
-import io.kha.transport.ForwardingTransport;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
-import io.kha.transport.Reply;
-import io.kha.transport.Watch;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -48,7 +42,7 @@ class DamagedHostsTest {
             CLUSTER.with(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("heartbeat-interval", "150"))));
 
     private final SimulatedFleet fleet = Built.fleet(CLUSTER, HOSTS);
-    private final Kha kha = Built.kha(fleet);
+    private Kha kha = Built.kha(fleet);
 
     @AfterEach
     void close() {
@@ -84,25 +78,11 @@ class DamagedHostsTest {
 
     @Test
     void aMemberThatCommitsNothingPostponesRestarts() {
-        var transport = new ForwardingTransport(fleet) {
-            @Override
-            public Connection connect(Host host) throws InterruptedException {
-                return new ForwardingConnection(super.connect(host)) {
-                    @Override
-                    public Reply execute(Batch batch, Watch watch) throws InterruptedException {
-                        var reply = super.execute(batch, watch);
-                        var answers = new HashMap<>(reply.answers());
-                        answers.replaceAll((read, answer) -> host.name().equals("h3")
-                                        && read instanceof Read.Command it
-                                        && it.argv().contains("etcd-health")
-                                ? new CommandAnswer(1, "", "context deadline exceeded")
-                                : answer);
-                        return new Reply(reply.results(), answers);
-                    }
-                };
-            }
-        };
-        try (var other = Kha.over(transport, o -> o.executor(Runnable::run))) {
+        try (var other = AlteredAnswers.kha(
+                fleet,
+                (host, read, answer) -> host.equals("h3") && read instanceof Read.Command it && it.argv().contains("etcd-health")
+                        ? new CommandAnswer(1, "", "context deadline exceeded")
+                        : answer)) {
             var plan = other.plan(WITH_FLAG);
             says(plan.postponed(), "on h3 the etcd member runs, but commits nothing");
             lacks(plan.summary(), "stays available");
@@ -135,9 +115,26 @@ class DamagedHostsTest {
     }
 
     @Test
+    void certificatesBecomeDueDuringAnInterruptedUpgrade() {
+        var next = CLUSTER.with(c -> c.kubernetes("1.36.2"));
+        var cut = new Effects(fleet, at -> {
+            if (at.host().name().equals("h2") && at.op() instanceof Op.Exec exec && exec.argv().contains("upgrade")) {
+                fleet.crash(fleet.host("h2"));
+            }
+        });
+        try (var first = Kha.over(cut, o -> o.executor(Runnable::run))) {
+            assertInstanceOf(Outcome.Failed.class, first.apply(first.plan(next)));
+        }
+        fleet.boot(fleet.host("h2"));
+        fleet.advance(Duration.ofDays(350));
+        kha.apply(kha.plan(next)).orThrow();
+        assertTrue(kha.renew(next).isEmpty());
+    }
+
+    @Test
     void aRefusedLoginIsNoFailure() {
         for (var host : List.of("h1", "h2")) {
-            HostParts.of(fleet.host(host)).refusesLogin = true;
+            refuseLogin(host);
             var report = verified(CLUSTER, "NOT healthy", "can take 1 failure", "cause: h1");
             lacks(report + " " + report.findings(), "DEGRADED", "etcd members");
             assertEquals("fix-login", firstAction(report).id());
@@ -146,7 +143,7 @@ class DamagedHostsTest {
         fleet.host("h3").stop("kubelet.service");
         lacks(verified(CLUSTER, "cause: h1, h2"), "DOWN", "is down");
         lacks(kha.plan(CLUSTER).problems(), "restore", "is down");
-        HostParts.of(fleet.host("h3")).refusesLogin = true;
+        refuseLogin("h3");
         verified(CLUSTER, "UNKNOWN", "cause: h1, h2, h3");
         lacks(kha.plan(CLUSTER).problems(), "restore");
     }
@@ -184,6 +181,12 @@ class DamagedHostsTest {
         CLUSTER.hosts().forEach(host -> fleet.crash(fleet.host(host.name())));
         verified(other, "cause: the cluster has not been built");
         says(kha.status(other).health(), "has not been built");
+    }
+
+    private void refuseLogin(String host) {
+        HostParts.of(fleet.host(host)).refusesLogin = true;
+        kha.close(); // it would go on using its connection
+        kha = Built.kha(fleet);
     }
 
     private Report verified(Cluster cluster, String... words) {

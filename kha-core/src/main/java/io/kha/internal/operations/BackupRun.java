@@ -111,7 +111,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             var fleet = read(logs);
             var from = origin.apply(fleet);
             EtcdAlarms.of(fleet)
-                    .findings("")
+                    .findings("", fleet)
                     .forEach(alarm -> warnings.add(new Event.Warned(
                             from.member().name(),
                             StepId.BACKUP_SNAPSHOT.id(),

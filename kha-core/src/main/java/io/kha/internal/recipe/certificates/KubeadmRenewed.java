@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.StaticPods;
@@ -106,29 +107,31 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         if (!Roles.isMaster(seen) || unrepaired.stops(seen.host(), fleet)) {
             return Decision.satisfied();
         }
-        var cluster = fleet.cluster();
-        var due = fleet.now().plus(Collections.min(List.of(cluster.pki().renewBefore(), EARLIEST)));
-        var end = end(seen, cluster).filter(due::isAfter);
+        var end = dueEnd(seen, fleet);
         var reason = UNFINISHED.or(
                 seen, end.map(time -> "a certificate expires on " + LocalDate.ofInstant(time, ZoneOffset.UTC)))
                 .or(() -> unrepaired.equals(Unrepaired.NONE) // only a renewal restarts for a file's time
                         ? Optional.empty()
                         : StaleProcesses.of(PlannedFleet.advisory(fleet).seen(seen.host())).what());
-        if (reason.isEmpty()) {
-            return Decision.satisfied();
-        }
+        return reason.map(it -> renewal(it, seen, fleet)).orElseGet(Decision::satisfied);
+    }
+
+    private Decision renewal(String reason, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         // A restart in turn would wait for the pod of a lost manifest.
         boolean atOnce = !unrepaired.files(seen.host(), fleet).isEmpty();
         Op renew = new StaticPods(cluster)
                 .renew(seen.host(), running(seen, fleet), atOnce)
                 .detached(Duration.ofMinutes(25), ApiLists.disturbedAnd(CHANGED));
-        Predicate<Host> expired = master ->
-                Expiry.passed(certificates(cluster), fleet.seen(master), fleet).isPresent();
+        // Certificates that an earlier step of the plan renews have not expired by then.
+        Predicate<Host> expired = master -> Settled.unlessPending(
+                        () -> Expiry.passed(certificates(cluster), fleet.seen(master), fleet).isPresent())
+                .orElse(false);
         var ops = new ArrayList<>(Components.inTurn(UNFINISHED, List.of(renew), seen, fleet, expired));
         cluster.masters().stream()
                 .filter(master -> unrepaired.stops(master, fleet))
                 .forEach(master -> ops.remove(Apiservers.awaitReady(master, cluster)));
-        return Decision.change(reason.get(), ops);
+        return Decision.change(reason, ops);
     }
 
     /** The release of a master's control plane. Its kubeadm is of that release or the next, which still has the same command. */
@@ -144,17 +147,24 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         return Stream.concat(CERTIFICATES.stream(), StackedEtcd.certificates(cluster));
     }
 
-    private static Optional<Instant> end(Seen master, Cluster cluster) {
+    private static Optional<Instant> dueEnd(Seen master, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var due = fleet.now().plus(Collections.min(List.of(cluster.pki().renewBefore(), EARLIEST)));
         return certificates(cluster)
                 .flatMap(file -> Expiry.of(master.get(file)).stream())
-                .min(Comparator.naturalOrder());
+                .min(Comparator.naturalOrder())
+                .filter(due::isAfter);
     }
 
-    /** An upgrade or {@link KubeadmExpired} in the same plan renews the certificates. */
+    /** {@link KubeadmExpired} in the same plan renews all certificates, but an upgrade only those of the pods that it replaces. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return unknown.why() == UnknownRead.Why.UNSETTLED
-                ? Decision.satisfied()
-                : MaintenanceStep.super.bound(seen, fleet, unknown);
+        if (unknown.why() != UnknownRead.Why.UNSETTLED) {
+            return MaintenanceStep.super.bound(seen, fleet, unknown);
+        }
+        var now = PlannedFleet.advisory(fleet).seen(seen.host());
+        return Roles.isMaster(now) && dueEnd(now, fleet).filter(fleet.now()::isBefore).isPresent()
+                ? renewal("earlier steps may leave a certificate that expires soon", seen, fleet)
+                : Decision.satisfied();
     }
 }

@@ -314,11 +314,7 @@ public final class Files {
         } else {
             before.remove(path);
         }
-        if (node == null) {
-            nodes.remove(path);
-        } else {
-            nodes.put(path, node);
-        }
+        nodes.compute(path, (same, old) -> node);
     }
 
     /** Loses what is kept in memory only, and what programs wrote, unless that was on disk by chance. */
