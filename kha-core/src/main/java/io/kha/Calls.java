@@ -185,7 +185,7 @@ final class Calls {
                 return notBegun.get();
             }
             try {
-                resources.engine().beginCall(run, kind.owners(), kind == Kind.PLANNING || kind == Kind.FINDING);
+                resources.beginCall(run, kind);
                 resources.engine().connections().cancelWhen(() -> kind.stopsAtOnce() && own.isCancelled());
                 return closed ? notBegun.get() : work.run(resources);
             } catch (CancelledException e) {

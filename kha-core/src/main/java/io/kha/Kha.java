@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>If the masters belong to another cluster, a call throws with {@link ErrorCode#OTHER_CLUSTER}, or its plan says so.
  *
- * <p>A call that takes a cluster first looks up the DNS names of its hosts, and throws an {@link InvalidClusterException} if a name has no
- * usable address. An apply uses the addresses of its plan.
+ * <p>A call that takes a cluster first looks up the DNS names of its hosts, and throws an {@link InvalidClusterException} if a name resolves to an
+ * unusable address. A host whose name does not resolve is unreachable. An apply uses the addresses of its plan.
  */
 public final class Kha implements AutoCloseable {
     private final Recipe recipe;
@@ -262,7 +262,7 @@ public final class Kha implements AutoCloseable {
      * <p>The list has only the given definition if no stage is needed, or if its source of binaries has only one version. In that case its
      * {@linkplain #plan plan} says what to do.
      *
-     * @throws KhaException if the definition holds a worker that would be too far behind, does not fit a version between, or skips to a version that kha does not know
+     * @throws KhaException if the definition holds a worker that would be too far behind, does not fit a version between, or skips to a version that kha does not know; or if no master that answers tells the running version
      */
     public List<Cluster> stages(Cluster cluster) {
         return calls.read("stages", cluster, it -> it.stages(cluster));
@@ -503,7 +503,7 @@ public final class Kha implements AutoCloseable {
      * @return the requests whose certificates are missing, wrong or about to expire; {@code NAME.csr} is to get {@code NAME.crt} beside it
      */
     public List<Path> requests(Cluster cluster, String... absent) {
-        return calls.work("requests", cluster, it -> it.credentials(cluster).requests(absent));
+        return calls.work("requests", cluster, it -> it.requests(cluster, absent));
     }
 
     /**
@@ -568,7 +568,10 @@ public final class Kha implements AutoCloseable {
 
     /**
      * Returns the snapshots that kha has kept before upgrades, rotations and restores, and those of a {@link SnapshotTimer}, the newest first.
-     * Hosts that do not answer are left out. A reset deletes a host's snapshots, so {@link #copy} one first.
+     * The {@link Builder#listener listeners} get an {@link Event.Warned} for each host that does not answer. A reset deletes a host's
+     * snapshots, so {@link #copy} one first.
+     *
+     * @throws KhaException if no snapshot is found, and a master or member that may have one is unreachable
      */
     public List<KeptSnapshot> snapshots(Cluster cluster) {
         return calls.read("snapshots", cluster, it -> it.snapshots(cluster));

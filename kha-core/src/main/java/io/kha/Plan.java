@@ -10,6 +10,7 @@ import io.kha.internal.document.StepLosses;
 import io.kha.internal.document.StepsText;
 import io.kha.internal.document.WorkText;
 import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -418,6 +419,7 @@ public final class Plan implements JsonDocument {
     /** Returns a line for each of the first DNS names. */
     private String addresses(int most) {
         var addresses = Resolution.addresses(cluster);
+        addresses.values().removeIf(Ip::isDnsName);
         var rest = addresses.size() > most ? "  and " + counted(addresses.size() - most, "more DNS name") + "\n" : "";
         return addresses.entrySet().stream()
                 .limit(most)

@@ -25,14 +25,7 @@ import java.util.function.UnaryOperator;
 
 /** Replaces the DNS names of a cluster's hosts by addresses, which are all that steps and checks ever see. */
 final class Resolution {
-    private static final String UNANSWERED = "does not resolve";
-
     private Resolution() {}
-
-    /** Whether names had no address, which is also how an unreachable DNS server looks. */
-    static boolean isUnanswered(KhaException e) {
-        return e.diagnostics().stream().anyMatch(it -> it.what().endsWith(UNANSWERED));
-    }
 
     /** Asks the transport, in a way that an interrupt ends. */
     static Function<String, List<String>> by(Transport transport) {
@@ -46,11 +39,11 @@ final class Resolution {
     }
 
     /**
-     * Looks each name up once.
+     * Looks each name up once, and returns the addresses of those that resolve.
      *
-     * @throws InvalidClusterException if a name has no usable address, or the addresses do not fit the definition
+     * @throws InvalidClusterException if a name resolves to no usable address
      */
-    static Cluster of(Cluster cluster, Function<String, List<String>> resolver) {
+    static Map<String, String> lookUp(Cluster cluster, Function<String, List<String>> resolver) {
         var addresses = new HashMap<String, String>();
         var problems = new ArrayList<Problem>();
         for (var host : named(Objects.requireNonNull(cluster, "cluster"))) {
@@ -58,6 +51,9 @@ final class Resolution {
                     .map(Ip::canonical)
                     .distinct()
                     .toList();
+            if (answers.isEmpty()) { // which is also how an unreachable DNS server looks
+                continue;
+            }
             boolean six = cluster.clusterDns().contains(":");
             var usable = answers.stream()
                     .filter(answer -> answer.contains(":") == six)
@@ -72,7 +68,7 @@ final class Resolution {
                             () -> addresses.put(host.address(), usable.get(0)));
         }
         InvalidClusterException.throwIfInvalid(title(cluster.draft, true), problems);
-        return with(cluster, addresses);
+        return addresses;
     }
 
     /**
@@ -90,7 +86,7 @@ final class Resolution {
                 .filter(answer -> Ip.trouble(answer).isEmpty())
                 .min(Comparator.comparing(answer -> answer.contains(":")))
                 .orElseThrow(
-                        () -> ErrorCode.INVALID_DEFINITION.exception(
+                        () -> ErrorCode.HOST_UNREACHABLE.exception(
                                 master.address()
                                         + " does not resolve to the address of a host: correct the name or its DNS record, or give the master's address"));
         var resolved = new Host(master.name(), address, master.port());
@@ -103,9 +99,6 @@ final class Resolution {
     }
 
     private static Optional<String> trouble(List<String> answers, List<String> usable, String family) {
-        if (answers.isEmpty()) {
-            return Optional.of(UNANSWERED);
-        }
         var resolves = "resolves to " + Shown.plain(String.join(", ", usable.isEmpty() ? answers : usable));
         if (usable.size() != 1) {
             return Optional.of(resolves + ", but a host of this cluster needs exactly one " + family + " address");
@@ -124,7 +117,8 @@ final class Resolution {
      */
     static Cluster recorded(Cluster cluster, Map<String, String> addresses) {
         for (var host : named(cluster)) {
-            if (Ip.address(addresses.getOrDefault(host.address(), "")).isEmpty()) {
+            var address = addresses.getOrDefault(host.address(), "");
+            if (Ip.address(address).isEmpty() && !address.equals(host.address())) {
                 throw ErrorCode.OTHER_DEFINITION.exception("the plan has no address for " + host.address()
                         + ": use the cluster that it was made for, or plan again");
             }
@@ -140,7 +134,8 @@ final class Resolution {
         return addresses;
     }
 
-    private static Cluster with(Cluster cluster, Map<String, String> addresses) {
+    /** A name without an address stays. */
+    static Cluster with(Cluster cluster, Map<String, String> addresses) {
         var named = named(cluster);
         if (named.isEmpty()) {
             return cluster;
@@ -148,7 +143,7 @@ final class Resolution {
         var resolved = new HashMap<Host, Host>();
         var names = new HashMap<String, String>();
         for (var host : named) {
-            var address = Ip.canonical(Objects.requireNonNull(addresses.get(host.address())));
+            var address = Ip.canonical(addresses.getOrDefault(host.address(), host.address()));
             resolved.put(host, new Host(host.name(), address, host.port()));
             // Members of etcd may refer to a host by its DNS name alone.
             resolved.putIfAbsent(Host.of(host.address()), resolved.get(host));
@@ -178,7 +173,7 @@ final class Resolution {
 
     private static List<Host> named(Cluster cluster) {
         return Where.withLeaving(cluster).stream()
-                .filter(host -> Ip.isDnsName(host.address()))
+                .filter(host -> Ip.isDnsName(host.address()) && cluster.dnsName(host).isEmpty())
                 .toList();
     }
 }

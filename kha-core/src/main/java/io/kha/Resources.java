@@ -31,6 +31,7 @@ import io.kha.step.Recipe;
 import io.kha.step.Source;
 import io.kha.step.StatusPart;
 import io.kha.transport.Transport;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -51,7 +52,7 @@ final class Resources implements AutoCloseable {
     private static final int KEPT_FAILURES = 100;
 
     final Semaphore turn = new Semaphore(1, true);
-    private final Transport transport;
+    private final HostLookup lookup;
     private final String author;
     private final Duration reconnectTimeout;
     private final Engine engine;
@@ -73,7 +74,7 @@ final class Resources implements AutoCloseable {
             InventoryReader reader) {}
 
     Resources(Transport transport, Kha.Builder options, @Nullable ClusterApi api, Shared shared) {
-        this.transport = transport;
+        this.lookup = new HostLookup(transport, options.resolver);
         this.author = options.author;
         this.reconnectTimeout = options.reconnectTimeout;
         var log = new CallLog(shared.logs());
@@ -87,7 +88,7 @@ final class Resources implements AutoCloseable {
             own = null;
         }
         var holder = "kha " + ProcessHandle.current().pid() + "-" + shared.id();
-        var connections = new Connections(transport, executor, options.parallelism, holder, log);
+        var connections = new Connections(lookup, executor, options.parallelism, holder, log);
         this.engine = new Engine(connections, shared.source(), api, shared.id());
         this.restores = new Restores(engine, transport);
         this.inventories = new Inventories(shared.reader(), engine, transport, listener, options.downloadCache);
@@ -100,9 +101,20 @@ final class Resources implements AutoCloseable {
         return recipe != null && recipe.api().isPresent() ? recipe.api().get() : Libraries.clusterApi();
     }
 
-    /** The cluster with the addresses that its hosts' DNS names have now. */
-    Cluster resolved(Cluster cluster) {
-        return Resolution.of(cluster, resolver != null ? resolver : Resolution.by(transport));
+    void beginCall(String run, Calls.Kind kind) {
+        lookup.beginCall();
+        engine.beginCall(run, kind.owners(), kind == Calls.Kind.PLANNING || kind == Calls.Kind.FINDING);
+    }
+
+    /** See {@link HostLookup#resolved}. */
+    Cluster resolved(Cluster cluster) throws InterruptedException {
+        return lookup.resolved(cluster, engine);
+    }
+
+    /** The same for a call that may write the address of any host. */
+    private Cluster addressed(Cluster cluster) throws InterruptedException {
+        var resolved = resolved(cluster);
+        return HostLookup.requireAddresses(resolved, resolved.hosts());
     }
 
     /** The way into a cluster that is adopted. Without a resolver the transport gets the name, which may be known only to a jump host. */
@@ -122,6 +134,7 @@ final class Resources implements AutoCloseable {
             Plan plan, Recipe recipe, Set<String> absent, Consumer<? super Event> progress, Cancellation cancellation)
             throws InterruptedException {
         var events = listener.andThen(event -> progress.accept(event.event()));
+        lookup.beforeApply(plan);
         engine.waitOutOutages(plan, absent, reconnectTimeout, events);
         Job job;
         try {
@@ -158,8 +171,12 @@ final class Resources implements AutoCloseable {
         return outcome;
     }
 
-    Credentials credentials(Cluster cluster) {
+    Credentials credentials(Cluster cluster) throws InterruptedException {
         return new Credentials(engine, resolved(cluster));
+    }
+
+    List<Path> requests(Cluster cluster, String... absent) throws InterruptedException {
+        return new Credentials(engine, addressed(cluster)).requests(absent);
     }
 
     Plan resetCluster(Cluster cluster, String... absent) throws InterruptedException {
@@ -185,6 +202,7 @@ final class Resources implements AutoCloseable {
 
     Plan renew(Cluster cluster, String... absent) throws InterruptedException {
         var resolved = resolved(cluster);
+        HostLookup.requireAddresses(resolved, Where.mastersAndEtcd(resolved)); // for certificates
         var asked = Where.whileLeaving(Where::withLeaving).apply(resolved);
         var fleet = engine.read(resolved, asked, host -> Ownership.READS);
         var leaving = resolved.leaving().stream()
@@ -225,14 +243,20 @@ final class Resources implements AutoCloseable {
 
     Plan plan(Cluster cluster, Recipe recipe, Consumer<? super Event> progress, String... absent)
             throws InterruptedException {
-        var resolved = resolved(cluster);
+        var resolved = addressed(cluster);
         var names = HostNames.of(resolved, absent);
         return inventories.plan(resolved, progress, files -> ordinary(resolved, recipe, files, names));
     }
 
     Plan planStage(Cluster stage, Recipe recipe, String... absent) throws InterruptedException {
         var retries = engine.localRetries(stage, reconnectTimeout, listener);
-        var resolved = retries.run(() -> resolved(stage), Resolution::isUnanswered);
+        var resolved = retries.run(
+                () -> {
+                    var found = addressed(stage);
+                    lookup.requireRecords(found, HostNames.of(found, absent));
+                    return found;
+                },
+                KhaException::retryable);
         var names = HostNames.of(resolved, absent);
         engine.waitOutOutages(resolved, names, reconnectTimeout, listener);
         return retries.run(
@@ -254,11 +278,11 @@ final class Resources implements AutoCloseable {
                 checks,
                 parts,
                 () -> inventories.read(cluster),
-                () -> ordinary(cluster, recipe, inventories.atHand(cluster), Set.of()),
+                () -> ordinary(HostLookup.requireAddresses(cluster, cluster.hosts()), recipe, inventories.atHand(cluster), Set.of()),
                 failure);
     }
 
-    BackupRun backup(Cluster cluster, Backup backup) {
+    BackupRun backup(Cluster cluster, Backup backup) throws InterruptedException {
         var resolved = resolved(cluster);
         return new BackupRun(engine, resolved, inventories.read(resolved), backup);
     }
@@ -269,29 +293,29 @@ final class Resources implements AutoCloseable {
     }
 
     Plan undoRestore(Cluster cluster, Recipe recipe, String... absent) throws InterruptedException {
-        var resolved = resolved(cluster);
+        var resolved = addressed(cluster);
         return restores.undo(resolved, job(resolved, recipe, HostNames.ofWorkers(resolved, absent)));
     }
 
     Plan restore(Cluster cluster, Recipe recipe, Backup backup, String... absent) throws InterruptedException {
-        var resolved = resolved(cluster);
+        var resolved = addressed(cluster);
         return restores.plan(resolved, job(resolved, recipe, HostNames.ofWorkers(resolved, absent)), backup);
     }
 
     Plan restore(Cluster cluster, Recipe recipe, KeptSnapshot snapshot, String... absent) throws InterruptedException {
-        var resolved = resolved(cluster);
+        var resolved = addressed(cluster);
         var apply = job(resolved, recipe, HostNames.of(resolved, absent));
         return new KeptSnapshots(engine, resolved).restore(snapshot.master(), snapshot.folder(), restores, apply);
     }
 
-    RehearsalRun rehearsal(Cluster cluster) {
+    RehearsalRun rehearsal(Cluster cluster) throws InterruptedException {
         return new RehearsalRun(engine, resolved(cluster), inventories);
     }
 
     /** The newest first. */
     List<KeptSnapshot> snapshots(Cluster cluster) throws InterruptedException {
         return new KeptSnapshots(engine, resolved(cluster))
-                .list(KeptSnapshot::new).stream()
+                .list(KeptSnapshot::new, listener).stream()
                         .sorted(Comparator.comparing(KeptSnapshot::taken).reversed())
                         .toList();
     }

@@ -127,8 +127,7 @@ class DnsNamesTest {
                         "two: two resolves to 10.0.0.3, 10.0.0.4, but a host of this cluster needs exactly one IPv4 address",
                         "own: own resolves to 127.0.1.1, which is a loopback address",
                         "six: six resolves to fd00::3, but a host of this cluster needs exactly one IPv4 address",
-                        "blocked: blocked resolves to 0.0.0.0, which cannot be the address of a host",
-                        "gone: gone does not resolve"),
+                        "blocked: blocked resolves to 0.0.0.0, which cannot be the address of a host"),
                 problems(cluster.with(
                         c -> c.workers("two", "own", "six", "blocked").leaving("gone"))));
     }

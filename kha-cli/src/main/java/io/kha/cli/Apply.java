@@ -61,7 +61,7 @@ final class Apply extends ChangingCommand {
 
     @Override
     List<Cluster> stages(Kha kha, Cluster cluster) {
-        return saved == null ? kha.stages(cluster) : List.of(cluster);
+        return saved == null ? stagesAfterRefusal(kha, cluster) : List.of(cluster);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.kha.Problem;
 import io.kha.Report;
 import io.kha.RunEvent;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.TransportException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -151,6 +152,18 @@ abstract class ClusterCommand extends HostsCommand {
 
     /** Gets the events of all calls. An apply has its own listener. */
     void heard(RunEvent event) {}
+
+    /** The stages of a definition whose plan was refused. That plan has better advice for unreachable masters. */
+    static List<Cluster> stagesAfterRefusal(Kha kha, Cluster cluster) {
+        try {
+            return kha.stages(cluster);
+        } catch (KhaException e) {
+            if (e.getCause() instanceof TransportException) {
+                return List.of(cluster);
+            }
+            throw e;
+        }
+    }
 
     /** Says which stage of an upgrade the next plan is for. */
     final void announce(List<Cluster> stages, int index) {

@@ -49,7 +49,7 @@ final class PlanCommand extends ClusterCommand {
     int run(Kha kha, Cluster cluster) throws IOException {
         var plan = kha.plan(cluster, absent.names());
         // A saved plan stays refused: its apply would succeed without reaching the definition's version.
-        var stages = plan.errors().isEmpty() || out != null ? List.of(cluster) : kha.stages(cluster);
+        var stages = plan.errors().isEmpty() || out != null ? List.of(cluster) : stagesAfterRefusal(kha, cluster);
         if (stages.size() > 1) {
             announce(stages, 0);
             plan = kha.plan(stages.get(0), absent.names());

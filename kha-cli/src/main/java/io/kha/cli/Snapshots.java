@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.KeptSnapshot;
 import io.kha.Kha;
+import io.kha.RunEvent;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
@@ -28,6 +29,11 @@ final class Snapshots extends ClusterCommand {
     @Override
     boolean onlyInspects() {
         return true;
+    }
+
+    @Override
+    void heard(RunEvent event) {
+        terminal().warn(event.event());
     }
 
     @Override

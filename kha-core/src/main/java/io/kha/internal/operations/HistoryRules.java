@@ -212,7 +212,8 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                 form.contents(),
                 form.needs(),
                 digest(origin.plan()),
-                absent.stream().sorted().toList());
+                absent.stream().sorted().toList(),
+                RecordedAddresses.toRecord(fleet.cluster()));
         return Optional.of((now, ended) -> {
             var secret = InlineValues.inSecrets(now);
             // A value may have moved into a Secret, and earlier releases did not look.

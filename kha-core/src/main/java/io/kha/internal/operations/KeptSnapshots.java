@@ -3,8 +3,10 @@ package io.kha.internal.operations;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
+import io.kha.Event;
 import io.kha.Host;
 import io.kha.Plan;
+import io.kha.RunEvent;
 import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Job;
@@ -19,11 +21,12 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /** Finds the snapshots that masters and members keep, and plans a restore from one. */
 public record KeptSnapshots(Engine engine, Cluster cluster) {
     /** The snapshots on the cluster's hosts that answer, also on leaving ones: a replaced master may have the only way back. */
-    public <T> List<T> list(BiFunction<Host, SnapshotName, T> as) throws InterruptedException {
+    public <T> List<T> list(BiFunction<Host, SnapshotName, T> as, Consumer<RunEvent> listener) throws InterruptedException {
         var hosts = Lists.concat(Where.mastersAndEtcd(cluster), cluster.leaving());
         var fleet =
                 engine.read(cluster, hosts, host -> Lists.with(Ownership.READS, SnapshotName.LIST, TimerFiles.FOLDERS));
@@ -51,6 +54,13 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
                     }
                 }
             }
+            if (all.isEmpty()) {
+                ErrorCodes.requireAnswers(fleet, Where.mastersAndEtcd(cluster), "no host that answers has a snapshot");
+            }
+            var skipped = "the host does not answer or is left out, so its snapshots are not listed";
+            hosts.stream()
+                    .filter(host -> !fleet.answers(host))
+                    .forEach(host -> engine.tell(cluster, listener, new Event.Warned(host.name(), "snapshots", skipped)));
             return all;
         } catch (UnknownRead e) {
             throw ErrorCode.UNREADABLE_STATE.exception("the kept snapshots cannot be listed: " + e.getMessage(), e);

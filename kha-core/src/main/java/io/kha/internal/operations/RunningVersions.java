@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.node.VersionsCheck;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,6 +44,9 @@ public record RunningVersions(List<Version> masters, Map<Host, Version> workers,
                 Known.orEmpty(() -> VersionsCheck.orDefined(Pending.runningVersion(seen, cluster), cluster))
                         .ifPresent(masters::add);
             }
+        }
+        if (masters.isEmpty()) {
+            ErrorCodes.requireAnswers(fleet, cluster.masters(), "no master that answers tells the running version");
         }
         return new RunningVersions(masters, workers, joining);
     }

@@ -96,6 +96,13 @@ public final class ErrorCodes {
                 : lacking(fleet, hosts, otherwise, what + ": " + help.text(wording));
     }
 
+    /** Fails if something was not found while one of the hosts that may have it could not be asked. */
+    public static void requireAnswers(Fleet fleet, List<Host> hosts, String what) {
+        if (fleet instanceof PlannedFleet read && hosts.stream().anyMatch(host -> read.trouble(host).isPresent())) {
+            throw lacking(fleet, hosts, ErrorCode.HOST_UNREACHABLE, what + ": make these hosts reachable, then try again");
+        }
+    }
+
     /** The exception for something that every master of a built cluster has. */
     public static KhaException noMasterHas(Fleet fleet, String what) {
         var cluster = fleet.cluster();

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.identity;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.kha.Host;
 import io.kha.Problem;
@@ -63,6 +64,7 @@ public record History(List<Entry> entries) {
      * @param ended false while the run goes on, and for ever if it has failed
      * @param plan a digest by which a saved plan knows its own runs
      * @param absent the names of the hosts that the run was allowed to leave out
+     * @param addresses by host name, the addresses of the leaving hosts that the definition has by DNS name
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Entry(
@@ -78,7 +80,8 @@ public record History(List<Entry> entries) {
             Map<String, String> contents,
             Map<String, String> needs,
             String plan,
-            List<String> absent) {
+            List<String> absent,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> addresses) {
         public Entry {
             began = Instant.parse(began).toString();
             List.of(author, kha, operation, definition).forEach(Objects::requireNonNull);
@@ -88,6 +91,7 @@ public record History(List<Entry> entries) {
             committed = Objects.requireNonNullElse(committed, "");
             plan = Objects.requireNonNullElse(plan, "");
             absent = List.copyOf(Objects.requireNonNullElse(absent, List.of()));
+            addresses = new TreeMap<>(Objects.requireNonNullElse(addresses, Map.<String, String>of()));
         }
 
         public Build build() {
@@ -114,7 +118,8 @@ public record History(List<Entry> entries) {
                     contents,
                     form.needs(),
                     plan,
-                    absent);
+                    absent,
+                    addresses);
         }
     }
 

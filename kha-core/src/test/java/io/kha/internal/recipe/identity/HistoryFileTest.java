@@ -35,7 +35,8 @@ class HistoryFileTest {
                 Map.of(),
                 Map.of(),
                 "",
-                List.of());
+                List.of(),
+                Map.of());
     }
 
     @Test

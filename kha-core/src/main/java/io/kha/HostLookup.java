@@ -1,0 +1,110 @@
+package io.kha;
+
+import io.kha.internal.engine.Engine;
+import io.kha.internal.operations.RecordedAddresses;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.Ip;
+import io.kha.transport.Connection;
+import io.kha.transport.ForwardingTransport;
+import io.kha.transport.Transport;
+import io.kha.transport.TransportException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Looks up the hosts of a call, and makes those without a DNS record unreachable. Such a host keeps the address that
+ * the cluster has recorded, so that it stays in files, routes and certificates. That address is never dialled, because
+ * another machine may have it by now.
+ */
+final class HostLookup extends ForwardingTransport {
+    private final Function<String, List<String>> resolver;
+    private volatile Predicate<Host> unresolved = host -> false;
+
+    HostLookup(Transport transport, @Nullable Function<String, List<String>> resolver) {
+        super(transport);
+        this.resolver = resolver != null ? resolver : Resolution.by(transport);
+    }
+
+    void beginCall() {
+        unresolved = host -> false;
+    }
+
+    /** A host of which the cluster has no record either keeps its DNS name in place of an address. */
+    Cluster resolved(Cluster cluster, Engine engine) throws InterruptedException {
+        var addresses = Resolution.lookUp(cluster, resolver);
+        var found = Resolution.with(cluster, addresses);
+        var missing = Where.withLeaving(found).stream().filter(HostLookup::lacksAddress).toList();
+        var names = missing.stream().map(Host::name).collect(Collectors.toSet());
+        unresolved = host -> names.contains(host.name());
+        if (missing.isEmpty()) {
+            return found;
+        }
+        addresses.putAll(RecordedAddresses.of(engine, found, missing));
+        return Resolution.with(cluster, addresses);
+    }
+
+    /** An apply keeps its plan's addresses, but those of the hosts that the plan did without may be from records. */
+    void beforeApply(Plan plan) {
+        var cluster = plan.cluster();
+        var optional = new HashSet<>(plan.absent());
+        cluster.leaving().forEach(host -> optional.add(host.name()));
+        plan.steps().forEach(step -> optional.remove(step.host()));
+        unresolved = host -> optional.contains(host.name())
+                && cluster.dnsName(host).filter(name -> !leadsTo(name, host)).isPresent();
+    }
+
+    /** A program's resolver need not be thread-safe. */
+    private synchronized boolean leadsTo(String name, Host host) {
+        return resolver.apply(name).stream().map(Ip::canonical).anyMatch(host.address()::equals);
+    }
+
+    private static boolean lacksAddress(Host host) {
+        return Ip.isDnsName(host.address());
+    }
+
+    /** For a call that may write the addresses of these hosts to others. */
+    static Cluster requireAddresses(Cluster cluster, List<Host> hosts) {
+        refuse(cluster, hosts.stream().filter(HostLookup::lacksAddress), ", and no host that answers knows its address");
+        return cluster;
+    }
+
+    void requireRecords(Cluster cluster, Set<String> absent) {
+        var needed = cluster.hosts().stream()
+                .filter(host -> !absent.contains(host.name()) && !cluster.outForRepair().contains(host));
+        refuse(cluster, needed.filter(unresolved), "");
+    }
+
+    private static void refuse(Cluster cluster, Stream<Host> hosts, String detail) {
+        var problems = hosts.map(host -> Problem.error(
+                        host.name(),
+                        failure(host, cluster) + detail,
+                        "correct the name or its DNS record, or give the host's address: "
+                                + Remedy.HOST_ADDRESS.in(cluster, host)))
+                .toList();
+        if (!problems.isEmpty()) {
+            var list = problems.stream().map(it -> "\n  - " + it).collect(Collectors.joining());
+            throw new KhaException(
+                    Diagnostics.all(ErrorCode.HOST_UNREACHABLE, problems), "kha needs the address of each host:" + list, null);
+        }
+    }
+
+    private static String failure(Host host, Cluster cluster) {
+        return "the DNS name " + cluster.dnsName(host).orElse(host.address()) + " does not resolve";
+    }
+
+    @Override
+    public Connection connect(Host host, Cluster cluster) throws TransportException, InterruptedException {
+        if (unresolved.test(host)) {
+            throw new TransportException(TransportException.Kind.UNREACHABLE, host.name(), failure(host, cluster));
+        }
+        return super.connect(host, cluster);
+    }
+}
