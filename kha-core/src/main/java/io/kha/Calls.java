@@ -131,7 +131,7 @@ final class Calls {
                 throw new KhaException(ErrorCode.INVALID_CALL, "this Kha is closed: create a new one");
             }
             var run = id + "-" + count.incrementAndGet();
-            return traced(call, cluster, run, () -> inTurn(run, kind, own, notBegun, work));
+            return traced(call, cluster, run, () -> inTurn(cluster, run, kind, own, notBegun, work));
         } finally {
             running.remove(Thread.currentThread());
         }
@@ -178,20 +178,20 @@ final class Calls {
         return result instanceof KhaException e ? e.code() : result instanceof Throwable ? ErrorCode.UNKNOWN : null;
     }
 
-    private <T> T inTurn(String run, Kind kind, Cancellation own, Supplier<T> notBegun, Work<T> work) {
+    private <T> T inTurn(String cluster, String run, Kind kind, Cancellation own, Supplier<T> notBegun, Work<T> work) {
         try {
             var resources = turn(kind, own);
             if (resources == null) {
                 return notBegun.get();
             }
             try {
-                resources.beginCall(run, kind);
+                resources.beginCall(cluster, run, kind);
                 resources.engine().connections().cancelWhen(() -> kind.stopsAtOnce() && own.isCancelled());
                 return closed ? notBegun.get() : work.run(resources);
             } catch (CancelledException e) {
                 return notBegun.get();
             } finally {
-                resources.engine().connections().cancelWhen(() -> false);
+                resources.engine().endCall();
                 resources.turn.release();
             }
         } catch (LinkageError e) {

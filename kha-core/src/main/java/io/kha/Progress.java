@@ -3,6 +3,7 @@ package io.kha;
 import io.kha.internal.handover.Serving;
 import io.kha.internal.progress.Lines;
 import io.kha.internal.progress.Screen;
+import io.kha.internal.progress.Waiting;
 import io.kha.internal.util.Shown;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -40,14 +41,14 @@ public final class Progress {
 
     /**
      * Returns a listener that prints lines to a stream: every finished step, operations that take more than a second, uploads every 100
-     * MB, downloads, and failures. A failure's output of more than three lines is left to the {@link Outcome}. Control characters are escaped.
+     * MB, downloads, long waits, and failures. A failure's output of more than three lines is left to the {@link Outcome}. Control characters are escaped.
      */
     public static Consumer<Event> to(PrintStream out) {
         return new Lines(out);
     }
 
     /**
-     * Returns a listener that logs every event in one line, with the cluster, the run, the host and the step. Finished steps, and that hosts
+     * Returns a listener that logs every event in one line, with the cluster, the run, the host and the step. Finished steps, long waits, and that hosts
      * begin to hand files on, are logged at INFO, warnings, lost connections and failed operations at WARN, failed steps at ERROR, and
      * everything else at DEBUG. The slf4j logger is {@code io.kha.Progress}. Several {@link Kha} can share the listener.
      */
@@ -72,6 +73,6 @@ public final class Progress {
                 || (event instanceof Event.Ended e && e.exit() != 0)) {
             return Level.WARN;
         }
-        return event instanceof Event.Proven || event instanceof Serving ? Level.INFO : Level.DEBUG;
+        return event instanceof Event.Proven || event instanceof Serving || event instanceof Waiting ? Level.INFO : Level.DEBUG;
     }
 }

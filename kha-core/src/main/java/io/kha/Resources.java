@@ -101,9 +101,12 @@ final class Resources implements AutoCloseable {
         return recipe != null && recipe.api().isPresent() ? recipe.api().get() : Libraries.clusterApi();
     }
 
-    void beginCall(String run, Calls.Kind kind) {
+    void beginCall(String cluster, String run, Calls.Kind kind) {
         lookup.beginCall();
         engine.beginCall(run, kind.owners(), kind == Calls.Kind.PLANNING || kind == Calls.Kind.FINDING);
+        if (kind == Calls.Kind.PLANNING) {
+            engine.reportWaits(cluster, listener, () -> {});
+        }
     }
 
     /** See {@link HostLookup#resolved}. */
@@ -133,7 +136,10 @@ final class Resources implements AutoCloseable {
     Outcome apply(
             Plan plan, Recipe recipe, Set<String> absent, Consumer<? super Event> progress, Cancellation cancellation)
             throws InterruptedException {
-        var events = listener.andThen(event -> progress.accept(event.event()));
+        var events = engine.reportWaits(
+                plan.cluster().name(),
+                listener.andThen(event -> progress.accept(event.event())),
+                progress instanceof Screen screen ? screen::redraw : () -> {});
         lookup.beforeApply(plan);
         engine.waitOutOutages(plan, absent, reconnectTimeout, events);
         Job job;
@@ -146,9 +152,8 @@ final class Resources implements AutoCloseable {
             }
             throw e;
         }
-        Runnable idle = progress instanceof Screen screen ? screen::redraw : () -> {};
         var sent = new SentChanges();
-        return PartialApply.added(engine.apply(plan, job, author, events, idle, cancellation, sent), sent);
+        return PartialApply.added(engine.apply(plan, job, author, events, cancellation, sent), sent);
     }
 
     /** Applies a plan with the display of its progress, and keeps a failure for a diagnosis. */

@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.document.ApplyPage;
+import io.kha.internal.progress.Waiting;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class Timeline implements Consumer<RunEvent> {
             }
         } else if (event.event() instanceof Event.CallEnded) {
             otherCalls.remove(event.run());
-        } else if (!otherCalls.contains(event.run())) {
+        } else if (!otherCalls.contains(event.run()) && !(event.event() instanceof Waiting)) {
             add(event);
         }
     }

@@ -105,6 +105,8 @@ abstract class ChangingCommand extends ClusterCommand {
     final void heard(RunEvent event) {
         if (applying && page != null) {
             timeline.accept(event);
+        } else if (!applying && "waiting".equals(event.event().toMap().get("type"))) {
+            terminal().err().println(event.event());
         } else if (betweenStages) {
             terminal().warn(event.event());
         }

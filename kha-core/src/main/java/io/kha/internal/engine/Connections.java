@@ -160,7 +160,7 @@ public final class Connections implements AutoCloseable {
 
     /** Returns the work of locking a host, which results in the lease's epoch. The work belongs to the current run. */
     Tasks.Work<Long> epoch(Host host) {
-        return lease(host, false);
+        return new Tasks.Named<>("the lock", lease(host, false));
     }
 
     /** Like {@link #epoch}, but takes the lock from another writer that still holds it. */
@@ -306,7 +306,7 @@ public final class Connections implements AutoCloseable {
             pause(time);
             return host;
         };
-        tasks.submit(new Task(host, true), pause, (done, none) -> then.run());
+        tasks.submit(new Task(host, true, ""), pause, (done, none) -> then.run());
     }
 
     /** Whether there is a connection. */
@@ -323,13 +323,13 @@ public final class Connections implements AutoCloseable {
     /** Returns the work of locking a host again after its lock was lost. Fails if another run has held the lock since. */
     Tasks.Work<Long> epochRetaken(Host host) {
         var again = lease(host, false);
-        return () -> {
+        return new Tasks.Named<>("a connection and the lock", () -> {
             var lease = leases.get(host);
             if (lease != null && !lease.alive()) {
                 drop(host);
             }
             return again.run();
-        };
+        });
     }
 
     /** Whether this run has locked a host and no longer holds the lock. */

@@ -95,6 +95,26 @@ public final class Engine implements AutoCloseable {
         outages = outages(cluster, limit, listener, needed::contains);
     }
 
+    /**
+     * Makes the rest of this call say what it waits for.
+     *
+     * @param everySecond runs while the call waits
+     * @return the listener for the call's other events, which tell what is running
+     */
+    public Consumer<RunEvent> reportWaits(String cluster, Consumer<RunEvent> listener, Runnable everySecond) {
+        var heartbeat = new Heartbeat(it -> listener.accept(RunEvent.of(cluster, id, source.now(), Duration.ZERO, it)));
+        connections.tasks().whileWaiting(running -> {
+            everySecond.run();
+            heartbeat.tick(running);
+        });
+        return listener.andThen(heartbeat::heard);
+    }
+
+    public void endCall() {
+        connections.cancelWhen(() -> false);
+        connections.tasks().whileWaiting(running -> {});
+    }
+
     public LocalRetries localRetries(Cluster cluster, Duration limit, Consumer<RunEvent> listener) {
         return new LocalRetries(connections, limit, source::now, event -> tell(cluster, listener, event));
     }
@@ -153,10 +173,9 @@ public final class Engine implements AutoCloseable {
      * Applies a plan. For a saved plan, applies what remains to be done.
      *
      * @param author who applies, for the cluster's history
-     * @param idle runs in every second without an event
      */
     public Outcome apply(
-            Plan given, Job job, String author, Consumer<RunEvent> listener, Runnable idle, Cancellation cancellation, SentChanges sent)
+            Plan given, Job job, String author, Consumer<RunEvent> listener, Cancellation cancellation, SentChanges sent)
             throws InterruptedException {
         var plan = given;
         connections.use(given.cluster());
@@ -197,7 +216,7 @@ public final class Engine implements AutoCloseable {
         if (!plan.isEmpty() && closing.holdsAll(plan, job.recipe())) {
             return new Outcome.Cancelled(0, closing.explained(plan, job.recipe()));
         }
-        connections.tasks().begin(idle);
+        connections.tasks().begin();
         connections.use(new Handover(plan));
         var facts = UnfitWorkers.asIn(plan, facts(plan.cluster(), job.leftAlone(plan.cluster())));
         var survey = survey(plan.cluster(), facts, job);
@@ -232,7 +251,7 @@ public final class Engine implements AutoCloseable {
         var before = outages;
         outages = outages(cluster, SHORT_OUTAGE, event -> {}, host -> false);
         try {
-            apply(plan, job, "", event -> {}, () -> {}, Cancellation.create(), new SentChanges()).orThrow();
+            apply(plan, job, "", event -> {}, Cancellation.create(), new SentChanges()).orThrow();
         } finally {
             outages = before;
         }

@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Event;
 import io.kha.Host;
+import io.kha.internal.util.SshErrors;
 import io.kha.step.Fleet;
 import io.kha.transport.Batch;
 import io.kha.transport.TransportException;
@@ -118,7 +119,7 @@ final class Outages {
             return;
         }
         if (backoff.isFirstRetry()) {
-            var why = trouble.diagnostics().get(0).what();
+            var why = SshErrors.plain(trouble.diagnostics().get(0).what());
             listener.accept(new Event.Warned(
                     host.name(), STEP, "waiting up to " + limit.toSeconds() + " s for a connection: " + why));
         }
@@ -131,7 +132,7 @@ final class Outages {
             return host;
         };
         var tasks = connections.tasks();
-        tasks.submit(new Task(host, true), sleep, (done, interrupted) -> tasks.unlessCancelled(retry));
+        tasks.submit(new Task(host, true, "a connection"), sleep, (done, interrupted) -> tasks.unlessCancelled(retry));
     }
 
     private boolean isWorthRetrying(TransportException trouble) {
@@ -139,7 +140,7 @@ final class Outages {
     }
 
     private String words(TransportException trouble) {
-        var message = String.valueOf(trouble.getMessage());
+        var message = SshErrors.plain(String.valueOf(trouble.getMessage()));
         return failure == null ? message : failure.clean(message);
     }
 

@@ -24,6 +24,7 @@ import java.util.function.Consumer;
  */
 final class Recorder {
     private static final String STEP = "history";
+    private static final String WRITE = "the history to be written";
 
     private final Plan plan;
     private final Job job;
@@ -107,7 +108,7 @@ final class Recorder {
         told.add(master);
         var epoch = connections.epoch(master);
         Consumer<String> failed = again ? why -> writeAgain(master, op) : why -> warn(master.name(), why);
-        connections.tasks().submit(master, () -> execute(master, op, epoch.run()), onFailure(failed));
+        connections.tasks().submit(master, new Tasks.Named<>(WRITE, () -> execute(master, op, epoch.run())), onFailure(failed));
     }
 
     /** Locks the host anew, which may have rebooted. If only the answer was lost, nothing is written twice. */
@@ -121,7 +122,7 @@ final class Recorder {
                     && there.sha256().equals(op.content().sha256());
             return arrived ? new OpResult(0, "", "") : execute(master, op, epoch);
         };
-        survey.outages().submit(master, work, onFailure(why -> warn(master.name(), why)));
+        survey.outages().submit(master, new Tasks.Named<>(WRITE, work), onFailure(why -> warn(master.name(), why)));
     }
 
     private OpResult execute(Host master, Op op, long epoch) throws InterruptedException {

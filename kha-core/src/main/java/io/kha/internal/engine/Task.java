@@ -8,11 +8,17 @@ import org.jspecify.annotations.Nullable;
 final class Task {
     final Host host;
     final boolean pause;
+    final long created = System.nanoTime();
+
+    /** What the run waits for meanwhile; empty for operations and reads. */
+    final String awaited;
+
     private final CountDownLatch ended = new CountDownLatch(1);
     private @Nullable Thread thread;
     private boolean interrupted;
 
-    Task(Host host, boolean pause) {
+    Task(Host host, boolean pause, String awaited) {
+        this.awaited = awaited;
         this.host = host;
         this.pause = pause;
     }

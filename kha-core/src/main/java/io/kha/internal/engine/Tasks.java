@@ -5,6 +5,7 @@ import io.kha.internal.util.DaemonThreads;
 import io.kha.step.Fleet;
 import io.kha.transport.TransportException;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +40,14 @@ final class Tasks {
         T run() throws TransportException, InterruptedException;
     }
 
+    /** Work that tells what it waits for, as in "the lock". */
+    record Named<T>(String awaited, Work<T> work) implements Work<T> {
+        @Override
+        public T run() throws TransportException, InterruptedException {
+            return work.run();
+        }
+    }
+
     /** Receives the result or the failure of a piece of work, on the deciding thread. */
     interface Done<T> {
         void accept(@Nullable T result, @Nullable TransportException trouble);
@@ -51,7 +60,8 @@ final class Tasks {
     private final BlockingQueue<Completion> completions = new LinkedBlockingQueue<>();
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private final Map<Host, Task> inUse = new HashMap<>();
-    private Runnable idle = () -> {};
+    private Consumer<Collection<Task>> ticker = running -> {};
+    private long ticked = System.nanoTime();
     private BooleanSupplier cancelled = () -> false;
     private @Nullable Long graceEnd;
     private boolean aborted;
@@ -65,7 +75,7 @@ final class Tasks {
 
     /** Hands work on a host to the executor, at once or when others have ended; never two at once on one host. */
     <T> void submit(Host host, Work<T> work, Done<T> done) {
-        submit(new Task(host, false), work, done);
+        submit(new Task(host, false, work instanceof Named<T> it ? it.awaited() : ""), work, done);
     }
 
     <T> void submit(Task task, Work<T> work, Done<T> done) {
@@ -154,9 +164,13 @@ final class Tasks {
     }
 
     private Completion nextCompletion() throws InterruptedException {
-        for (int polls = 1; ; polls++) {
+        while (true) {
             if (isCancelled() && System.nanoTime() - graceEnd() >= 0) {
                 throw new CancelledException();
+            }
+            if (completions.isEmpty() && System.nanoTime() - ticked >= TimeUnit.SECONDS.toNanos(1)) {
+                ticked = System.nanoTime();
+                ticker.accept(inUse.values());
             }
             var over = executor instanceof ExecutorService service && service.isTerminated();
             var next = completions.poll(over ? 0 : POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -165,9 +179,6 @@ final class Tasks {
             }
             if (over) {
                 throw new RejectedExecutionException("the executor was shut down and has dropped work of this run");
-            }
-            if (polls % (1000 / POLL_MILLIS) == 0) {
-                idle.run();
             }
         }
     }
@@ -249,14 +260,13 @@ final class Tasks {
         }
     }
 
-    /** Starts a new run. Waiting work of an earlier run is dropped, and results of its running work are ignored. */
-    void begin() {
-        begin(() -> {});
+    /** The ticker gets the running work once a second, while the deciding thread waits. */
+    void whileWaiting(Consumer<Collection<Task>> ticker) {
+        this.ticker = ticker;
     }
 
-    /** The same; {@code idle} runs on the deciding thread, in every second without a completion. */
-    void begin(Runnable idle) {
-        this.idle = idle;
+    /** Starts a new run. Waiting work of an earlier run is dropped, and results of its running work are ignored. */
+    void begin() {
         abandoned = false;
         waiting.clear();
         run++;

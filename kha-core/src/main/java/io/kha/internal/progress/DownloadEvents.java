@@ -6,7 +6,7 @@ import io.kha.Wording;
 import io.kha.internal.download.Watcher;
 import java.util.function.Consumer;
 
-/** Tells a listener of each download's beginning and end, and of every 20 MB between them; also of unpacking and of waits. */
+/** Tells a listener of each download's beginning and end, and of every 20 MB or 15 seconds between them; also of unpacking and of waits. */
 public final class DownloadEvents implements Watcher {
     private static final long MB = 1_000_000;
     private static final long PART = 20 * MB;
@@ -15,6 +15,7 @@ public final class DownloadEvents implements Watcher {
     private final Cancellation cancellation;
     private final Wording wording;
     private Part last = new Part("", 0, 0);
+    private long told = System.nanoTime();
 
     /** The total is -1 if the server does not say. */
     private record Part(String file, long bytes, long total) {
@@ -40,8 +41,10 @@ public final class DownloadEvents implements Watcher {
     @Override
     public void progress(String name, long done, long total) {
         var now = new Part(name, done, total);
-        if (!now.equals(last) && (!name.equals(last.file()) || done == total || done / PART != last.bytes() / PART)) {
+        boolean slow = System.nanoTime() - told >= Waiting.EVERY.toNanos();
+        if (!now.equals(last) && (slow || !name.equals(last.file()) || done == total || done / PART != last.bytes() / PART)) {
             last = now;
+            told = System.nanoTime();
             listener.accept(new Downloading(now.toString()));
         }
     }

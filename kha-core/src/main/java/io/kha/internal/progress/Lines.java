@@ -19,8 +19,12 @@ public final class Lines implements Consumer<Event> {
     private static final int FEW_LINES = 3;
     private static final Duration LONG = Duration.ofSeconds(1);
 
+    /** With {@link Waiting#EVERY}, this keeps the time between two lines below 30 seconds. */
+    private static final Duration QUIET = Duration.ofSeconds(10);
+
     private final PrintStream out;
     private final long begun = System.nanoTime();
+    private long printed = begun - QUIET.toNanos();
     private final Map<String, Long> sent = new HashMap<>();
 
     /** The hosts and steps with a line that says "done". Their proof comes only when all steps of the same execution have ended. */
@@ -33,6 +37,7 @@ public final class Lines implements Consumer<Event> {
     @Override
     public void accept(Event event) {
         if (shown(event)) {
+            printed = System.nanoTime();
             out.println(line(Duration.ofNanos(System.nanoTime() - begun), event));
         }
     }
@@ -56,6 +61,9 @@ public final class Lines implements Consumer<Event> {
     }
 
     private boolean shown(Event event) {
+        if (event instanceof Waiting) {
+            return System.nanoTime() - printed >= QUIET.toNanos();
+        }
         if (event instanceof Event.Sent s) {
             var before = sent.put(s.host(), s.bytes());
             return before != null && s.bytes() / UPLOAD > before / UPLOAD;

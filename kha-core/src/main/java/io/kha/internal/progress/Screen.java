@@ -192,7 +192,10 @@ public final class Screen implements Consumer<Event> {
         if (atExit == null) {
             return false;
         }
-        if (event instanceof Downloading) { // of no host
+        if (event instanceof Waiting && !event.step().isEmpty()) {
+            return true; // the block shows the operation and its time
+        }
+        if (event instanceof Downloading || event instanceof Waiting) { // of no row
             draw(Lines.line(elapsed(), event) + "\n");
             return true;
         }

@@ -1,0 +1,60 @@
+package io.kha.internal.engine;
+
+import io.kha.Event;
+import io.kha.RunEvent;
+import io.kha.internal.progress.Waiting;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Says at regular times what a call waits for. Goes by real time, and works on the deciding thread. */
+final class Heartbeat {
+    private record Running(Event.Began event, long since) {}
+
+    private final Consumer<Event> listener;
+    private final Map<String, Running> operations = new HashMap<>();
+    private long last = System.nanoTime();
+
+    Heartbeat(Consumer<Event> listener) {
+        this.listener = listener;
+    }
+
+    void heard(RunEvent told) {
+        var event = told.event();
+        if (event instanceof Event.Began began) {
+            operations.put(event.host(), new Running(began, System.nanoTime()));
+        } else if (event instanceof Event.Ended || event instanceof Event.Reconnected) {
+            operations.remove(event.host());
+        }
+    }
+
+    void tick(Collection<Task> tasks) {
+        long now = System.nanoTime();
+        if (now - last < Waiting.EVERY.toNanos() || tasks.isEmpty()) {
+            return;
+        }
+        last = now;
+        var first = Collections.max(tasks, Comparator.comparing(task -> now - since(task)));
+        var others = tasks.stream().filter(task -> !task.equals(first)).map(task -> task.host.name());
+        var began = operation(first).map(Running::event);
+        listener.accept(new Waiting(
+                first.host.name(),
+                began.map(Event::step).orElse(""),
+                began.map(Event.Began::operation).orElse(first.awaited.isEmpty() ? "an answer" : first.awaited),
+                Duration.ofNanos(now - since(first)),
+                others.sorted().toList()));
+    }
+
+    private long since(Task task) {
+        return operation(task).map(Running::since).orElse(task.created);
+    }
+
+    private Optional<Running> operation(Task task) {
+        return Optional.ofNullable(operations.get(task.host.name())).filter(any -> task.awaited.isEmpty());
+    }
+}

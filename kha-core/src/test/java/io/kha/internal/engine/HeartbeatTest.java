@@ -1,0 +1,106 @@
+package io.kha.internal.engine;
+
+import static io.kha.internal.engine.Bench.*;
+import static org.junit.jupiter.api.Assertions.*;
+
+import io.kha.Event;
+import io.kha.Host;
+import io.kha.Kha;
+import io.kha.Plan;
+import io.kha.Progress;
+import io.kha.transport.Batch;
+import io.kha.transport.Connection;
+import io.kha.transport.ForwardingConnection;
+import io.kha.transport.ForwardingTransport;
+import io.kha.transport.Lease;
+import io.kha.transport.Reply;
+import io.kha.transport.Transport;
+import io.kha.transport.TransportException;
+import io.kha.transport.Watch;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class HeartbeatTest {
+    /** The cases run side by side, because each takes one real interval. */
+    @Tag("slow")
+    @Test
+    void anApplyNamesTheHostThatItWaitsFor() throws Exception {
+        var cases = new HashMap<String, FutureTask<String>>();
+        Map.of(
+                        "lock", "m2: still waiting for the lock (",
+                        "read", "m2: still waiting for an answer (",
+                        "write", "m2: file/opt/a: still running: write /opt/a")
+                .forEach((where, line) -> cases.put(line, new FutureTask<>(() -> outputWhenStalledAt(where))));
+        cases.values().forEach(task -> new Thread(task).start());
+        for (var each : cases.entrySet()) {
+            var output = each.getValue().get();
+            assertTrue(output.contains(each.getKey()), output);
+        }
+    }
+
+    private static String outputWhenStalledAt(String where) {
+        var bench = new Bench();
+        var step = on("m2", file("/opt/a", "x"));
+        var told = new CountDownLatch(1);
+        Transport stalling = host -> new ForwardingConnection(bench.fleet.connect(host)) {
+            private void stall(String at) throws InterruptedException {
+                assertTrue(!at.equals(where) || told.await(30, TimeUnit.SECONDS), "silent for 30 s");
+            }
+
+            @Override
+            public Lease lease(String holder, boolean breaking) throws InterruptedException {
+                stall("lock");
+                return super.lease(holder, breaking);
+            }
+
+            @Override
+            public Reply execute(Batch batch, Watch watch) throws InterruptedException {
+                if (!batch.ops().isEmpty()) {
+                    watch.begin(0);
+                }
+                stall(batch.ops().isEmpty() ? "read" : "write");
+                return super.execute(batch, watch);
+            }
+        };
+        var out = new ByteArrayOutputStream();
+        var listener = Progress.to(new PrintStream(out, true, StandardCharsets.UTF_8)).andThen(event -> {
+            if ("waiting".equals(event.toMap().get("type"))) {
+                told.countDown();
+            }
+        });
+        try (var planner = bench.kha(step);
+                var kha = Kha.over(stalling, o -> o.recipe(planner.recipe()))) {
+            kha.apply(Plan.read(bench.cluster, planner.plan(bench.cluster).toJson()), listener).orThrow();
+        }
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void anOutageIsReportedWithoutTheNoiseOfSsh() {
+        var bench = new Bench();
+        var down = new ForwardingTransport(bench.fleet) {
+            @Override
+            protected Connection wrap(Host host, Connection connection) {
+                throw new TransportException(
+                        TransportException.Kind.UNREACHABLE,
+                        host.name(),
+                        "ssh_dispatch_run_fatal: Connection to UNKNOWN port 65535 timed out\r\n");
+            }
+        };
+        var events = new ArrayList<Event>();
+        try (var planner = bench.kha(on("m2", file("/opt/a", "x")));
+                var kha = Kha.over(down, o -> o.recipe(planner.recipe()))) {
+            kha.apply(planner.plan(bench.cluster), events::add);
+        }
+        assertTrue(events.get(0).toString().endsWith("for a connection: Connection timed out"), events::toString);
+    }
+}
