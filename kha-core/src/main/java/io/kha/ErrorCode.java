@@ -16,7 +16,7 @@ public final class ErrorCode implements Serializable {
     private static final long serialVersionUID = 1L;
     private static final Map<String, ErrorCode> ALL = new LinkedHashMap<>();
 
-    /** A host cannot be reached, or the connection broke. */
+    /** A host cannot be reached, its DNS name does not resolve, or the connection broke. */
     public static final ErrorCode HOST_UNREACHABLE = code("host-unreachable", true);
     /** A host's SSH host key is unknown or has changed. */
     public static final ErrorCode HOST_KEY = code("host-key", false);
@@ -30,7 +30,7 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode LOCKED = code("locked", true);
     /** Another run has taken over the lock that this run held on a host. */
     public static final ErrorCode TAKEN_OVER = code("taken-over", false);
-    /** An operation of an earlier run is still running on a host. */
+    /** An operation of an earlier run is still running on a host, or another package manager holds its lock. */
     public static final ErrorCode HOST_BUSY = code("host-busy", true);
     /** A host sent an answer that kha does not understand. */
     public static final ErrorCode PROTOCOL_ERROR = code("protocol-error", false);
@@ -58,9 +58,9 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode UNSUPPORTED = code("unsupported", false);
     /** The snapshot, revision or object that was asked for does not exist. */
     public static final ErrorCode NOT_FOUND = code("not-found", false);
-    /** A download site is unreachable or overloaded, or the transfer broke off. */
+    /** A download site, registry or package repository is unreachable or overloaded, or the transfer broke off. */
     public static final ErrorCode DOWNLOAD_FAILED = code("download-failed", true);
-    /** A site or bundle lacks a file, or the site rejects the credentials or is not trusted. */
+    /** A site, registry or bundle lacks a file or image, or the site rejects the credentials or is not trusted. */
     public static final ErrorCode DOWNLOAD_REFUSED = code("download-refused", false);
     /** A download does not have the expected checksum. */
     public static final ErrorCode CHECKSUM_MISMATCH = code("checksum-mismatch", false);
@@ -106,6 +106,10 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode GATE_FAILED = code("gate-failed", false);
     /** An operation on a host failed, or did not have its effect. */
     public static final ErrorCode OPERATION_FAILED = code("operation-failed", false);
+    /** An operation on a host failed because a disk is full. */
+    public static final ErrorCode DISK_FULL = code("disk-full", false);
+    /** An operation on a host failed because the host could not resolve a DNS name. */
+    public static final ErrorCode DNS_FAILED = code("dns-failed", true);
     /** Something did not become ready in time, and kha found no lasting cause. */
     public static final ErrorCode WAIT_TIMED_OUT = code("wait-timed-out", true);
     /** The caller cancelled the call, or did not approve the plan. */

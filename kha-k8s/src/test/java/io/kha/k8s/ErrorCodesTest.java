@@ -23,6 +23,7 @@ import io.kha.KhaException;
 import io.kha.MaintenanceWindow;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.Rotation;
 import io.kha.RunFailedException;
 import io.kha.Secret;
 import io.kha.internal.render.EtcdUnit;
@@ -168,6 +169,10 @@ class ErrorCodesTest extends WithSeededHosts {
     @Test
     void bareHostsAreNotBuilt() {
         thrown(ErrorCode.NOT_BUILT, () -> kha.access(cluster));
+        thrown(ErrorCode.NOT_BUILT, kha.renew(cluster)::orThrow);
+        for (var stage : Rotation.values()) {
+            thrown(ErrorCode.NOT_BUILT, kha.rotate(cluster, stage, Rotation.Key.CLUSTER_CA)::orThrow);
+        }
         thrown(ErrorCode.NOT_BUILT, kha.verify(cluster)::orThrow);
         assertEquals(
                 "API DOWN: the cluster has not been built",

@@ -49,7 +49,7 @@ final class FirstFailure {
                 : first.worded(
                         ErrorCode.CONTROL_PLANE_PROBLEM,
                         first.failure().said() + "\n" + clean(cause),
-                        Remedies.of(cause));
+                        "").helped(Remedies.of(cause), wording);
     }
 
     @Nullable
@@ -83,9 +83,9 @@ final class FirstFailure {
         var said = cause.after(redactor.output(own));
         var fenced = result.exit() == OpResult.FENCED;
         var remedy = fenced
-                ? "wait until the run that has taken over this host has finished, then plan again"
-                : Remedies.of(op, result, cause, wording);
-        var code = Remedies.code(op, result, cause);
+                ? Remedies.thenPlanAgain("wait until the run that has taken over this host has finished")
+                : Remedies.of(node.host(), op, result, cause, wording);
+        var code = Remedies.code(node.host(), op, result, cause);
         of(code, node.host().name(), node.step().id(), op.describe(), fenced ? -1 : result.exit(), said, remedy);
     }
 
@@ -100,7 +100,10 @@ final class FirstFailure {
                 && u.host().equals(Fleet.API)
                 && u.why() != UnknownRead.Why.TOO_LARGE
                 && u.why() != UnknownRead.Why.UNANSWERED;
-        of(u.code(), node, "", what + ": " + why, Remedies.of(u) + ", then plan again");
+        of(u.code(), node, "", what + ": " + why, 
+                u.why() == UnknownRead.Why.UNREACHABLE
+                        ? facts.remedy(u.host()).and(", then ", Remedy.RETRY)
+                        : Remedies.thenPlanAgain(Remedies.of(u)));
     }
 
     /** Notes that a host which a step needs does not answer. */

@@ -8,6 +8,8 @@ import io.kha.Gate;
 import io.kha.Host;
 import io.kha.Pool;
 import io.kha.internal.model.GateJob;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.GateCall;
 import io.kha.step.Fleet;
 import io.kha.transport.Batch;
@@ -187,8 +189,8 @@ record GateTries(
                         wait.describe(),
                         Math.max(-1, last.exit()),
                         "this check has not passed in " + wait.deadline().toSeconds() + " s; " + output(),
-                        "fix the cause, or change the check or its timeout in " + call.setting()
-                                + ", then apply again, which resumes at this node");
+                        Help.manual("fix the cause, or change the check or its timeout in " + call.setting())
+                                .and(", then ", Remedy.RETRY.as("apply again"), ", which resumes at this node"));
                 end(1, () -> {});
             } else {
                 var pause = Duration.ofMillis(Math.max(

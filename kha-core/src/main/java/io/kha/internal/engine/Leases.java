@@ -6,6 +6,7 @@ import io.kha.Event;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Refusal;
 import io.kha.step.Fleet;
@@ -120,7 +121,7 @@ final class Leases {
                     listener.accept(new Event.Warned(host.name(), STEP, "waiting for a command of an earlier run"));
                     take(host, tries + 1);
                 } else if (isHeld(trouble)) {
-                    failures.add(held(host, trouble, cluster));
+                    failures.add(held(trouble.code(), host, trouble, cluster));
                 } else {
                     facts.silent(host, trouble);
                 }
@@ -187,23 +188,18 @@ final class Leases {
     }
 
     /** The failure if another run blocks the host. */
-    static Refusal held(Host host, TransportException trouble, Cluster cluster) {
+    static Refusal held(ErrorCode code, Host host, TransportException trouble, Cluster cluster) {
         var busy = trouble.kind() == TransportException.Kind.BUSY;
-        return Refusal.of(
-                trouble.code(),
-                host.name(),
-                STEP,
-                String.valueOf(trouble.getMessage()),
-                busy
-                        ? "wait until the operation has finished (an installation may take 15 minutes), then plan again"
-                        : "wait until the other run has finished (the lock of a dead run expires within a minute), or stop that run with "
-                                + Remedy.TAKE_OVER.in(cluster));
+        var help = busy
+                ? Remedies.thenPlanAgain("wait until the operation has finished (an installation may take 15 minutes)")
+                        : Help.manual("wait until the other run has finished (the lock of a dead run expires within a minute)")
+                        .orAfter(", ", "or stop that run with ", Remedy.TAKE_OVER);
+        return Refusal.of(code, host.name(), STEP, String.valueOf(trouble.getMessage()), "").helped(help, cluster.wording());
     }
 
     /** The same for a run that had the lock. A retry would work against whoever has stopped it. */
     static Refusal takenOver(Host host, TransportException trouble, Cluster cluster) {
-        var held = held(host, trouble, cluster);
-        return held.code().equals(ErrorCode.LOCKED) ? Refusal.of(ErrorCode.TAKEN_OVER, held.failure()) : held;
+        return held(trouble.code().equals(ErrorCode.LOCKED) ? ErrorCode.TAKEN_OVER : trouble.code(), host, trouble, cluster);
     }
 
     private static Optional<Refusal> withoutMajority(Group group, Connections connections, Facts facts) {

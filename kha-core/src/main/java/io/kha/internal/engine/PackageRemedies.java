@@ -1,7 +1,9 @@
 package io.kha.internal.engine;
 
-import io.kha.Wording;
+import io.kha.Host;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** What an operator does when apt or dnf fails to install packages. */
@@ -13,26 +15,30 @@ final class PackageRemedies {
     /** dnf 4 and 5 quote the package differently. */
     private static final Pattern NO_MODULES = Pattern.compile("No match for argument:? '?kernel-modules-extra");
 
+    static final Help USUAL = Help.manual("check that the host's package repositories answer and have these packages");
+
     private PackageRemedies() {}
 
-    /** The remedy for what the package manager said. */
-    static String of(String said, Wording wording) {
+    /** The remedy for a lasting cause in what the package manager said. */
+    static Optional<Help> of(Host host, String said) {
         if (said.contains("is not considered secure since")) {
-            return "this apt refuses the outdated signature of the repository named above, as Debian 13 does for older versions at pkgs.k8s.io. Use a repository with a newer signature; or install Kubernetes with "
-                    + Remedy.PROGRAMS_ARCHIVE.in(wording);
+            return Optional.of(Help.manual("this apt refuses the outdated signature of the repository named above, as Debian 13 does for older versions at pkgs.k8s.io. Use a repository with a newer signature")
+                    .or("or install Kubernetes with ", Remedy.PROGRAMS_ARCHIVE));
         }
         if (EXPIRED.matcher(said).find()) {
-            return "the signing key of the repository named above has expired: get the renewed key, and set it as programs.key if the"
-                    + " repository is Kubernetes', or else replace it on the host";
+            return Optional.of(Help.manual("the signing key of the repository named above has expired: get the renewed key, and set it as programs.key if the"
+                    + " repository is Kubernetes', or else replace it on the host"));
         }
         if (OTHER_KEY.matcher(said).find()) {
-            return "the repository named above is signed with a key that the host lacks: get its current key, and set it as"
-                    + " programs.key if the repository is Kubernetes', or else put it on the host";
+            return Optional.of(Help.manual("the repository named above is signed with a key that the host lacks: get its current key, and set it as"
+                    + " programs.key if the repository is Kubernetes', or else put it on the host"));
         }
         if (NO_MODULES.matcher(said).find()) {
-            return "the repositories no longer have the modules of the running kernel: run `dnf -y update kernel && dnf -y install"
-                    + " kernel-modules-extra` on the host, reboot it";
+            return Optional.of(Help.of(
+                    "the repositories no longer have the modules of the running kernel: run ",
+                    Help.command(host, "dnf -y update kernel && dnf -y install kernel-modules-extra"),
+                    Help.manual(" on the host, reboot it")));
         }
-        return "check that the host's package repositories answer and have these packages";
+        return Optional.empty();
     }
 }

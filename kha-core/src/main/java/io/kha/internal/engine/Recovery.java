@@ -4,6 +4,8 @@ import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reboot;
 import io.kha.step.Fleet;
 import io.kha.transport.Op;
@@ -180,11 +182,13 @@ final class Recovery {
     }
 
     private void gone(StepBatch batch, ErrorCode code, String said) {
+        var host = batch.owners.get(batch.current()).host();
+        var cause = code.retryable() ? Remedies.reach(host).as("fix the cause") : Help.manual("fix the cause");
         failure.of(
                 code,
                 batch.owners.get(batch.current()),
                 batch.ops.get(batch.current()).describe(),
                 said,
-                "fix the cause, then plan again; the plan shows what remains to be done");
+                cause.and(", then ", Remedy.RETRY, "; the plan shows what remains to be done"));
     }
 }

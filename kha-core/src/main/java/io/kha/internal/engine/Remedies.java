@@ -11,19 +11,22 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Advice;
 import io.kha.internal.step.CommandNote;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.KnownFailure;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.Read;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What an operator does next when an operation fails. */
 public final class Remedies {
-    private static final String AGAIN = ", then apply again (finished steps are not repeated)";
-    private static final String SHOWN = "fix the cause shown above";
+    private static final Help AGAIN = Help.of(", then ", Remedy.RETRY.as("apply again (finished steps are not repeated)"));
+    private static final Help SHOWN = Help.manual("fix the cause shown above");
+
+    /** For a plan that is out of date. */
+    static final Help REVIEW = Help.of(Remedy.RETRY, ", review the difference, then apply the new plan");
 
     /** What the API answers to an eviction. */
     private static final String PDB_REFUSES = "would violate the pod's disruption budget";
@@ -79,76 +82,84 @@ public final class Remedies {
                                 > hosts.size());
     }
 
-    static String of(Op op, OpResult result, Cause cause, Wording wording) {
-        var first = first(op, result, cause, wording);
-        return cause.running().isEmpty()
-                ? first + AGAIN
-                : first
-                        + ". The command keeps running for some minutes, and rolls back its change if the cause remains. Wait until `systemctl is-active "
-                        + cause.running() + "` says inactive on the host" + AGAIN;
+    /** Work for a person, after which the same call can succeed. */
+    static Help thenPlanAgain(String work) {
+        return Help.manual(work).and(", then ", Remedy.RETRY);
+    }
+
+    static Help of(Host host, Op op, OpResult result, Cause cause, Wording wording) {
+        var running = Help.of(
+                ". The command keeps running for some minutes, and rolls back its change if the cause remains. Wait until ",
+                Help.command(host, "systemctl is-active " + cause.running()),
+                " says inactive on the host");
+        return first(host, op, result, cause, wording).and(running.when(!cause.running().isEmpty()), AGAIN);
     }
 
     /** kubectl has one exit status for all failures of a drain, so only its output tells of a PDB. */
-    static ErrorCode code(Op op, OpResult result, Cause cause) {
+    static ErrorCode code(Host host, Op op, OpResult result, Cause cause) {
         if ((result.err() + result.out()).contains(PDB_REFUSES)) {
             return ErrorCode.DRAIN_BLOCKED;
         }
+        if (op instanceof Op.Install && PackageRemedies.of(host, result.err() + result.out()).isPresent()) {
+            return ErrorCode.OPERATION_FAILED; // whatever else has failed for the moment
+        }
         var code = ErrorCodes.ofFailed(op, result);
-        return cause.sure() && code.equals(ErrorCode.WAIT_TIMED_OUT) ? ErrorCode.OPERATION_FAILED : code;
+        boolean vague = code.equals(ErrorCode.WAIT_TIMED_OUT) || code.equals(ErrorCode.OPERATION_FAILED);
+        return cause.sure() && vague ? code(cause.text()) : code;
+    }
+
+    /** The code of a cause from a log. */
+    static ErrorCode code(String cause) {
+        return KnownFailure.inLog(cause).map(KnownFailure::code).orElse(ErrorCode.OPERATION_FAILED);
     }
 
     /** What to do about a cause from a log. */
-    static String of(String cause) {
-        return beside(cause) + AGAIN;
+    static Help of(String cause) {
+        return logged(cause).and(AGAIN);
     }
 
-    private static String beside(String cause) {
-        var words = cause.toLowerCase(Locale.ROOT);
-        if (words.contains("no space left on device") || words.contains("disk quota exceeded")) {
-            return "free space on the host";
-        }
-        return words.contains("read-only file system") ? "make the file system writable" : SHOWN;
+    private static Help logged(String cause) {
+        return KnownFailure.inLog(cause).map(KnownFailure::help).orElse(SHOWN);
     }
 
-    private static String first(Op op, OpResult result, Cause cause, Wording wording) {
+    private static Help first(Host host, Op op, OpResult result, Cause cause, Wording wording) {
         var said = result.err() + result.out();
         if (said.contains(PDB_REFUSES)) {
-            return Remedy.ALLOW_EVICTION.in(wording);
+            return Remedy.ALLOW_EVICTION.of();
         }
-        if (cause.sure() || !beside(said).equals(SHOWN)) {
-            return beside(cause.sure() ? said + cause.text() : said);
+        var known = KnownFailure.of(op, result).map(KnownFailure::help);
+        if (op instanceof Op.Install) {
+            return PackageRemedies.of(host, said).or(() -> known).orElse(PackageRemedies.USUAL);
+        }
+        if (cause.sure() || known.isPresent()) {
+            return known.orElseGet(() -> logged(cause.text()));
         }
         if (op instanceof Op.AwaitCondition wait && wait.condition().equals(ReadyWorkloads.CONDITION)) {
-            return ReadyWorkloads.REMEDY;
+            return Remedy.MAKE_ROOM.as(ReadyWorkloads.REMEDY);
         }
         if (op instanceof Op.AwaitCondition wait && wait.condition().equals(InitializedNodes.CONDITION)) {
-            return InitializedNodes.REMEDY;
+            return Help.manual(InitializedNodes.REMEDY);
         }
         if (op instanceof Op.Unit u) {
-            return "look at `journalctl -u " + u.name() + "` on the host";
-        }
-        if (op instanceof Op.Install) {
-            return PackageRemedies.of(said, wording);
+            return Help.of(Help.manual("look at "), Help.command(host, "journalctl -u " + u.name()), " on the host");
         }
         if (op instanceof Op.Await) {
-            return "read the last answer above and check the service that gave it";
+            return Help.manual("read the last answer above and check the service that gave it");
         }
         if (op instanceof Op.AwaitCondition) {
-            return "check the objects named above with `kubectl describe`";
+            return Help.manual("check the objects named above with `kubectl describe`");
         }
-        var unknown = "kha found no cause: look for it in the host's logs, which " + Remedy.DIAGNOSE.in(wording)
-                + " collects";
+        var unknown = Help.manual("kha found no cause: look for it in the host's logs, which ").and(Remedy.DIAGNOSE, " collects");
         if ((result.exit() == 137 || GAVE_UP.matcher(said).find())
                 && TOO_SLOW.matcher(cause.text()).find()) {
-            return "no component has failed, but the logs show timeouts, so the host may be too slow or overloaded: give it more CPU, memory or a faster disk"
-                    + (op instanceof Op.Exec exec && exec.argv().contains("kubeadm")
-                            ? ", or let kubeadm wait longer, for example with " + Remedy.KUBEADM_TIMEOUT.in(wording)
-                            : "");
+            var longer = Help.of("or let kubeadm wait longer, for example with ", Remedy.KUBEADM_TIMEOUT);
+            return Help.manual("no component has failed, but the logs show timeouts, so the host may be too slow or overloaded: give it more CPU, memory or a faster disk")
+                    .orAfter(", ", longer.when(op instanceof Op.Exec exec && exec.argv().contains("kubeadm")));
         }
         if (result.exit() == 137) {
-            return "the command was stopped after " + op.timeout().toSeconds() + " s, and " + unknown;
+            return Help.of("the command was stopped after " + op.timeout().toSeconds() + " s, and ", unknown);
         }
         var advice = CommandNote.of(op, Advice.class).flatMap(it -> it.after(said, wording));
-        return said.isBlank() || GAVE_UP.matcher(said).find() ? unknown : SHOWN + advice.orElse("");
+        return said.isBlank() || GAVE_UP.matcher(said).find() ? unknown : SHOWN.and(advice.orElse(Help.NONE));
     }
 }

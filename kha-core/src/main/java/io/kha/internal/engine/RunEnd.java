@@ -55,7 +55,7 @@ record RunEnd(
                     schedule.open().get(0),
                     "",
                     "the step waits for another step that is not finished on every host",
-                    "make every host of the cluster reachable, then plan again");
+                    Remedies.thenPlanAgain("make every host of the cluster reachable"));
         }
         var whole = schedule.complete() && plan.postponed().isEmpty();
         recorder.end(failure.none() && whole);

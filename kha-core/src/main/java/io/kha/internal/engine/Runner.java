@@ -199,7 +199,7 @@ final class Runner {
                             node,
                             beyond.get(),
                             "the plan does not show this change: the host has changed since (" + c.reason() + ")",
-                            "plan again, review the difference, then apply the new plan");
+                            Remedies.REVIEW);
                     return;
                 }
                 var allowed = turns.allowed(node, c.ops(), fleet, batch.ops.isEmpty());

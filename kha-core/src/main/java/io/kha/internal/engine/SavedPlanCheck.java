@@ -33,8 +33,6 @@ import java.util.stream.Stream;
  * on which nothing of the saved plan was applied yet must look as they did.
  */
 final class SavedPlanCheck {
-    private static final String REMEDY = "plan again, review the difference, then apply the new plan";
-
     private final PlanBounds bounds;
     private final Map<List<String>, PlannedStep> shown;
     private final Set<String> changed = new HashSet<>();
@@ -82,18 +80,19 @@ final class SavedPlanCheck {
             var failure = new Failure(problem.where(), "plan", "", -1, problem.what(), problem.remedy());
             return Optional.of(new Refusal(failure, Diagnostics.errors(now.diagnostics())));
         }
+        var wording = saved.cluster().wording();
         var held = new SavedPlanCheck(saved, now);
         return now.steps().stream()
                 .flatMap(step -> planner.ops(step).stream()
                         .filter(needed -> needed.stream().anyMatch(Op::changes)) // to wait is always allowed
                         .flatMap(needed -> held.whyNot(step, needed, planner.digests()).stream())
-                        .map(why -> Refusal.of(ErrorCode.STALE_PLAN, step.host(), step.id(), why, REMEDY)))
+                        .map(why -> Refusal.of(ErrorCode.STALE_PLAN, step.host(), step.id(), why, "").helped(Remedies.REVIEW, wording)))
                 .findFirst()
                 .or(() -> LossBounds.refusal(saved, now.steps()))
                 .map(why -> why.worded(
                         why.code(),
                         otherBuild(saved) + why.failure().said(),
-                        why.failure().remedy()));
+                        "").with(why.diagnostics().get(0)));
     }
 
     /** A plan lacks its definition, but one with steps has that definition's edits since the last apply. */

@@ -110,11 +110,11 @@ final class SecondCheck {
             var errors = new LastErrors(host.name(), started, logged);
             var said = "the step still finds something to change after it was applied: " + change.reason();
             var remedy = Harmless.isOwn(node.step())
-                    ? "something on the host reverted the change: find what does that, then plan again"
-                    : "correct the step, so that it is satisfied after its operations, then plan again";
+                    ? Remedies.thenPlanAgain("something on the host reverted the change: find what does that")
+                    : Remedies.thenPlanAgain("correct the step, so that it is satisfied after its operations");
             first.run();
             failure.of(
-                    ErrorCode.OPERATION_FAILED,
+                    errors.hasCause() ? Remedies.code(errors.text()) : ErrorCode.OPERATION_FAILED,
                     node,
                     change.ops().get(0).describe(),
                     errors.hasCause() ? said + "\n" + errors.text() : said,

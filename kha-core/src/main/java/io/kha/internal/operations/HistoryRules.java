@@ -15,6 +15,8 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.rotation.RotationAllowed;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Refusal;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Build;
@@ -100,7 +102,8 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                                 + (isRunOf(plan, later) ? ", the plan's own run, was " : " was ")
                                 + (later.ended() ? "applied" : "begun")
                                 + " by " + later.author() + " at " + later.began()),
-                        "plan again with the current definition, review the difference, then apply the new plan"));
+                        "")
+                        .helped(Help.of(Remedy.RETRY, " with the current definition, review the difference, then apply the new plan"), plan.cluster().wording()));
     }
 
     /**

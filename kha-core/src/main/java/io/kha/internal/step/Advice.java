@@ -1,6 +1,7 @@
 package io.kha.internal.step;
 
 import io.kha.Wording;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -18,14 +19,15 @@ public enum Advice implements CommandNote {
     }
 
     /** What follows the remedy of a failure with this output. */
-    public Optional<String> after(String output, Wording wording) {
-        var found = value.matcher(output).results().map(MatchResult::group).distinct();
-        if (wording == Wording.JAVA) {
+    public Optional<Help> after(String output, Wording wording) {
+        var found = value.matcher(output).results().map(MatchResult::group).distinct().toList();
+        if (found.isEmpty()) {
             return Optional.empty();
         }
-        return this == LARGER_QUOTA
-                ? found.findFirst().map(it -> " (" + Remedy.ETCD_FLAG.in(wording, "", "quota-backend-bytes", it) + ")")
-                : found.reduce((some, next) -> some + ", " + next)
-                        .map(checks -> ", or add to the definition " + Remedy.IGNORE_PREFLIGHT.in(wording, checks));
+        var checks = Remedy.IGNORE_PREFLIGHT.mention(String.join(", ", found)).and(Remedy.IGNORE_PREFLIGHT.of(found).as(""));
+        var help = this == LARGER_QUOTA
+                ? Help.of(" (", Remedy.ETCD_FLAG.of("", "quota-backend-bytes", found.get(0)), ")")
+                : Help.alternative(", ", "or add to the definition ", checks);
+        return Optional.of(wording == Wording.JAVA ? help.as("") : help);
     }
 }

@@ -54,7 +54,9 @@ public final class ErrorCodes {
             return status.lookingAt() ? ofStatus(Integer.parseInt(status.group(1))) : ErrorCode.API_REJECTED;
         }
         boolean waited = op instanceof Op.Await || (op instanceof Op.AwaitCondition && result.exit() == 137);
-        return waited ? ErrorCode.WAIT_TIMED_OUT : ErrorCode.OPERATION_FAILED;
+        return KnownFailure.of(op, result)
+                .map(KnownFailure::code)
+                .orElse(waited ? ErrorCode.WAIT_TIMED_OUT : ErrorCode.OPERATION_FAILED);
     }
 
     /** For a read that the API has answered with an error. */

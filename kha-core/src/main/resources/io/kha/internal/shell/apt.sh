@@ -96,13 +96,15 @@ repaired() {
 fetched() { aptget install "$@" || { aptget update; aptget install "$@"; }; }
 
 # apt waits for the lock on dpkg's state by itself, and not for those on its lists and on what it fetches: a host that has just booted
-# often holds them (apt-daily, cloud-init).
+# often holds them (apt-daily, cloud-init). The wait ends before the operation's limit, so that the failure names the lock.
 aptget() {
+    waited=0
     while :; do
         proxied apt-get -y -qq -o DPkg::Lock::Timeout=600 -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \
             -o APT::Install-Recommends=false --allow-downgrades --allow-change-held-packages "$@" </dev/null 2>"$W/apt"
         r=$?
-        if [ "$r" != 0 ] && grep -q -e /lists/lock -e /archives/lock "$W/apt" && tool sleep 1; then
+        if [ "$r" != 0 ] && grep -q -e /lists/lock -e /archives/lock "$W/apt" && [ "$waited" -lt 300 ] && tool sleep 1; then
+            waited=$((waited + 1))
             continue
         fi
         cat "$W/apt" >&2

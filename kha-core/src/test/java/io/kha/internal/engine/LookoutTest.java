@@ -127,7 +127,8 @@ class LookoutTest implements Transport {
     void aCopyOfACommandHasItsAdvice() {
         var upgrade = Advice.IGNORE_PREFLIGHT.on(HostScript.of("upgrade").detached(Duration.ofMinutes(1), Map.of()));
         var result = new OpResult(1, "", "[ERROR Mem]: too little\n[ERROR NumCPU]: too few");
-        var remedy = Remedies.of(Copying.copy(upgrade), result, Cause.NONE, Wording.COMMAND);
+        var remedy = Remedies.of(Host.of("10.0.0.1"), Copying.copy(upgrade), result, Cause.NONE, Wording.COMMAND)
+                .text(Wording.COMMAND);
         assertTrue(remedy.contains("ignorePreflight: [Mem, NumCPU]"), remedy);
     }
 

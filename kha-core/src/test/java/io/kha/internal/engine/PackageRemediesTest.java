@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Host;
 import io.kha.Wording;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ class PackageRemediesTest {
             No match for argument: kubeadm-1.36.9-* | repositories answer
             """)
     void theRemedyFitsWhatWasSaid(String said, String remedy) {
-        assertTrue(PackageRemedies.of(said, Wording.JAVA).contains(remedy), PackageRemedies.of(said, Wording.JAVA));
+        var help = PackageRemedies.of(Host.of("10.0.0.1"), said).orElse(PackageRemedies.USUAL);
+        assertTrue(help.text(Wording.JAVA).contains(remedy), help.text(Wording.JAVA));
     }
 }

@@ -8,6 +8,8 @@ import io.kha.Finding;
 import io.kha.SnapshotTimer;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.SnapshotUnits;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
@@ -85,9 +87,10 @@ public final class TimerCheck extends NamedCheck implements NeedsControlPlane {
         var folder = TimerFiles.folder(seen.host(), cluster);
         if (!runs(seen, cluster)) {
             return Optional.of(error(
+                    fleet,
                     host,
                     "the systemd timer for etcd snapshots is not running, or would not start after a reboot",
-                    "apply a plan"));
+                    Remedy.APPLY.as("apply a plan")));
         }
         var every = cluster.maintenance().snapshots().orElseThrow().every();
         var age = TimerPart.newest(seen, cluster).map(taken -> Duration.between(taken, fleet.now()));
@@ -96,19 +99,20 @@ public final class TimerCheck extends NamedCheck implements NeedsControlPlane {
         // One may be missed while the member restarts.
         var recent = age.filter(old -> old.compareTo(every.multipliedBy(2).plus(GRACE)) <= 0)
                 .isPresent();
-        var again = "run `systemctl start " + SERVICE + "` on the host";
+        var again = Help.of("run ", Help.command(host, "systemctl start " + SERVICE), " on the host");
         if (!seen.unit(SERVICE).active().equals("failed")) {
             return recent
                     ? Optional.empty()
                     : Optional.of(error(
+                            fleet,
                             host,
                             state + ", although one is due every " + every.toMinutes() + " min",
-                            "apply a plan, check the host's clock, and " + again));
+                            Remedy.APPLY.as("apply a plan").and(Help.manual(", check the host's clock, and "), again)));
         }
         var said = seen.get(SAID).out().strip();
         var what = state + ", and the timer's last run has failed" + (said.isEmpty() ? "" : ": " + said);
-        var remedy = "fix the cause, which `journalctl -u " + SERVICE + "` shows in full. Then wait for the timer, or "
-                + again;
-        return Optional.of(recent ? warning(host, what, remedy) : error(host, what, remedy));
+        var remedy = Help.manual("fix the cause, which ")
+                .and(Help.command(host, "journalctl -u " + SERVICE), " shows in full. Then wait for the timer, or ", again);
+        return Optional.of(recent ? warning(fleet, host, what, remedy) : error(fleet, host, what, remedy));
     }
 }

@@ -61,7 +61,7 @@ final class RenewalAllowed extends NamedStep implements Reviewer {
                     "kha does not renew the certificates of kubeadm " + cluster.kubernetes(),
                     "verify the cluster: the findings say how to renew each by hand");
         }
-        var stale = StaleMasters.refusal(fleet);
+        var stale = ControlPlane.notBuilt(fleet).or(() -> StaleMasters.refusal(fleet));
         if (stale.isPresent()) {
             return stale.get();
         }

@@ -19,6 +19,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.settings.ControlPlaneSet;
+import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
@@ -84,6 +85,10 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         if (foreign.isPresent()) {
             var why = foreign.get();
             return ErrorCodes.refused(fleet, ErrorCode.OTHER_CLUSTER, why.where(), why.what(), why.remedy());
+        }
+        var notBuilt = ControlPlane.notBuilt(fleet);
+        if (notBuilt.isPresent()) {
+            return notBuilt.get();
         }
         var stale = cluster.masters().contains(seen.host()) ? StaleMasters.refusal(fleet) : Optional.<Decision>empty();
         if (stale.isPresent()) {

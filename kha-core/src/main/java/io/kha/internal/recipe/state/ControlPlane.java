@@ -1,8 +1,12 @@
 package io.kha.internal.recipe.state;
 
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
@@ -25,6 +29,17 @@ public final class ControlPlane {
         return fleet.answering(fleet.cluster().masters()).stream()
                 .filter(m -> Roles.isMaster(fleet.seen(m)))
                 .findFirst();
+    }
+
+    /** Refuses work on a running cluster if all masters answer, and none is a node. */
+    public static Optional<Decision> notBuilt(Fleet fleet) {
+        boolean bare = fleet.cluster().masters().stream()
+                .allMatch(m -> fleet.answers(m) && !Roles.isMaster(fleet.seen(m)) && !Roles.isNode(fleet.seen(m)));
+        var help = Help.of("to build the cluster, ", Remedy.APPLY.run())
+                .or("or use a definition that names a running master of the cluster");
+        return bare
+                ? Optional.of(ErrorCodes.refused(fleet, ErrorCode.NOT_BUILT, "masters", "no master has a control plane", help))
+                : Optional.empty();
     }
 
     /** A host that proves that the cluster exists: a master with a control plane, or a member of an existing etcd. */

@@ -1,0 +1,42 @@
+package io.kha.internal.engine;
+
+import static io.kha.internal.engine.Bench.*;
+import static org.junit.jupiter.api.Assertions.*;
+
+import io.kha.Outcome;
+import io.kha.step.Decision;
+import io.kha.testing.Fault;
+import io.kha.transport.Op;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FailureCodesTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
+            apt-get    | host-busy        | package manager | E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 7
+            dnf        | host-busy        | package manager | Waiting for process with pid 812 to finish.
+            apt-get    | dns-failed       | DNS servers     | Temporary failure resolving 'deb.example.org'
+            apt-get    | download-failed  | has recovered   | E: Failed to fetch http://deb.example.org/a.deb  503  Service Unavailable
+            apt-get    | disk-full        | free space      | E: You don't have enough free space in /var/cache/apt/archives/.
+            pull-image | download-failed  | has recovered   | unexpected status from HEAD request: 502 Bad Gateway
+            pull-image | download-failed  | rate limit      | 429 Too Many Requests
+            pull-image | download-failed  | can reach       | Head "https://r.example.org/v2/a": dial tcp 192.0.2.1:443: i/o timeout
+            pull-image | dns-failed       | DNS servers     | dial tcp: lookup r.example.org on 127.0.0.53:53: server misbehaving
+            pull-image | download-refused | name and tag    | failed to resolve reference "r.example.org/a:503": not found
+            pull-image | disk-full        | free space      | write /var/lib/containerd/a: no space left on device
+            kubeadm    | operation-failed | shown above     | the health check got 503 Service Unavailable
+            kubeadm    | operation-failed | shown above     | W0102 10:00:00 version.go:104] dial tcp: lookup dl.example.org: no such host
+            """)
+    void theCodeAndTheRemedyFollowTheCause(String program, String code, String remedy, String output) {
+        var bench = new Bench();
+        bench.fleet.failAt(point -> point.is(Op.Exec.class), Fault.exit(1, output));
+        var step = step("fails", List.of(), (seen, fleet) -> Decision.change("due", run(Map.of(), program)));
+        try (var kha = bench.kha(on("m1", step))) {
+            var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(bench.cluster)));
+            assertEquals(code, failed.code().id());
+            assertTrue(failed.failure().remedy().contains(remedy), failed::toString);
+        }
+    }
+}
