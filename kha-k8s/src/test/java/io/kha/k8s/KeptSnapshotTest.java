@@ -129,17 +129,18 @@ class KeptSnapshotTest extends WithSnapshots {
             kha.apply(
                     kha.plan(newer()),
                     event -> {
-                        if (event instanceof Event.Proven) {
+                        if (event instanceof Event.Proven proven && proven.done() == 2) {
                             cancellation.cancel();
                         }
                     },
                     cancellation);
             assertFalse(keeps(kha.plan(newer())));
-            first.add(kha.snapshots(cluster).get(Math.min(attempt, 2)));
+            says("the upgrade reuses the snapshot of an earlier attempt: ip-10-0-0-1:", kha.plan(newer()).summary());
+            first.add(kha.snapshots(cluster).get(2 * Math.min(attempt, 2)));
             fleet.advance(Duration.ofHours(2));
         }
         assertEquals(1, Set.copyOf(first).size(), first::toString);
-        assertEquals(3, kept().size());
+        assertEquals(6, kept().size(), "three on each of two masters");
 
         fleet.failAt(
                 point -> point.host().equals(host(1).name())
@@ -149,6 +150,36 @@ class KeptSnapshotTest extends WithSnapshots {
         assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(newer())));
         fleet.advance(Duration.ofHours(2));
         assertFalse(keeps(kha.plan(newer())), "half of an upgrade is nothing to go back to");
+    }
+
+    @Test
+    void theSnapshotOutlivesTheMasterThatIsUpgradedFirst() {
+        cluster = cluster.with(c -> c.masters(hosts.subList(0, 3)));
+        build("units");
+        fleet.failAt(point -> point.op() != null && point.op().describe().contains("kubeadm upgrade"), Fault.powerCut());
+        var plan = kha.plan(newer());
+        assertFalse(plan.summary().contains("reuses"), plan::summary);
+        assertInstanceOf(Outcome.Failed.class, kha.apply(plan));
+        var events = new ArrayList<Event>();
+        try (var other = Kha.over(fleet, o -> o.listener(told -> events.add(told.event())))) {
+            var left = other.snapshots(cluster);
+            assertEquals(List.of(hosts.get(1)), left.stream().map(KeptSnapshot::master).toList());
+            says("ip-10-0-0-1: snapshots: WARNING", events);
+            assertTrue(other.copy(cluster, left.get(0), newFile()) > 0);
+        }
+        fleet.crash(host(1));
+        says("ip-10-0-0-2", refusal(() -> kha.snapshots(cluster)));
+    }
+
+    @Test
+    void aSavedPlanWithOneSnapshotStillApplies() {
+        cluster = cluster.with(c -> c.masters(hosts.subList(0, 3)));
+        build("units");
+        var plan = kha.plan(newer());
+        var steps = new ArrayList<>(plan.steps());
+        assertTrue(steps.removeIf(it -> it.id().equals("snapshot/upgrade") && it.host().equals(host(1).name())));
+        apply(Plan.read(newer(), plan.with(steps, plan.problems(), 0).toJson()));
+        assertEquals(List.of("upgrade"), kept());
     }
 
     @Test

@@ -183,6 +183,7 @@ public final class Engine implements AutoCloseable {
         if (given.saved()) {
             var before = connections.executions();
             var facts = UnfitWorkers.asIn(given, facts(given.cluster(), job.leftAlone(given.cluster())));
+            facts.approved = new PlanBounds(given);
             var planner = planner(given.cluster(), job, facts, Postponements.resuming(given));
             var fresh = planner.result(connections.executions() - before);
             var fleet = view(given.cluster(), facts, Inventory.EMPTY);

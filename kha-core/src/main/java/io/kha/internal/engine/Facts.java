@@ -60,6 +60,10 @@ final class Facts {
     private final Supplier<Instant> clock;
     private final Redactor redactor;
 
+    /** Of the plan that is being applied; null while one is made. */
+    @Nullable
+    PlanBounds approved;
+
     Facts(Supplier<Instant> clock, Redactor redactor) {
         this.clock = clock;
         this.redactor = redactor;

@@ -86,6 +86,11 @@ final class FleetView implements PlannedFleet, FleetCache {
     }
 
     @Override
+    public boolean leavesOut(String step, Host host) {
+        return facts.approved != null && !facts.approved.shows(step, host.name());
+    }
+
+    @Override
     public Optional<Problem> foreign(Host host) {
         return Optional.ofNullable(facts.leftOut(host)).filter(why -> why.severity() == Problem.Severity.ERROR);
     }

@@ -79,6 +79,7 @@ final class Runner {
         this.listener = listener;
         this.cancellation = cancellation;
         this.bounds = new PlanBounds(plan);
+        facts.approved = bounds;
         this.failure = new FirstFailure(listener, facts, plan.cluster().wording());
         survey.outages().reportTo(listener, failure);
         this.counter = new StepCounter(plan, bounds, listener);

@@ -20,6 +20,9 @@ public interface PlannedFleet extends Fleet {
     /** Whether the plan leaves a step to a later plan. Of one that only waits with another, a plan knows this after its turn. */
     boolean postpones(String step);
 
+    /** Whether a plan is being applied that lacks this step on this host. Optional work then has to stay undone. */
+    boolean leavesOut(String step, Host host);
+
     /** The error about a host that is left out because another cluster has it. */
     Optional<Problem> foreign(Host host);
 

@@ -1,7 +1,9 @@
 package io.kha.internal.recipe.backup;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
+import io.kha.Problem;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
@@ -24,12 +26,15 @@ import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.internal.util.Lists;
@@ -51,8 +56,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Keeps a checked snapshot with the keys on one master, before an operation changes anything. */
-public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceStep {
+/** Keeps a checked snapshot with the keys on one or two masters, before an operation changes anything. */
+public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceStep, Reviewer {
     /** How many snapshots a master keeps. */
     private static final int KEPT = 3;
 
@@ -136,7 +141,8 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
         var masters = known.stream()
                 .filter(master -> keys(fleet.seen(master), cluster).size() == most)
                 .toList();
-        if (masters.isEmpty() || known.stream().anyMatch(master -> has(operation.get(), fleet.seen(master), fleet))) {
+        var holders = known.stream().filter(master -> has(operation.get(), fleet.seen(master), fleet)).toList();
+        if (masters.isEmpty() || holders.size() >= occasion.copies() || holders.containsAll(masters)) {
             return Decision.satisfied();
         }
         var sources = SurvivingMembers.of(fleet).stream()
@@ -146,7 +152,11 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
         // A stacked etcd's etcdctl is that of the master's own running member.
         var able = masters.stream()
                 .filter(master -> cluster.etcd().isStacked() ? sources.contains(master) : !sources.isEmpty())
+                .filter(master -> holders.isEmpty() || (!holders.contains(master) && isApproved(master, fleet)))
                 .toList();
+        if (able.isEmpty() && !holders.isEmpty()) {
+            return Decision.satisfied();
+        }
         if (able.isEmpty()) {
             return occasion.isIrreversible(fleet) && survivor(masters, fleet).equals(Optional.of(seen.host()))
                     ? Decision.change(
@@ -160,27 +170,60 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
         var keeper = able.stream()
                 .filter(master -> SPACE.mib(fleet.seen(master)) >= needed)
                 .findFirst();
-        if (keeper.isEmpty()) {
-            return Decision.refused(
+        if (keeper.isEmpty() && holders.isEmpty()) {
+            return Reported.refused(
+                    fleet,
                     "snapshot",
                     "kha keeps a snapshot of etcd on a master before the " + occasion.kind() + ", which needs " + needed
                             + " MiB in /var/lib/kha, but the disks are too full: "
                             + able.stream()
                                     .map(master -> master + " has " + SPACE.mib(fleet.seen(master)) + " MiB free")
                                     .collect(Collectors.joining(", ")),
-                    "free disk space on one of these masters. Earlier snapshots are in " + Notes.SNAPSHOTS
-                            + ". To save one before you delete its directory, use " + Remedy.COPY_SNAPSHOT.in(fleet));
+                    Help.manual("free disk space on one of these masters. Earlier snapshots are in " + Notes.SNAPSHOTS)
+                            .and(". To save one before you delete its directory, use ", Remedy.COPY_SNAPSHOT));
         }
-        return keeper.get().equals(seen.host())
+        return keeper.equals(Optional.of(seen.host()))
                 ? Decision.change(
                         "the " + occasion.kind() + " is about to begin", keep(operation.get(), status, seen, fleet))
                 : Decision.satisfied();
     }
 
+    /** A second snapshot never makes a plan stale that was made with only one. */
+    private boolean isApproved(Host master, Fleet fleet) {
+        return !(fleet instanceof PlannedFleet planned && planned.leavesOut(id(), master));
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.UPGRADE, ErrorCode.BACKUP_PROBLEM, plan -> {
+            boolean takesNone = !plan.steps().isEmpty()
+                    && !occasion.step().isAmong(plan.steps())
+                    && plan.recipe().placements().stream().anyMatch(it -> equals(it.step()));
+            return takesNone ? Known.orEmpty(() -> reused(plan.fleet())).stream().toList() : List.of();
+        });
+    }
+
+    private Optional<Problem> reused(Fleet fleet) {
+        var names = occasion.due(fleet).stream()
+                .flatMap(which -> BackupContents.masters(fleet).stream()
+                        .flatMap(master -> SnapshotName.on(fleet.seen(master)).stream()
+                                .filter(name -> isFresh(name, fleet) && name.operation().equals(occasion.kind() + "-" + which))
+                                .map(name -> master + ":" + name)))
+                .toList();
+        return Optional.of(Problem.warning(
+                        "snapshot",
+                        "the " + occasion.kind() + " reuses the snapshot of an earlier attempt: " + String.join(", ", names),
+                        "to be able to roll back to what was written since, make a backup first"))
+                .filter(any -> !names.isEmpty());
+    }
+
+    private static boolean isFresh(SnapshotName name, Fleet fleet) {
+        return Duration.between(name.taken(), fleet.now()).abs().compareTo(FRESH) < 0;
+    }
+
     /** Whether a master has a fresh snapshot for the operation, or gets one in this plan, or has just tried in vain. */
     private boolean has(String operation, Seen master, Fleet fleet) {
-        Predicate<SnapshotName> fresh =
-                name -> Duration.between(name.taken(), fleet.now()).abs().compareTo(FRESH) < 0;
+        Predicate<SnapshotName> fresh = name -> isFresh(name, fleet);
         return Settled.unlessPending(
                         () -> SnapshotName.on(master).stream().filter(fresh).anyMatch(name -> name.operation()
                                         .equals(operation))

@@ -9,7 +9,10 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -50,6 +53,11 @@ public interface SnapshotOccasion {
     /** Whether a snapshot is the only way back, so that without a quorum it is made from a member's disk. */
     default boolean isIrreversible(Fleet fleet) {
         return false;
+    }
+
+    /** How many masters take a snapshot, if that many are able to. */
+    default int copies() {
+        return 1;
     }
 
     /** Whether the operation goes on after etcd has failed to give a snapshot. */
@@ -102,6 +110,12 @@ public interface SnapshotOccasion {
                     : Optional.of("to-" + cluster.kubernetes().toString().replaceAll("[^\\w.-]", "-"));
         }
 
+        /** Each master is at risk during its own upgrade. */
+        @Override
+        public int copies() {
+            return 2;
+        }
+
         /** The image or the program's digest that a member is to get; empty if it keeps its own. */
         private static Optional<String> otherEtcd(Seen member, Fleet fleet) {
             var cluster = fleet.cluster();
@@ -119,12 +133,19 @@ public interface SnapshotOccasion {
         /** Another etcd alone may be what brings the quorum back. */
         @Override
         public Decision withoutQuorum(Fleet fleet) {
-            return !Pending.upgrade(fleet)
-                    ? Decision.satisfied()
-                    : Decision.refused(
-                            "etcd",
-                            "kha keeps a snapshot before an upgrade, but no etcd member is healthy",
-                            "first apply the definition with the version that the cluster has, and upgrade when verify finds etcd healthy");
+            if (!Pending.upgrade(fleet)) {
+                return Decision.satisfied();
+            }
+            var version = ControlPlane.existing(fleet)
+                    .flatMap(master -> Pending.runningVersion(fleet.seen(master), fleet.cluster()))
+                    .map(running -> Help.set("kubernetes", running))
+                    .orElseGet(() -> Help.set("kubernetes"));
+            return Reported.refused(
+                    fleet,
+                    "etcd",
+                    "kha keeps a snapshot before an upgrade, but no etcd member is healthy",
+                    version.and(Remedy.APPLY.as(
+                            "first apply the definition with the version that the cluster has, and upgrade when verify finds etcd healthy")));
         }
     }
 
@@ -159,10 +180,11 @@ public interface SnapshotOccasion {
 
         @Override
         public Decision withoutQuorum(Fleet fleet) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     "etcd",
                     "kha keeps a snapshot before a rotation, but no etcd member is healthy",
-                    "apply the definition first, and rotate when verify finds etcd healthy");
+                    Remedy.APPLY.as("apply the definition first, and ").and(Remedy.RETRY.as("rotate when verify finds etcd healthy")));
         }
     }
 
