@@ -103,7 +103,7 @@ aptget() {
         proxied apt-get -y -qq -o DPkg::Lock::Timeout=600 -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \
             -o APT::Install-Recommends=false --allow-downgrades --allow-change-held-packages "$@" </dev/null 2>"$W/apt"
         r=$?
-        if [ "$r" != 0 ] && grep -q -e /lists/lock -e /archives/lock "$W/apt" && [ "$waited" -lt 300 ] && tool sleep 1; then
+        if [ "$r" != 0 ] && grep -q -e /lists/lock -e /archives/lock "$W/apt" && [ "$waited" -lt 600 ] && tool sleep 1; then
             waited=$((waited + 1))
             continue
         fi
