@@ -147,7 +147,7 @@ class DamagedNodesTest {
         says(kha.verify(CLUSTER).findings(), "from what kha writes");
         var last = new History.Entry(
                 2, fleet.clock().instant().toString(), "", "0.0.1", "", "", "apply", true,
-                NormalForm.of(CLUSTER, Inventory.EMPTY).yaml(), Map.of(), Map.of(), "", List.of());
+                NormalForm.of(CLUSTER, Inventory.EMPTY).yaml(), Map.of(), Map.of(), "", List.of(), Map.of());
         fleet.host("m1").write(HistoryWrites.FILE, "0600", "root:root", new History(List.of(last)).packed().reveal());
         assertEquals(List.of(), kha.verify(CLUSTER).findings());
         edit("w1", PodRoutes.SCRIPT, "\n", "\n# mine\n");

@@ -135,7 +135,7 @@ class KeptSnapshotTest extends WithSnapshots {
                     },
                     cancellation);
             assertFalse(keeps(kha.plan(newer())));
-            says("the upgrade reuses the snapshot of an earlier attempt: ip-10-0-0-1:", kha.plan(newer()).summary());
+            says("the upgrade reuses the snapshot of an earlier attempt: ip-10-0-0-1:", kha.plan(newer()).problems());
             first.add(kha.snapshots(cluster).get(2 * Math.min(attempt, 2)));
             fleet.advance(Duration.ofHours(2));
         }

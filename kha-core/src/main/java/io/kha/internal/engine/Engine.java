@@ -231,9 +231,9 @@ public final class Engine implements AutoCloseable {
             var cells = new CellBox(source);
             cells.computed.put(
                     Plan.class, Optional.of(given)); // for FleetCache.applied: a fresh plan may name fewer losses
-            return new Runner(
-                            plan, job, connections, facts, survey, cells, source::now, reporter, cancellation, closing, sent)
-                    .run(recorder);
+            var runner = new Runner(
+                    plan, job, connections, facts, survey, cells, source::now, reporter, cancellation, closing, sent);
+            return runner.run(recorder);
         } finally {
             connections.release();
         }

@@ -5,6 +5,8 @@ import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.internal.document.StepLosses;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Refusal;
 import java.util.ArrayList;
@@ -43,7 +45,8 @@ final class LossBounds {
                     first.host(),
                     first.step(),
                     "the Kubernetes API does not answer, so kha cannot check that the plan names all pods and local data that are lost on this node",
-                    "apply the plan again when the API answers, or plan again and review the new plan"));
+                    "")
+                    .helped(Help.manual("apply the plan again when the API answers").orAfter(", ", "or ", Remedy.RETRY, " and review the new plan"), plan.cluster().wording()));
         }
         var others = unnamed.stream().map(LossBounds::key).distinct().count() - 1;
         return Optional.of(Refusal.of(
@@ -52,7 +55,8 @@ final class LossBounds {
                 first.step(),
                 "the apply would destroy something that the plan does not name: " + first
                         + (others > 0 ? " (and " + others + " more)" : ""),
-                "plan again, review what the new plan destroys, then apply it"));
+                "")
+                .helped(Help.of(Remedy.RETRY, ", review what the new plan destroys, then apply it"), plan.cluster().wording()));
     }
 
     /**

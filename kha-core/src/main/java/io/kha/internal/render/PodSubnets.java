@@ -6,6 +6,7 @@ import inet.ipaddr.IPAddressString;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.IpFamily;
+import io.kha.internal.util.Ip;
 import java.math.BigInteger;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -23,7 +24,7 @@ public final class PodSubnets {
      * Gives every node a subnet. Existing subnets stay. A new subnet follows from the node's address, or is the next free one after that.
      *
      * @param known the subnets that nodes have; subnets outside of the pod network are not kept
-     * @return the subnets by node; nodes for which no subnet is free are missing
+     * @return the subnets by node; nodes without an address or a free subnet are missing
      */
     public static Map<Host, String> assign(Cluster cluster, IpFamily family, Map<Host, String> known) {
         var pods = new IPAddressString(family.podSubnet()).getAddress();
@@ -39,7 +40,7 @@ public final class PodSubnets {
         });
         for (var list : List.of(cluster.masters(), cluster.workers())) {
             for (Host host : list) {
-                if (!shares.containsKey(host)) {
+                if (!shares.containsKey(host) && !Ip.isDnsName(host.address())) {
                     free(family.address(host).orElseThrow(), pods, prefix, count, taken)
                             .ifPresent(share -> shares.put(host, share));
                 }
