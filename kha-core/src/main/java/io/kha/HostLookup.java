@@ -4,7 +4,6 @@ import io.kha.internal.engine.Engine;
 import io.kha.internal.operations.RecordedAddresses;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Ip;
 import io.kha.transport.Connection;
 import io.kha.transport.ForwardingTransport;
@@ -83,16 +82,12 @@ final class HostLookup extends ForwardingTransport {
     }
 
     private static void refuse(Cluster cluster, Stream<Host> hosts, String detail) {
-        var problems = hosts.map(host -> Problem.error(
-                        host.name(),
-                        failure(host, cluster) + detail,
-                        "correct the name or its DNS record, or give the host's address: "
-                                + Remedy.HOST_ADDRESS.in(cluster, host)))
+        var problems = hosts.map(host -> Remedy.REACH.of(host).as("correct the name or its DNS record")
+                        .orAfter(", ", "or give the host's address: ", Remedy.HOST_ADDRESS.of(host))
+                        .error(ErrorCode.HOST_UNREACHABLE, cluster.wording(), host.name(), failure(host, cluster) + detail))
                 .toList();
         if (!problems.isEmpty()) {
-            var list = problems.stream().map(it -> "\n  - " + it).collect(Collectors.joining());
-            throw new KhaException(
-                    Diagnostics.all(ErrorCode.HOST_UNREACHABLE, problems), "kha needs the address of each host:" + list, null);
+            throw KhaException.listing("kha needs the address of each host", problems);
         }
     }
 

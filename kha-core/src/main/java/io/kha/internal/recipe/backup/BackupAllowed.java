@@ -2,6 +2,7 @@ package io.kha.internal.recipe.backup;
 
 import io.kha.ErrorCode;
 import io.kha.Host;
+import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcd.EtcdDataChecked;
@@ -9,14 +10,13 @@ import io.kha.internal.recipe.etcd.EtcdUndivided;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** Refuses a backup that could be empty, another cluster's, or that of the wrong one of two etcds. */
 public final class BackupAllowed {
@@ -38,6 +38,7 @@ public final class BackupAllowed {
         var healthy = EtcdMember.healthyAmong(members, fleet);
         require(fleet, healthy.isEmpty() ? members : healthy);
         refuse(
+                fleet,
                 ErrorCode.ETCD_PROBLEM,
                 EtcdUndivided.refusal(fleet).stream().map(BackupAllowed::error).toList());
     }
@@ -50,12 +51,14 @@ public final class BackupAllowed {
     public static void require(Fleet fleet, List<Host> sources) {
         var cluster = fleet.cluster();
         refuse(
+                fleet,
                 ErrorCode.OTHER_CLUSTER,
                 Where.mastersAndEtcd(cluster).stream()
                         .flatMap(host -> Ownership.refusal(host, fleet).stream())
                         .distinct()
                         .toList());
         refuse(
+                fleet,
                 ErrorCode.ETCD_PROBLEM,
                 fleet.answering(sources).stream()
                         .flatMap(host -> EtcdData.trouble(fleet.seen(host), fleet).stream())
@@ -67,18 +70,11 @@ public final class BackupAllowed {
         return Problem.error(why.where(), why.what(), why.remedy());
     }
 
-    private static void refuse(ErrorCode code, List<Problem> problems) {
+    private static void refuse(Fleet fleet, ErrorCode code, List<Problem> problems) {
         if (!problems.isEmpty()) {
-            var places = new LinkedHashMap<List<String>, List<String>>(); // one cause on several hosts is said once
-            problems.forEach(it -> places.computeIfAbsent(List.of(it.what(), it.remedy()), cause -> new ArrayList<>())
-                    .add(it.where()));
-            throw code.exception(places.entrySet().stream()
-                    .map(it -> "\n  - "
-                            + Problem.error(
-                                    String.join(", ", it.getValue()),
-                                    it.getKey().get(0),
-                                    it.getKey().get(1)))
-                    .collect(Collectors.joining("", "no backup was made:", "")));
+            throw KhaException.listing(
+                    "no backup was made",
+                    problems.stream().map(it -> Reported.diagnostic(fleet, it, code).withCode(code)).toList());
         }
     }
 }
