@@ -66,7 +66,8 @@ public class KhaException extends RuntimeException implements JsonDocument {
         var message = Stream.of(it.where(), it.what(), it.remedy())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(": "));
-        return new KhaException(List.of(it), "", message, null);
+        var diagnostics = List.of(it);
+        return new KhaException(diagnostics, "", message, null);
     }
 
     static String listed(String summary, List<Problem> problems) {

@@ -32,6 +32,7 @@ import io.kha.step.Scope;
 import io.kha.step.UnknownRead;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
+import io.kha.transport.TransportException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -250,6 +251,9 @@ public final class HostCheckRun {
     private void unknown(UnknownRead e) {
         if (untried.add(e.host())) {
             var reason = e.words().isEmpty() ? ReadName.reason(e.why()) : e.words();
+            if (e.getCause() instanceof TransportException cause) {
+                reason += ": " + cause.reason();
+            }
             add(
                     e.code(),
                     new Finding(
