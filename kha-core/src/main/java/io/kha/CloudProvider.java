@@ -95,6 +95,11 @@ public final class CloudProvider {
         return controller.map(LateManifest::trouble).orElse("");
     }
 
+    /** The kind of {@link #trouble()}, if there is any. */
+    public ErrorCode troubleCode() {
+        return controller.map(it -> it.get().code()).orElse(ErrorCode.INVALID_DEFINITION);
+    }
+
     /** The provider ids by the names of their hosts. The default is none. */
     public Map<String, String> providerIds() {
         return providerIds;

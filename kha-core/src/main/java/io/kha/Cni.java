@@ -310,6 +310,11 @@ public final class Cni {
         return values.manifest.map(LateManifest::trouble).orElse("");
     }
 
+    /** The kind of {@link #trouble()}, if there is any. */
+    public ErrorCode troubleCode() {
+        return values.manifest.map(it -> it.get().code()).orElse(ErrorCode.INVALID_DEFINITION);
+    }
+
     @Override
     public boolean equals(Object o) {
         return o instanceof Cni other && values.all().equals(other.values.all());

@@ -139,8 +139,7 @@ public final class Definition {
         var problems = found.stream().map(Located::problem).toList();
         if (!errors.isEmpty()) {
             var shown = problems.stream().filter(it -> it.severity() == Problem.Severity.ERROR);
-            var coded = errors.stream().map(it -> ManifestUrls.coded(it, draft)).toList();
-            throw new InvalidClusterException(coded, shown.toList(), definition.name());
+            throw new InvalidClusterException(errors, shown.toList(), definition.name());
         }
         found.forEach(it -> warnings.accept(it.diagnostic()));
         return new Cluster(draft, problems, Map.of(), wording, definition.sources());

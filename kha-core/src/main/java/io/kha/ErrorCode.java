@@ -170,6 +170,17 @@ public final class ErrorCode implements Serializable {
         return new KhaException(Diagnostics.code(cause, this), message, cause);
     }
 
+    /** Returns an exception with this code, whose {@link Diagnostic} has the problem and its remedy apart. */
+    public KhaException exception(String what, String remedy) {
+        return new KhaException(List.of(Diagnostics.error(this, "", what, remedy)), "", what + ": " + remedy, null);
+    }
+
+    /** The same with a cause. If that has a code, the exception takes it. */
+    public KhaException exception(String what, String remedy, Throwable cause) {
+        var error = Diagnostics.error(Diagnostics.code(cause, this), "", what, remedy);
+        return new KhaException(List.of(error), "", what + ": " + remedy, cause);
+    }
+
     private Object readResolve() {
         return of(id);
     }

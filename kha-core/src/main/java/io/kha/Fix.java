@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** One way to solve a problem: actions to take in order. See {@link Diagnostic#remedies()}. Immutable. */
@@ -36,7 +37,10 @@ public final class Fix implements JsonDocument {
     }
 
     Fix redacted(UnaryOperator<String> mask) {
-        return new Fix(mask.apply(text), actions.stream().map(it -> it.redacted(mask)).toList());
+        var masked = mask.apply(text);
+        // Some secrets are known only by the words before them, which an argument lacks.
+        Predicate<String> secret = it -> !mask.apply(it).equals(it) || (text.contains(it) && !masked.contains(it));
+        return new Fix(masked, actions.stream().map(it -> it.without(secret)).toList());
     }
 
     @Override
@@ -107,9 +111,9 @@ public final class Fix implements JsonDocument {
         }
 
         /** An argument with a secret is dropped, so that no program writes asterisks into a definition. */
-        private Action redacted(UnaryOperator<String> mask) {
+        private Action without(Predicate<String> secret) {
             var kept = new TreeMap<>(arguments);
-            kept.values().removeIf(it -> !mask.apply(it).equals(it));
+            kept.values().removeIf(it -> secret.test(it) || secret.test(it.replaceAll("^\"|\"$", "")));
             return new Action(kind, id, hosts, kept);
         }
 

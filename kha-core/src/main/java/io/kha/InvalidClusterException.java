@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.util.Diagnostics;
 import java.util.List;
-import java.util.function.UnaryOperator;
 
 /** Thrown when the definition of a cluster has errors. Contains all of them, each with its remedy. */
 public final class InvalidClusterException extends KhaException {
@@ -27,13 +26,13 @@ public final class InvalidClusterException extends KhaException {
 
     /** Throws an exception with the errors among some problems, if there are any. */
     static void throwIfInvalid(String what, List<Problem> problems) {
-        throwIfInvalid(what, Diagnostics.all(ErrorCode.INVALID_DEFINITION, problems), it -> it);
+        throwErrors(what, Diagnostics.all(ErrorCode.INVALID_DEFINITION, problems));
     }
 
-    static void throwIfInvalid(String what, List<Diagnostic> problems, UnaryOperator<Diagnostic> coded) {
+    static void throwErrors(String what, List<Diagnostic> problems) {
         var errors = Diagnostics.errors(problems);
         if (!errors.isEmpty()) {
-            throw new InvalidClusterException(errors.stream().map(coded).toList(), what);
+            throw new InvalidClusterException(errors, what);
         }
     }
 

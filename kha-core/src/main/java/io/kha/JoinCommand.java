@@ -24,7 +24,7 @@ public final class JoinCommand implements JsonDocument {
         if (cluster.kubernetes().atLeast(1, 8)) { // earlier kubeadms trust whoever knows the token
             var authority = Kubeconfig.authority(access.kubeconfig())
                     .orElseThrow(() -> ErrorCode.CERTIFICATE_PROBLEM.exception(
-                            "the administrator's kubeconfig has no CA certificate: make a new " + Kubeconfig.ADMIN));
+                            "the administrator's kubeconfig has no CA certificate", "make a new " + Kubeconfig.ADMIN));
             pin = " --discovery-token-ca-cert-hash sha256:" + PublicKeyDigest.of(authority);
         }
         return new JoinCommand("kubeadm join " + cluster.endpoint().hostPort() + " --token %s" + pin, token);

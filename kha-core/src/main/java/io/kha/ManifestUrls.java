@@ -4,14 +4,10 @@ import io.kha.internal.bundle.BundleSource;
 import io.kha.internal.download.Network;
 import io.kha.internal.download.Transfers;
 import io.kha.internal.download.Watcher;
-import io.kha.internal.model.Draft;
 import io.kha.internal.model.MutableDraft;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.LateManifest;
-import io.kha.internal.util.Shown;
 import java.net.URI;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -40,20 +36,6 @@ final class ManifestUrls {
 
     static void give(MutableDraft values, Function<URI, Optional<GivenManifest>> texts) {
         change(values, manifest -> manifest.from(texts));
-    }
-
-    /** The checks know only the words of a manifest's trouble. This gives their error the manifest's code. */
-    static Diagnostic coded(Diagnostic error, Draft draft) {
-        var given = new ArrayList<GivenManifest>();
-        change(new MutableDraft(draft), manifest -> {
-            manifest.known().ifPresent(given::add);
-            return manifest;
-        });
-        return given.stream()
-                .filter(it -> Shown.visible(Shown.reason(it.trouble())).equals(error.what()))
-                .findFirst()
-                .map(it -> error.withCode(it.code()))
-                .orElse(error);
     }
 
     private static void change(MutableDraft values, UnaryOperator<LateManifest> change) {
@@ -85,7 +67,7 @@ final class ManifestUrls {
         if (!jdks.trouble().isEmpty() && network.hasEnvironmentProxy()) {
             return download(url, () -> network);
         }
-        return List.of(ErrorCode.DOWNLOAD_FAILED, ErrorCode.DOWNLOAD_REFUSED).contains(jdks.code())
+        return GivenManifest.isDownloadFailure(jdks.code())
                 ? new GivenManifest(jdks.source(), "", jdks.trouble() + network.proxyNote(url), jdks.code())
                 : jdks;
     }

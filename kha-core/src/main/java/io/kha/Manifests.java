@@ -142,6 +142,11 @@ public final class Manifests extends Addon {
         return fields.given.trouble();
     }
 
+    /** The kind of {@link #trouble()}, if there is any. */
+    public ErrorCode troubleCode() {
+        return fields.given.get().code();
+    }
+
     @Override
     public boolean equals(Object o) {
         return o instanceof Manifests m && fields.all().equals(m.fields.all());

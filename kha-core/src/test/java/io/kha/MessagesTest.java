@@ -85,6 +85,21 @@ class MessagesTest {
     }
 
     @Test
+    void anExceptionsRemedyGetsItsOwnLine() {
+        var error = ErrorCode.LOCAL_IO.exception("a: b is full", "free space");
+        assertEquals("a: b is full: free space", error.getMessage());
+        assertEquals("error[local-io]: a: b is full\n  help: free space", Messages.of(error));
+    }
+
+    @Test
+    void aSecretThatIsKnownByItsContextLeavesTheAction() {
+        var masked = Help.of("write token=abc123", Help.set("flag", "abc123"))
+                .error(ErrorCode.DRIFT, Wording.COMMAND, "", "differs")
+                .redacted(text -> text.replaceAll("token=\\w+", "token=***"));
+        assertEquals("edit set {path=flag}", masked.remedies().get(0).actions().get(0).toString());
+    }
+
+    @Test
     void everyHostIsNamed() {
         var hosts = Hosts.range("10.0.0.1", 30).stream().map(Host::name).toList();
         var text = Messages.of(hosts.stream().map(it -> error(it, "down", "")).toList());

@@ -3,7 +3,6 @@ package io.kha.cli;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Kha;
-import io.kha.KhaException;
 import io.kha.RunEvent;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,17 +41,14 @@ final class BackupCommand extends ClusterCommand {
     @Override
     void checkOptions() {
         if (snapshot != null && survivor != null) {
-            throw new KhaException(
-                    ErrorCode.INVALID_CALL, "a backup has one source: give either --snapshot or --survivor");
+            throw ErrorCode.INVALID_CALL.exception( "a backup has one source", "give either --snapshot or --survivor");
         }
         if (BackupKey.isStream(target) && json()) {
-            throw new KhaException(
-                    ErrorCode.INVALID_CALL,
-                    "the backup and --json cannot share standard output: name a file, or drop --json");
+            throw ErrorCode.INVALID_CALL.exception(
+                    "the backup and --json cannot share standard output", "name a file, or drop --json");
         }
         if (BackupKey.isStream(target) && !terminal().window().equals(Window.NONE)) {
-            throw new KhaException(
-                    ErrorCode.INVALID_CALL, "a backup is not written to a terminal: name a file, or add a pipe");
+            throw ErrorCode.INVALID_CALL.exception( "a backup is not written to a terminal", "name a file, or add a pipe");
         }
     }
 

@@ -2,7 +2,6 @@ package io.kha.cli;
 
 import io.kha.Backup;
 import io.kha.ErrorCode;
-import io.kha.KhaException;
 import io.kha.Secret;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,9 +44,8 @@ final class BackupKey {
         try (var in = Files.newInputStream(key)) {
             var bytes = in.readNBytes(16 << 20);
             if (in.read() >= 0) {
-                throw new KhaException(
-                        ErrorCode.INVALID_FILE,
-                        key + " has more than 16 MiB: give --encryption-key the file with the passphrase");
+                throw ErrorCode.INVALID_FILE.exception(
+                        key + " has more than 16 MiB", "give --encryption-key the file with the passphrase");
             }
             return backup.encrypted(Secret.of(bytes));
         }

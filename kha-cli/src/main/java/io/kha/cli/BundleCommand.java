@@ -4,7 +4,6 @@ import io.kha.Bundle;
 import io.kha.Cluster;
 import io.kha.Downloads;
 import io.kha.ErrorCode;
-import io.kha.KhaException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +78,7 @@ final class BundleCommand extends Subcommand {
 
     private int probed() {
         if (check || target != null) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "--probe uses no bundle: leave out the file and --check");
+            throw ErrorCode.INVALID_CALL.exception( "--probe uses no bundle", "leave out the file and --check");
         }
         var cluster = definition();
         var report = Interruption.interrupts(() -> Bundle.probe(cluster, this::options));
@@ -89,9 +88,8 @@ final class BundleCommand extends Subcommand {
 
     private Bundle checked() {
         if (helm != null || !architectures.isEmpty() || !images.isEmpty() || !leftOut.isEmpty()) {
-            throw new KhaException(
-                    ErrorCode.INVALID_CALL,
-                    "--check writes nothing: leave out --arch, --image, --without-image and --helm");
+            throw ErrorCode.INVALID_CALL.exception(
+                    "--check writes nothing", "leave out --arch, --image, --without-image and --helm");
         }
         var bundle = target != null ? target : named(definition());
         terminal().err().println("checking the digests in " + bundle);
@@ -107,9 +105,8 @@ final class BundleCommand extends Subcommand {
     private Path named(Cluster cluster) {
         return cluster.downloads()
                 .flatMap(Downloads::bundle)
-                .orElseThrow(() -> new KhaException(
-                        ErrorCode.INVALID_CALL,
-                        "the definition names no bundle: give a file, as in `kha bundle prod.bundle`"));
+                .orElseThrow(() -> ErrorCode.INVALID_CALL.exception(
+                        "the definition names no bundle", "give a file, as in `kha bundle prod.bundle`"));
     }
 
     private void options(Bundle.Options options) {

@@ -3,7 +3,6 @@ package io.kha.cli;
 import io.kha.Definition;
 import io.kha.ErrorCode;
 import io.kha.Inventory;
-import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.Wording;
 import java.io.IOException;
@@ -60,8 +59,7 @@ final class Init extends Subcommand {
     public Integer call() throws IOException {
         var file = onlyFile();
         if (Files.exists(file)) {
-            throw new KhaException(
-                    ErrorCode.LOCAL_IO, file + " exists, and kha does not overwrite it: name another file with --file");
+            throw ErrorCode.LOCAL_IO.exception( file + " exists, and kha does not overwrite it", "name another file with --file");
         }
         var text = resource("cluster.yaml");
         List<Problem> warnings = List.of();
@@ -76,9 +74,8 @@ final class Init extends Subcommand {
             people().print(made.summary());
             text = resource("from-inventory.yaml") + Definition.toYaml(made.cluster());
         } else if (masters != null || workers != null || etcd != null) {
-            throw new KhaException(
-                    ErrorCode.INVALID_CALL,
-                    "--masters, --workers and --etcd name groups of an inventory: give it with --inventory");
+            throw ErrorCode.INVALID_CALL.exception(
+                    "--masters, --workers and --etcd name groups of an inventory", "give it with --inventory");
         }
         Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
         people().println("Wrote " + file

@@ -3,7 +3,6 @@ package io.kha.cli;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Kha;
-import io.kha.KhaException;
 import io.kha.Problem;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,9 +58,8 @@ final class Kubeconfig extends ClusterCommand {
     int run(Kha kha, Cluster cluster) {
         boolean real = !isSimulated();
         if (!real && !BackupKey.isStream(target) && Files.exists(target)) {
-            throw new KhaException(
-                    ErrorCode.LOCAL_IO,
-                    target + " exists, and a simulated cluster must not replace a real one there: name a new file");
+            throw ErrorCode.LOCAL_IO.exception(
+                    target + " exists, and a simulated cluster must not replace a real one there", "name a new file");
         }
         var access = person == null
                 ? kha.access(cluster)

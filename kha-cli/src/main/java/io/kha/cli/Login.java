@@ -3,7 +3,6 @@ package io.kha.cli;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Inventory;
-import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.Wording;
 import io.kha.ssh.Ssh;
@@ -70,7 +69,7 @@ final class Login {
         }
         var given = value(environment, "KHA_SYSTEM_SSH").orElse("0");
         if (!given.matches("(?i)1|true|yes|0|false|no")) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "KHA_SYSTEM_SSH is neither on nor off: set it to 1 or 0");
+            throw ErrorCode.INVALID_CALL.exception( "KHA_SYSTEM_SSH is neither on nor off", "set it to 1 or 0");
         }
         return given.matches("(?i)1|true|yes");
     }

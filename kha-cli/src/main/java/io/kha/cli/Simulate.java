@@ -2,7 +2,6 @@ package io.kha.cli;
 
 import io.kha.Cluster;
 import io.kha.ErrorCode;
-import io.kha.KhaException;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import java.nio.file.Files;
@@ -38,17 +37,14 @@ final class Simulate extends Subcommand {
         var folder = simulatedIn
                 .folder(terminal())
                 .orElseThrow(
-                        () -> new KhaException(
-                                ErrorCode.INVALID_CALL,
-                                "this command is only for simulated hosts: name their directory with --simulated-in or KHA_SIMULATED"));
+                        () -> ErrorCode.INVALID_CALL.exception(
+                                "this command is only for simulated hosts", "name their directory with --simulated-in or KHA_SIMULATED"));
         if (off.isEmpty() && on.isEmpty()) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "no host is named: give --off HOST or --on HOST");
+            throw ErrorCode.INVALID_CALL.exception( "no host is named", "give --off HOST or --on HOST");
         }
         if (!Files.isDirectory(folder)) {
-            throw new KhaException(
-                    ErrorCode.NOT_FOUND,
-                    "there are no simulated hosts in " + folder
-                            + ": check the directory's name, or run kha apply first");
+            throw ErrorCode.NOT_FOUND.exception(
+                    "there are no simulated hosts in " + folder, "check the directory's name, or run kha apply first");
         }
         var cluster = definition();
         try (var fleet = SimulatedFleet.keptIn(folder, cluster)) {

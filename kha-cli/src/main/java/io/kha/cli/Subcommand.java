@@ -6,7 +6,6 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Fix;
 import io.kha.JsonDocument;
-import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.Wording;
 import java.io.PrintStream;
@@ -50,7 +49,7 @@ abstract class Subcommand implements Callable<Integer> {
     /** For a command that writes a definition. */
     final Path onlyFile() {
         if (files.length > 1) {
-            throw new KhaException(ErrorCode.INVALID_CALL, "this command writes one file: give --file only once");
+            throw ErrorCode.INVALID_CALL.exception( "this command writes one file", "give --file only once");
         }
         return files[0];
     }

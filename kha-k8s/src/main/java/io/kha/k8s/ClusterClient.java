@@ -59,7 +59,7 @@ public final class ClusterClient implements AutoCloseable {
             return Config.fromConfig(new StringReader(access.kubeconfig().revealText()));
         } catch (IOException | RuntimeException e) { // its message may quote the kubeconfig
             throw ErrorCode.INVALID_FILE.exception("client-java cannot read the kubeconfig ("
-                    + e.getClass().getSimpleName() + "): use the /etc/kubernetes/admin.conf of a master");
+                    + e.getClass().getSimpleName() + ")", "use the /etc/kubernetes/admin.conf of a master");
         }
     }
 

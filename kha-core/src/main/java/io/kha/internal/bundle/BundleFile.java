@@ -74,7 +74,7 @@ public final class BundleFile implements AutoCloseable {
                     try (var in = Files.newInputStream(file)) {
                         if (!copy(in, entry, zip)) {
                             throw ErrorCode.CHECKSUM_MISMATCH.exception(file + ", which is " + entry
-                                    + ", has changed since it was downloaded: delete it, and write the bundle again");
+                                    + ", has changed since it was downloaded", "delete it, and write the bundle again");
                         }
                     }
                     zip.closeEntry();
@@ -97,8 +97,7 @@ public final class BundleFile implements AutoCloseable {
     public static BundleFile open(Path path) {
         if (!Files.isRegularFile(path)) {
             throw ErrorCode.LOCAL_IO.exception(
-                    "the bundle " + path + (Files.exists(path) ? " is not a file" : " does not exist")
-                            + ": write it on a machine with Internet access, using `kha bundle` or Bundle.write, and copy it here");
+                    "the bundle " + path + (Files.exists(path) ? " is not a file" : " does not exist"), "write it on a machine with Internet access, using `kha bundle` or Bundle.write, and copy it here");
         }
         try {
             return open(path, zip(path));
@@ -152,8 +151,7 @@ public final class BundleFile implements AutoCloseable {
             int format = root.path("format").asInt();
             if (format > Index.FORMAT) {
                 throw ErrorCode.INVALID_FILE.exception(
-                        "the bundle " + path + " has the format " + format + ", but this kha reads only " + Index.FORMAT
-                                + ": use the kha that wrote it, or delete it and write it with this one");
+                        "the bundle " + path + " has the format " + format + ", but this kha reads only " + Index.FORMAT, "use the kha that wrote it, or delete it and write it with this one");
             }
             if (format != Index.FORMAT) {
                 throw foreign(path);
@@ -182,7 +180,7 @@ public final class BundleFile implements AutoCloseable {
 
     private static KhaException foreign(Path path) {
         return ErrorCode.INVALID_FILE.exception(
-                path + " is not a bundle: name a file that `kha bundle` or Bundle.write has written");
+                path + " is not a bundle", "name a file that `kha bundle` or Bundle.write has written");
     }
 
     private static KhaException damaged(Path path, String how) {
@@ -192,7 +190,7 @@ public final class BundleFile implements AutoCloseable {
 
     private static KhaException unreadable(Path path, IOException e) {
         return ErrorCode.LOCAL_IO.exception(
-                "the bundle " + path + " cannot be read (" + e.getMessage() + "): check its permissions, and its disk",
+                "the bundle " + path + " cannot be read (" + e.getMessage() + ")", "check its permissions, and its disk",
                 e);
     }
 

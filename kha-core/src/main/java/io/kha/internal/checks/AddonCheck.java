@@ -12,7 +12,6 @@ import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
 import java.nio.file.Files;
@@ -148,12 +147,11 @@ final class AddonCheck implements Check {
                     "use a later version, or drop the add-on");
         }
         if (!manifests.trouble().isEmpty()) {
-            findings.missing(
+            findings.manifest(
                     where + ".manifests",
-                    Shown.reason(manifests.trouble()),
-                    GivenManifest.remedy(
-                            manifests.trouble(),
-                            "the add-on's file, directory, URL or text must have Kubernetes objects, and nothing else"));
+                    manifests.troubleCode(),
+                    manifests.trouble(),
+                    "the add-on's file, directory, URL or text must have Kubernetes objects, and nothing else");
         }
     }
 

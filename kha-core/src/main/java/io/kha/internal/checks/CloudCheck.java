@@ -6,7 +6,6 @@ import io.kha.Kubeadm;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
@@ -35,12 +34,11 @@ final class CloudCheck implements Check {
                     "use a later version, or remove cloudProvider");
         }
         if (!cloud.trouble().isEmpty()) {
-            findings.missing(
+            findings.manifest(
                     WHERE + ".controller",
-                    Shown.reason(cloud.trouble()),
-                    GivenManifest.remedy(
-                            cloud.trouble(),
-                            "give the file, the URL or the text of the cloud-controller-manager's manifest"));
+                    cloud.troubleCode(),
+                    cloud.trouble(),
+                    "give the file, the URL or the text of the cloud-controller-manager's manifest");
         }
         for (var flag : FLAGS) {
             if (draft.kubeadm().extraArgs(Kubeadm.Component.KUBELET).containsKey(flag)) {

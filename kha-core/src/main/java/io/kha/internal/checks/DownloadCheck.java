@@ -1,9 +1,9 @@
 package io.kha.internal.checks;
 
-import io.kha.Addon;
 import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.Downloads;
+import io.kha.Manifests;
 import io.kha.Secret;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Artifact;
@@ -70,16 +70,16 @@ final class DownloadCheck implements Check {
     private static boolean lacksManifest(Draft draft) {
         return Stream.concat(
                         Stream.concat(
-                                Stream.ofNullable(draft.network()).map(Cni::trouble),
-                                Stream.ofNullable(draft.cloudProvider()).map(CloudProvider::trouble)),
+                                Stream.ofNullable(draft.network()).map(Cni::troubleCode),
+                                Stream.ofNullable(draft.cloudProvider()).map(CloudProvider::troubleCode)),
                         Lists.concat(
                                         draft.addons().all(),
                                         Optional.ofNullable(draft.network())
                                                 .map(Cni::addons)
                                                 .orElse(List.of()))
                                 .stream()
-                                .map(Addon::trouble))
-                .anyMatch(trouble -> trouble.startsWith(GivenManifest.NOT_DOWNLOADED));
+                                .flatMap(it -> it instanceof Manifests given ? Stream.of(given.troubleCode()) : Stream.empty()))
+                .anyMatch(GivenManifest::isDownloadFailure);
     }
 
     private static void address(String where, String address, Findings findings) {

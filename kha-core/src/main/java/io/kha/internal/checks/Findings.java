@@ -6,6 +6,7 @@ import io.kha.Problem;
 import io.kha.Wording;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
@@ -56,6 +57,15 @@ final class Findings {
         } else {
             warning(where, what, remedy);
         }
+    }
+
+    /** A manifest could not be downloaded, or else needs the remedy for wrong content. */
+    void manifest(String where, ErrorCode code, String trouble, String forContent) {
+        var remedy = GivenManifest.isDownloadFailure(code)
+                ? "check the URL and this machine's network, proxy and CA settings, or download the manifest and give its file"
+                : forContent;
+        var severity = needsFiles ? Problem.Severity.ERROR : Problem.Severity.WARNING;
+        problems.add(Diagnostic.of(code, new Problem(severity, where, Shown.reason(trouble), remedy)));
     }
 
     void warning(String where, String what, String remedy) {

@@ -9,7 +9,6 @@ import io.kha.internal.model.NetworkChart;
 import io.kha.internal.model.PodSubnetPlaced;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Shown;
 import java.util.List;
@@ -187,12 +186,11 @@ final class NetworkCheck implements Check {
         if (cni.name().equals("install") && cni.addons().isEmpty()) {
             findings.error("network.install", "the list is empty", "list the network's charts and manifests");
         } else if (!cni.trouble().isEmpty()) {
-            findings.missing(
+            findings.manifest(
                     "network.manifest",
-                    Shown.reason(cni.trouble()),
-                    GivenManifest.remedy(
-                            cni.trouble(),
-                            "give the file, the URL or the text of a network's manifest, such as Calico's"));
+                    cni.troubleCode(),
+                    cni.trouble(),
+                    "give the file, the URL or the text of a network's manifest, such as Calico's");
         } else if (ServiceProxyCheck.isOfManifests(cni)
                 && !PodSubnetPlaced.in(NetworkChart.texts(cni), cni).found()) {
             findings.warning(

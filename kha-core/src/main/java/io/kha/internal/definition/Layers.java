@@ -46,7 +46,7 @@ final class Layers {
         }
         if (!begun.add(real)) {
             throw ErrorCode.INVALID_DEFINITION.exception(
-                    file + " would extend itself: remove the cycle from the files' extends keys");
+                    file + " would extend itself", "remove the cycle from the files' extends keys");
         }
         if (begun.size() > MOST) {
             context.totals.exceeded = true;

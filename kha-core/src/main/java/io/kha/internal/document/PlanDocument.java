@@ -199,7 +199,7 @@ public record PlanDocument(
             }
             if (format.asInt() < 1 || format.asInt() > FORMAT) {
                 throw ErrorCode.INVALID_FILE.exception("the plan has format " + format.asInt()
-                        + ", but this version of kha reads formats 1 to " + FORMAT + ": plan again with this version");
+                        + ", but this version of kha reads formats 1 to " + FORMAT, "plan again with this version");
             }
             whole(tree, "", remedy);
             for (var field : lacking(format.asInt()).properties()) {

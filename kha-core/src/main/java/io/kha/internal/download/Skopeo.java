@@ -150,7 +150,7 @@ final class Skopeo {
         } catch (IOException e) {
             throw ErrorCode.MISSING_DEPENDENCY.exception(
                     "kha pulls images with skopeo, which cannot be started (" + e.getMessage()
-                            + "): install skopeo 1.6 or later on this machine, for example with `apt-get install"
+                            + ")", "install skopeo 1.6 or later on this machine, for example with `apt-get install"
                             + " skopeo`, `dnf install skopeo` or `brew install skopeo`",
                     e);
         }

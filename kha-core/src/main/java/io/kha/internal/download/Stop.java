@@ -19,7 +19,7 @@ final class Stop {
             throw new InterruptedException("the download was interrupted");
         }
         if (watcher.isCancelled()) {
-            throw ErrorCode.CANCELLED.exception("the download was cancelled: run the same call again to continue it");
+            throw ErrorCode.CANCELLED.exception("the download was cancelled", "run the same call again to continue it");
         }
     }
 

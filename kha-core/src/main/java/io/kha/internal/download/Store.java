@@ -85,7 +85,7 @@ final class Store {
         Stop.check(watcher); // an interrupt closes files
         return ErrorCode.LOCAL_IO.exception(
                 "cannot store " + what + " in the cache " + top + " (" + Disk.reason(e)
-                        + "): make sure that the directory has room and can be written, or "
+                        + ")", "make sure that the directory has room and can be written, or "
                         + Remedy.OTHER_CACHE.in(watcher.wording()),
                 e);
     }

@@ -52,7 +52,7 @@ final class Unpacking {
         }
         if (entries == 0) {
             throw ErrorCode.INVALID_FILE.exception(
-                    archive + " is empty, or is not a tar archive: check that it is the right file");
+                    archive + " is empty, or is not a tar archive", "check that it is the right file");
         }
         for (var link : links.entrySet()) {
             var file = link.getValue();
@@ -142,7 +142,7 @@ final class Unpacking {
         return ErrorCode.INVALID_FILE.exception(
                 archive + " is not a whole tar archive ("
                         + (e instanceof EOFException ? "the file is cut off" : Shown.plain("" + e.getMessage()))
-                        + "): check that it is the right file, or get it again",
+                        + ")", "check that it is the right file, or get it again",
                 e);
     }
 
@@ -152,7 +152,6 @@ final class Unpacking {
     }
 
     private KhaException tooLarge(String limit) {
-        return ErrorCode.INVALID_FILE.exception(archive + " unpacks to more than the limit of " + limit
-                + ": check that it is the right file, or use an archive with only the binaries");
+        return ErrorCode.INVALID_FILE.exception(archive + " unpacks to more than the limit of " + limit, "check that it is the right file, or use an archive with only the binaries");
     }
 }

@@ -21,7 +21,7 @@ public record Wanted(URI address, Optional<String> pinned, Optional<URI> checksu
         }
         if (pinned.isPresent() && !pinned.get().matches("[0-9a-f]{64}")) {
             throw ErrorCode.INVALID_DEFINITION.exception(
-                    Shown.quoted(pinned.get()) + " is not a SHA-256: give 64 digits of 0-9 and a-f");
+                    Shown.quoted(pinned.get()) + " is not a SHA-256", "give 64 digits of 0-9 and a-f");
         }
     }
 

@@ -3,6 +3,8 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
@@ -58,7 +60,8 @@ record OtherEndpoint(Cluster cluster, String hostPort) {
                 || checks.stream().anyMatch(check -> NeedsControlPlane.isOfEndpoint(check, it.finding())))) {
             var wanted = cluster.endpoint().hostPort();
             var what = "the cluster uses the endpoint " + hostPort + ", but the definition has " + wanted;
-            all.add(error(what, "apply a plan, or put the endpoint in use back into the definition", Sign.DIFFERS));
+            var help = Remedy.APPLY.as("apply a plan").orAfter(", ", "or put the endpoint in use back into the definition", Help.set("endpoint"));
+            all.add(error(what, "", Sign.DIFFERS).helped(help, cluster.wording()));
         }
         if (fails(facts)) {
             var what = "the API does not answer at the endpoint in use, " + hostPort;

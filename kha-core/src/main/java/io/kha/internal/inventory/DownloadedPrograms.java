@@ -132,8 +132,7 @@ public final class DownloadedPrograms {
         }
         if (!lacking.isEmpty()) {
             throw ErrorCode.INVALID_FILE.exception("the archive " + file.id() + " has no binary "
-                    + String.join(", ", lacking)
-                    + ": check that the mirror has the original file, or set another version of " + file.artifact());
+                    + String.join(", ", lacking), "check that the mirror has the original file, or set another version of " + file.artifact());
         }
     }
 }

@@ -76,7 +76,7 @@ public final class Elf {
     void requireProgram() {
         if (!isProgram()) {
             throw ErrorCode.INVALID_FILE.exception(
-                    program + " is not a Linux binary: give the directory or archive of a Linux release");
+                    program + " is not a Linux binary", "give the directory or archive of a Linux release");
         }
     }
 }

@@ -55,7 +55,7 @@ public final class InventoryReader implements AutoCloseable {
         cache.requireOpen();
         if (Draft.of(cluster).forRenewal()) {
             throw ErrorCode.INVALID_CALL.exception(
-                    "the definition was read for a certificate renewal, and may lack files that this call needs: read it with DefinitionFiles.read()");
+                    "the definition was read for a certificate renewal, and may lack files that this call needs", "read it with DefinitionFiles.read()");
         }
         try {
             var all = programs(cluster);
@@ -173,7 +173,7 @@ public final class InventoryReader implements AutoCloseable {
 
     static KhaException unreadable(Exception e) {
         return ErrorCode.LOCAL_IO.exception(
-                "cannot read a file that the hosts need: " + e + ": check that it exists and is readable", e);
+                "cannot read a file that the hosts need: " + e, "check that it exists and is readable", e);
     }
 
     private void folder(Map<String, Content.Local> programs, Path top, Cluster cluster) throws IOException {
@@ -222,7 +222,7 @@ public final class InventoryReader implements AutoCloseable {
                 }
                 if (all.size() == found) {
                     throw ErrorCode.INVALID_FILE.exception("the directory " + path
-                            + " contains no image archive: create one with" + " `docker save -o NAME.tar NAME:TAG`");
+                            + " contains no image archive", "create one with" + " `docker save -o NAME.tar NAME:TAG`");
                 }
             } else {
                 all.add(path);

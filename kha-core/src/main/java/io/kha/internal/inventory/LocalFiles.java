@@ -98,7 +98,7 @@ public final class LocalFiles implements AutoCloseable {
     void requireOpen() {
         if (closed) {
             throw ErrorCode.INVALID_CALL.exception(
-                    "the FileCache is closed: close the cache only after the last Kha that uses it");
+                    "the FileCache is closed", "close the cache only after the last Kha that uses it");
         }
     }
 

@@ -50,7 +50,7 @@ final class PackedCharts implements AutoCloseable {
                 entry.setUserName("");
                 if (bytes.size() + Files.size(file.getValue()) > LIMIT) {
                     throw ErrorCode.INVALID_FILE.exception("the chart's directory " + folder + " has more than "
-                            + (LIMIT >> 20) + " MiB: make an archive with `helm package`, and give that");
+                            + (LIMIT >> 20) + " MiB", "make an archive with `helm package`, and give that");
                 }
                 var content = LineEndings.toLf(Files.readAllBytes(file.getValue()));
                 entry.setSize(content.length);

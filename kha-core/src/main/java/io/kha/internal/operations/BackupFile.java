@@ -73,11 +73,11 @@ record BackupFile(BackupContents contents, long bytes) {
 
     static void requirePresent(Backup backup) {
         if (backup.input().isEmpty() && !Files.isRegularFile(backup.file())) {
-            throw ErrorCode.LOCAL_IO.exception(backup.file() + " is not a file: give the path of a backup");
+            throw ErrorCode.LOCAL_IO.exception(backup.file() + " is not a file", "give the path of a backup");
         }
         if (backup.input().isEmpty() && !Files.isReadable(backup.file())) {
             throw ErrorCode.LOCAL_IO.exception(
-                    backup.file() + " may not be read by this user: run kha as the file's owner");
+                    backup.file() + " may not be read by this user", "run kha as the file's owner");
         }
     }
 

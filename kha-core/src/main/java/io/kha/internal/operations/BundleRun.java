@@ -52,7 +52,7 @@ public final class BundleRun {
             }
             throw ErrorCode.LOCAL_IO.exception(
                     "cannot try the downloads (" + e
-                            + "): make sure that the temporary directory has room and can be written",
+                            + ")", "make sure that the temporary directory has room and can be written",
                     e);
         }
     }
@@ -84,7 +84,7 @@ public final class BundleRun {
             }
             throw ErrorCode.LOCAL_IO.exception(
                     "no bundle was written to " + file + " (" + e
-                            + "): make sure that its directory and the temporary one have room and can be written",
+                            + ")", "make sure that its directory and the temporary one have room and can be written",
                     e);
         }
     }

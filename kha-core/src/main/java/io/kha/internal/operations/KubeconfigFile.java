@@ -110,7 +110,7 @@ public final class KubeconfigFile {
 
     private static Map<Object, Object> parse(String text, String name) {
         var refusal = ErrorCode.INVALID_FILE.exception(
-                name + " is not a kubeconfig, and nothing was written: correct it, or name another file");
+                name + " is not a kubeconfig, and nothing was written", "correct it, or name another file");
         List<Object> documents;
         try {
             documents = YamlDocuments.read(text);
@@ -143,7 +143,7 @@ public final class KubeconfigFile {
                                 .noneMatch(key -> field(field(other, "cluster"), key)
                                         .equals(field(field(cluster, "cluster"), key))))) {
             throw ErrorCode.OTHER_CLUSTER.exception(file + " has another cluster named " + name
-                    + ", and was not changed: name another file, or first run `kubectl config delete-cluster " + name
+                    + ", and was not changed", "name another file, or first run `kubectl config delete-cluster " + name
                     + "`");
         }
         all.putIfAbsent("apiVersion", "v1");

@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
@@ -106,12 +107,13 @@ public final class ErrorCodes {
     }
 
     /** The exception for something that every master of a built cluster has. */
-    public static KhaException noMasterHas(Fleet fleet, String what) {
+    public static KhaException noMasterHas(Fleet fleet, String thing) {
         var cluster = fleet.cluster();
-        var why = cluster.masters().stream().anyMatch(fleet::answers)
-                ? " that answers has " + what + ": apply a plan first, or check the masters"
-                : " answers: make one reachable, then try again";
-        return lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, "no master of " + cluster.name() + why);
+        boolean some = cluster.masters().stream().anyMatch(fleet::answers);
+        var help = some ? Remedy.APPLY.as("apply a plan first").orAfter(", ", "or check the masters") : Help.of("make one reachable, then try again");
+        var what = "no master of " + cluster.name() + (some ? " that answers has " + thing : " answers");
+        var error = help.exception(ErrorCode.NOT_BUILT, cluster.wording(), what);
+        return cluster.masters().stream().allMatch(fleet::answers) ? error : lacking(fleet, cluster.masters(), error.code(), String.valueOf(error.getMessage()));
     }
 
     public static KhaException causedBy(List<? extends KhaException> causes, String message) {

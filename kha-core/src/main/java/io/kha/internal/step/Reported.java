@@ -23,6 +23,10 @@ public final class Reported {
         return refused(fleet, diagnostic(fleet, where, what, help));
     }
 
+    public static Decision.Refused refused(Fleet fleet, String where, String headline, String detail, Help help) {
+        return refused(fleet, help.error(ErrorCode.UNKNOWN, fleet.cluster().wording(), where, headline, detail));
+    }
+
     /** With {@link ErrorCode#UNKNOWN}, the refusal gets the usual code of its step. */
     public static Decision.Refused refused(Fleet fleet, Diagnostic why) {
         var it = problem(fleet, why);

@@ -38,9 +38,6 @@ import org.yaml.snakeyaml.error.YAMLException;
 public record GivenManifest(String source, String text, String trouble, ErrorCode code) {
     public static final int LIMIT = YamlDocuments.LONGEST;
 
-    /** Begins the trouble of a URL that did not answer. A definition has its troubles only as texts. */
-    public static final String NOT_DOWNLOADED = "cannot download ";
-
     private static final Pattern COMMENT = Pattern.compile("\\s*+(---)?\\s*+(#.*)?");
 
     public GivenManifest(String source, String text, String trouble) {
@@ -175,16 +172,9 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
                 .flatMap(some -> some);
     }
 
-    /** Whether a trouble is that a URL gave no content. */
-    private static boolean isDownloadFailure(String trouble) {
-        return trouble.startsWith(NOT_DOWNLOADED) || trouble.matches("(?i)https?://\\S+ answered .*");
-    }
-
-    /** What to do about a trouble, given the remedy for wrong content. */
-    public static String remedy(String trouble, String forContent) {
-        return isDownloadFailure(trouble)
-                ? "check the URL and this machine's network, proxy and CA settings, or download the manifest and give its file"
-                : forContent;
+    /** Whether a trouble with this code is that a URL gave no content. */
+    public static boolean isDownloadFailure(ErrorCode code) {
+        return code.equals(ErrorCode.DOWNLOAD_FAILED) || code.equals(ErrorCode.DOWNLOAD_REFUSED);
     }
 
     public boolean isFromUrl() {
@@ -222,7 +212,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
                     ? ErrorCode.DOWNLOAD_REFUSED
                     : ErrorCode.DOWNLOAD_FAILED;
             return new GivenManifest(
-                    source, "", NOT_DOWNLOADED + shown + " (" + Logins.masked(e.toString()) + ")", code);
+                    source, "", "cannot download " + shown + " (" + Logins.masked(e.toString()) + ")", code);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return new GivenManifest(source, "", "the download was interrupted", ErrorCode.INTERRUPTED);

@@ -54,11 +54,6 @@ public final class LateManifest {
         return given;
     }
 
-    /** Empty if the URL has not been asked. */
-    public synchronized Optional<GivenManifest> known() {
-        return Optional.ofNullable(given);
-    }
-
     public String text() {
         return get().text();
     }

@@ -25,7 +25,7 @@ public final class ManifestObjects {
     private static void add(@Nullable Object document, List<Map<?, ?>> objects) {
         if (!(document instanceof Map<?, ?> object)) {
             throw ErrorCode.INVALID_FILE.exception(
-                    "the manifest has a text or a list in place of an object: check that it is the right file");
+                    "the manifest has a text or a list in place of an object", "check that it is the right file");
         }
         if (text(object, "kind").endsWith("List") && object.get("items") instanceof List<?> items) {
             items.forEach(item -> add(item, objects));

@@ -8,7 +8,9 @@ import io.kha.internal.model.PodSecurity;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.hardening.PodAdmission;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.NameForms;
@@ -76,11 +78,10 @@ public final class RefusedPods {
                 }));
         return refused.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Decision.refused(
+                : Optional.of(Reported.refused(fleet,
                         "add-on " + chart.name(),
                         "Helm has not run for the chart " + chart.name()
-                                + ", because pod security would refuse its pods: " + String.join("; ", refused),
-                        "change the chart's values, or " + REMEDY));
+                                + ", because pod security would refuse its pods", String.join("; ", refused), Help.of("change the chart's values, or " + REMEDY)));
     }
 
     public static List<Problem> warnings(Reviewer.Draft plan) {

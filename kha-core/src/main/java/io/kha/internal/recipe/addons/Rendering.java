@@ -137,7 +137,7 @@ record Rendering(
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw ErrorCode.UNREADABLE_STATE.exception(
-                    file(chart).path() + " on " + master + " is damaged: delete it", e);
+                    file(chart).path() + " on " + master + " is damaged", "delete it", e);
         }
     }
 

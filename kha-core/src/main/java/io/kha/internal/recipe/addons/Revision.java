@@ -391,7 +391,7 @@ final class Revision {
             return JSON.readValue(new GZIPInputStream(new ByteArrayInputStream(packed), 1 << 16), ObjectNode.class);
         } catch (IOException | IllegalArgumentException e) { // its message may quote values
             throw ErrorCode.UNREADABLE_STATE.exception("the Secret " + ObjectConditions.name(secret)
-                    + " is not a Helm release record that kha can read: delete that Secret");
+                    + " is not a Helm release record that kha can read", "delete that Secret");
         }
     }
 

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
@@ -90,9 +91,9 @@ public record TimerSnapshot(SnapshotName name, Host member) {
                     + "): choose a snapshot of this cluster");
         }
         if (kept.isEmpty() && !seen.text(file("rotations").path()).equals(seen.text(TimerFiles.ROTATIONS.path()))) {
-            throw refused(
-                    "it contains no copy of the cluster's cryptographic keys, and the keys that it needs have since been rotated. Choose a later snapshot, or the one that kha saved with the keys before that rotation. "
-                            + Remedy.SNAPSHOTS.in(fleet) + " lists the snapshots");
+            throw Help.manual("choose a later snapshot, or the one that kha saved with the keys before that rotation. ")
+                    .and(Remedy.SNAPSHOTS, " lists the snapshots")
+                    .exception(ErrorCode.BACKUP_PROBLEM, fleet.cluster().wording(), unusable("it contains no copy of the cluster's cryptographic keys, and the keys that it needs have since been rotated"));
         }
         var keys = !kept.isEmpty() ? kept : BackupContents.of(master, fleet).keys();
         var status = EtcdStatus.of(new CommandAnswer(0, seen.text(file("status").path()), ""));
@@ -101,7 +102,10 @@ public record TimerSnapshot(SnapshotName name, Host member) {
     }
 
     private KhaException refused(String why) {
-        return ErrorCode.BACKUP_PROBLEM.exception(
-                "the snapshot " + name + " on " + member + " cannot be used, because " + why);
+        return ErrorCode.BACKUP_PROBLEM.exception(unusable(why));
+    }
+
+    private String unusable(String why) {
+        return "the snapshot " + name + " on " + member + " cannot be used, because " + why;
     }
 }

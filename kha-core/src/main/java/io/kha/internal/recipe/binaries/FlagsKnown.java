@@ -4,10 +4,12 @@ import io.kha.Programs;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.FeatureGates;
 import io.kha.internal.render.NodeFlags;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.step.Decision;
@@ -113,11 +115,9 @@ public record FlagsKnown(UnitProgram program) implements StepWithId {
             var question = read(scheduler, List.of("--" + FeatureGates.FLAG + "=" + gates.getValue()));
             var answer = CommandOutput.inTime(seen, question);
             if (!answer.ok()) {
-                return Decision.refused(
+                return Reported.refused(fleet,
                         gates.getKey(),
-                        "version " + fleet.cluster().kubernetes() + " does not accept its feature gates: "
-                                + complaint((answer.err() + answer.out()).strip()),
-                        "correct the feature gates in the definition");
+                        "version " + fleet.cluster().kubernetes() + " does not accept its feature gates", complaint((answer.err() + answer.out()).strip()), Help.of("correct the feature gates in the definition"));
             }
         }
         return Decision.satisfied();

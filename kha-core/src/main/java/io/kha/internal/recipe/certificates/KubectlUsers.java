@@ -7,9 +7,11 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Decision;
@@ -108,10 +110,8 @@ public final class KubectlUsers extends NamedStep {
             return Decision.satisfied(); // its join waits for the stage
         }
         return admin == null
-                ? Decision.refused(
-                        seen.host().name(),
-                        "the host has no " + Kubeconfig.ADMIN + " to copy to users",
-                        "make a new one on the host: `kubeadm init phase kubeconfig admin`")
+                ? Reported.refused(fleet, seen.host().name(), "the host has no " + Kubeconfig.ADMIN + " to copy to users",
+                        Help.of("make a new one on the host: ", Help.command(seen.host(), "kubeadm init phase kubeconfig admin")))
                 : decide(seen, fleet, fields(admin.revealText()), Content.of(admin));
     }
 

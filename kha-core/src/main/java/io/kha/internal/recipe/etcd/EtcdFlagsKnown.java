@@ -10,9 +10,11 @@ import io.kha.internal.recipe.etcdmember.EtcdVersions;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -118,13 +120,12 @@ public final class EtcdFlagsKnown extends NamedStep {
                     .toList();
             return gone.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(Decision.refused(
+                    : Optional.of(Reported.refused(fleet,
                             "etcd",
                             (stacked ? "kubeadm's etcd 3." : "etcd 3.") + version.getMinor()
-                                    + " does not start with these flags: " + String.join(", ", gone),
-                            fleet.cluster().etcd().extraArgs().keySet().containsAll(gone)
+                                    + " does not start with these flags", String.join(", ", gone), Help.of(fleet.cluster().etcd().extraArgs().keySet().containsAll(gone)
                                     ? "remove them from etcd's extraArgs. After the upgrade, add the new forms that `etcd --help` lists"
-                                    : "a flanneld before 0.18 needs enable-v2: use etcd 3.5, or a later flanneld"));
+                                    : "a flanneld before 0.18 needs enable-v2: use etcd 3.5, or a later flanneld")));
         });
     }
 

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.etcdmember;
 
+import io.kha.internal.remedy.Help;
+import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -83,11 +85,9 @@ public final class EtcdVersions {
         var old = first(OLD, answer);
         var next = first(NEW, answer);
         if (old.isEmpty() || next.isEmpty()) {
-            return Optional.of(Decision.refused(
+            return Optional.of(Reported.refused(fleet,
                     seen.host().name(),
-                    "the member's etcd or " + program + " does not report its version: "
-                            + answer.err().strip(),
-                    "make sure that both binaries run on this host"));
+                    "the member's etcd or " + program + " does not report its version", answer.err().strip(), Help.of("make sure that both binaries run on this host")));
         }
         return refusal(seen, fleet, old.get(), new Semver(next.get().group(1)));
     }

@@ -6,8 +6,10 @@ import io.kha.Kubeadm;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Ip;
 import io.kha.step.Decision;
@@ -66,17 +68,10 @@ public final class HostAddress extends NamedStep {
         }
         var others = addresses.others();
         var name = fleet.cluster().dnsName(host);
-        return Decision.refused(
-                host.name(),
-                "the host does not have the address " + host.address()
+        return Reported.refused(fleet, host.name(), "the host does not have the address " + host.address()
                         + name.map(" of "::concat).orElse("") + "; found: "
                         + (others.isEmpty() ? "none" : String.join(", ", others)),
-                "define the host with its own address: "
-                        + example(
-                                fleet,
-                                host,
-                                name.orElse(host.address()),
-                                others.isEmpty() ? "10.0.0.11" : others.get(0)));
+                ownAddress(host, name.orElse(host.address()), others.isEmpty() ? "10.0.0.11" : others.get(0)));
     }
 
     private static Decision lacks(Host host, String second, HostAddresses addresses) {
@@ -108,7 +103,7 @@ public final class HostAddress extends NamedStep {
                 .orElseGet(Decision::satisfied);
     }
 
-    private static String example(Fleet fleet, Host host, String reached, String own) {
-        return Remedy.HOST.in(fleet, host.name(), own) + ", and " + Remedy.REACHED_AT.in(fleet, own, reached);
+    private static Help ownAddress(Host host, String reached, String own) {
+        return Help.of("define the host with its own address: ", Remedy.HOST.mention(host.name(), own), ", and ", Remedy.REACHED_AT.of(own, reached)).on(host);
     }
 }

@@ -13,11 +13,13 @@ import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.FilesInTurn;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -95,10 +97,9 @@ public final class HostFilesPlaced extends NamedStep implements Destructive {
                     "end the path with the name of the file");
         }
         if (!foreign.isEmpty()) {
-            return Decision.refused(
+            return Reported.refused(fleet,
                     seen.host().name(),
-                    "kha would replace files that it did not write: " + String.join(", ", foreign),
-                    "choose another path in system.files, such as a drop-in file; or first apply the file with its current content, which kha then saves and later restores; or move the file away on the host, if nothing needs it");
+                    "kha would replace files that it did not write", String.join(", ", foreign), Help.of("choose another path in system.files, such as a drop-in file; or first apply the file with its current content, which kha then saves and later restores; or move the file away on the host, if nothing needs it"));
         }
         var later = later(seen.host(), fleet);
         var own = own(seen, fleet.cluster());

@@ -4,7 +4,9 @@ import io.kha.Cluster;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -72,10 +74,9 @@ public final class KernelSettings extends NamedStep {
         }
         var byFirewall = undoing(Map.of(Names.SYSCTL, files.getOrDefault(UFW, "")), settings.keySet());
         if (isUfwOn(files) && !byFirewall.isEmpty()) {
-            return Decision.refused(
+            return Reported.refused(fleet,
                     seen.host().name(),
-                    UFW + " turns off settings that pods need, each time the firewall starts: " + names(byFirewall),
-                    "set them to 1 in that file");
+                    UFW + " turns off settings that pods need, each time the firewall starts", names(byFirewall), Help.of("set them to 1 in that file"));
         }
         if (!hold(files, settings.keySet())) {
             files.remove(Names.SYSCTL_LAST);
@@ -85,11 +86,10 @@ public final class KernelSettings extends NamedStep {
             files.put(Names.SYSCTL_LAST, text(keys));
             var others = undoing.stream().map(SysctlFiles.Line::file).distinct().collect(Collectors.joining(", "));
             if (!hold(files, settings.keySet())) {
-                return Decision.refused(
+                return Reported.refused(fleet,
                         seen.host().name(),
-                        others + " turns off settings that pods need, at each boot: " + names(undoing),
-                        "remove these settings from the file, or rename the file so that it sorts before "
-                                + Names.SYSCTL_LAST);
+                        others + " turns off settings that pods need, at each boot", names(undoing), Help.of("remove these settings from the file, or rename the file so that it sorts before "
+                                + Names.SYSCTL_LAST));
             }
             ops.addAll(NeededOps.text(seen, Names.SYSCTL_LAST, text(keys)));
             reason = "the next boot would turn settings off, because of " + others;

@@ -7,8 +7,11 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.OtherNetworks;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitFiles;
+import io.kha.internal.shell.Words;
+import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -57,10 +60,10 @@ final class Leftovers {
         return distribution(seen, files.keySet(), claimed)
                 .or(() -> fleet.cluster().binaries().isPresent()
                         ? dropIn(seen, files)
-                        : Release.of(fleet.cluster()).joins() ? kubelet(seen, files) : Optional.empty())
+                        : Release.of(fleet.cluster()).joins() ? kubelet(seen, fleet, files) : Optional.empty())
                 .or(() -> OtherNetworks.inKernel(seen, fleet))
                 .or(() -> OtherNetworks.configured(seen, fleet, claimed))
-                .or(() -> network(fleet) ? bridge(seen, files.keySet(), claimed) : Optional.empty());
+                .or(() -> network(fleet) ? bridge(seen, fleet, files.keySet(), claimed) : Optional.empty());
     }
 
     /** Refuses a host with another Kubernetes distribution, which uses the same ports. */
@@ -76,17 +79,14 @@ final class Leftovers {
     }
 
     /** Refuses a drop-in that starts the kubelet without kubeadm's arguments. */
-    private static Optional<Decision> kubelet(Seen seen, Map<String, String> files) {
+    private static Optional<Decision> kubelet(Seen seen, Fleet fleet, Map<String, String> files) {
         return files.keySet().stream()
                 .filter(path -> path.startsWith(KUBELET))
                 .filter(path -> !commands(files, path).isEmpty())
                 .reduce((first, last) -> last)
                 .filter(path -> !commands(files, path).contains("KUBELET_KUBEADM_ARGS"))
-                .map(path -> Decision.refused(
-                        seen.host().name(),
-                        path + " starts the kubelet without the arguments of kubeadm (KUBELET_KUBEADM_ARGS)",
-                        "add $KUBELET_KUBEADM_ARGS to the command in this file; or, if nobody needs the file, run `rm "
-                                + path + " && systemctl daemon-reload`"));
+                .map(path -> Reported.refused(fleet, seen.host().name(), path + " starts the kubelet without the arguments of kubeadm (KUBELET_KUBEADM_ARGS)",
+                        Help.of("add $KUBELET_KUBEADM_ARGS to the command in this file").or("or, if nobody needs the file, run ", Help.command(seen.host(), "rm " + Words.quote(path) + " && systemctl daemon-reload").as("`rm " + path + " && systemctl daemon-reload`"))));
     }
 
     /** Refuses a drop-in that would replace the command in kha's own unit. */
@@ -109,12 +109,10 @@ final class Leftovers {
                 .collect(Collectors.joining("\n"));
     }
 
-    private static Optional<Decision> bridge(Seen seen, Set<String> files, boolean claimed) {
+    private static Optional<Decision> bridge(Seen seen, Fleet fleet, Set<String> files, boolean claimed) {
         return !claimed && files.stream().anyMatch(path -> path.startsWith(PORTS))
-                ? Optional.of(Decision.refused(
-                        seen.host().name(),
-                        "other containers on the host use the bridge cni0, which the pod network needs",
-                        "use another host; or stop these containers, then run `ip link delete cni0`"))
+                ? Optional.of(Reported.refused(fleet, seen.host().name(), "other containers on the host use the bridge cni0, which the pod network needs",
+                        Help.of("use another host").or(Help.manual("or stop these containers"), ", then run ", Help.command(seen.host(), "ip link delete cni0"))))
                 : Optional.empty();
     }
 

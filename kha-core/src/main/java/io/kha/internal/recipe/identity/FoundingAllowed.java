@@ -58,8 +58,7 @@ public final class FoundingAllowed extends FixedReadsStep {
         return Reported.refused(
                 fleet,
                 "new cluster",
-                "no master has the cluster any more, but these hosts are nodes of one: "
-                        + (others.isEmpty() ? nodes : others) + ". An apply would create a new, empty cluster",
+                "no master has the cluster any more, but these hosts are nodes of one", (others.isEmpty() ? nodes : others) + ". An apply would create a new, empty cluster",
                 others.isEmpty()
                         ? back.orAfter(
                                 ". ", "If nobody needs the cluster any more, ", Remedy.RESET, " removes it from the hosts")

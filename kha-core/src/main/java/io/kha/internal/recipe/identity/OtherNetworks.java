@@ -86,7 +86,7 @@ public final class OtherNetworks {
                                         || seen.file(Notes.REBUILT).exists()))
                 ? Optional.empty()
                 : Optional.of(Reported.refused(fleet, seen.host().name(), "the host has the CNI configuration of another network, which the runtime may use instead of "
-                                + own + ", so pods would not start: " + String.join(", ", others),
+                                + own + ", so pods would not start", String.join(", ", others),
                         Help.of("use another host").or("or, if nobody needs that network, run ",
 Help.command(seen.host(), "rm " + Words.quote(others)).as("`rm " + String.join(" ", others) + "`"))));
     }

@@ -173,8 +173,7 @@ public final class Ownership {
                     planned,
                     masters.get(0).name(),
                     "of the definition's masters, only " + masters
-                                + " belong to a cluster, and that cluster has hosts which the definition lacks: "
-                                + String.join(", ", unknown) + ". It may be another cluster named " + cluster.name(),
+                                + " belong to a cluster, and that cluster has hosts which the definition lacks", String.join(", ", unknown) + ". It may be another cluster named " + cluster.name(),
                     Help.of("if the definition is out of date, take the host out of it")
                         .orAfter(". ", "If this is the cluster that you mean, add those hosts to the definition")
                         .orAfter(", ", "or name them in ", Remedy.LEAVING)));
@@ -282,7 +281,7 @@ public final class Ownership {
                 : Optional.of(Reported.refused(
                     planned,
                     host.name(),
-                    what + " with hosts that the definition lacks: " + String.join(", ", unknown),
+                    what + " with hosts that the definition lacks", String.join(", ", unknown),
                     Help.of("the definition may be out of date: use that cluster's own definition")
                         .orAfter(", ", "or take the host out of this one")
                         .orAfter(". ", "If those hosts are gone for good, restore a backup")

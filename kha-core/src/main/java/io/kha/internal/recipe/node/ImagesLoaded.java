@@ -5,7 +5,9 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.state.Machine;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -77,10 +79,9 @@ public final class ImagesLoaded extends NamedStep implements Reviewer {
             var byDigest =
                     archive.images().stream().filter(name -> name.contains("@")).findFirst();
             if (byDigest.isPresent() && engine == Engine.DOCKER) {
-                return Decision.refused(
+                return Reported.refused(fleet,
                         seen.host().name(),
-                        "Docker cannot load an image under a name with a digest: " + Shown.plain(byDigest.get()),
-                        "name the image by its tag and create the archive again, or use containerd");
+                        "Docker cannot load an image under a name with a digest", Shown.plain(byDigest.get()), Help.of("name the image by its tag and create the archive again, or use containerd"));
             }
             loads.add(new Op.LoadImages(engine, archive.file(), archive.images()));
         }

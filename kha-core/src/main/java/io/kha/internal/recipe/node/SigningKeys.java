@@ -54,9 +54,13 @@ public final class SigningKeys extends NamedCheck {
     }
 
     /** A key that expires. Its place is a setting, or a file on hosts. */
-    private record Key(String place, Instant end, String remedy) {
+    private record Key(String place, Instant end, Help remedy) {
+        Key helped(Help other) {
+            return new Key(place, end, other);
+        }
+
         static Optional<Key> of(String place, String text, String remedy) {
-            return KeyExpiry.of(text).map(end -> new Key(place, end, remedy));
+            return KeyExpiry.of(text).map(end -> new Key(place, end, Help.of(remedy)));
         }
 
         /** Keys may be binary, and only a secret is read as bytes. */
@@ -151,7 +155,7 @@ public final class SigningKeys extends NamedCheck {
                     fleet,
                     seen.host().name(),
                     key.what(fleet.now()) + ", so the Kubernetes packages that the host needs cannot be verified",
-                    Help.of(key.remedy())
+                    key.remedy()
                         .or("if there is no renewed key yet, install from ", Remedy.PROGRAMS_ARCHIVE)));
     }
 
@@ -182,7 +186,7 @@ public final class SigningKeys extends NamedCheck {
                                 .anyMatch(s -> s.signedBy().equals(path)))
                 .filter(key -> !key.equals(seen.text(path)))
                 .flatMap(key ->
-                        Key.of(path, seen.text(path), "apply a plan, which gives the host the key of the definition"));
+                        Key.of(path, seen.text(path), "")).map(key -> key.helped(Remedy.APPLY.as("apply a plan, which gives the host the key of the definition")));
     }
 
     private static boolean takesKubernetes(Host host, Cluster cluster) {
@@ -203,7 +207,7 @@ public final class SigningKeys extends NamedCheck {
         }
         return hosts.entrySet().stream()
                 .filter(key -> key.getKey().endsSoon(fleet.now()))
-                .map(key -> Problem.warning(
+                .map(key -> Reported.warning(fleet,
                         key.getValue().isEmpty()
                                 ? fleet.cluster().name()
                                 : key.getValue().stream()
@@ -236,19 +240,20 @@ public final class SigningKeys extends NamedCheck {
     @Override
     public List<Finding> findings(Fleet fleet) {
         var cluster = fleet.cluster();
-        var findings = new ArrayList<>(findings("", ofDefinition(cluster).stream(), fleet.now()));
+        var findings = new ArrayList<>(findings("", ofDefinition(cluster).stream(), fleet));
         for (var host : fleet.answering(hosts(cluster))) {
             var seen = fleet.seen(host);
             var keys = Stream.concat(ofHost(seen, cluster).stream(), outdatedCopy(seen, cluster).stream());
-            findings.addAll(findings(host.name(), keys, fleet.now()));
+            findings.addAll(findings(host.name(), keys, fleet));
         }
         return findings;
     }
 
-    private List<Finding> findings(String host, Stream<Key> keys, Instant now) {
+    private List<Finding> findings(String host, Stream<Key> keys, Fleet fleet) {
+        var now = fleet.now();
         return keys.distinct()
                 .filter(key -> key.endsSoon(now))
-                .map(key -> warning(host, key.warning(now), key.remedy()))
+                .map(key -> warning(fleet, host, key.warning(now), key.remedy()))
                 .toList();
     }
 }

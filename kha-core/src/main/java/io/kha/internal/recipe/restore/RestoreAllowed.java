@@ -11,9 +11,11 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -107,10 +109,9 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
                 .toList();
         return running.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Decision.refused(
+                : Optional.of(Reported.refused(fleet,
                         "etcd",
-                        "members that the definition lacks still run: " + String.join(", ", running),
-                        SWITCH_OFF));
+                        "members that the definition lacks still run", String.join(", ", running), Help.of(SWITCH_OFF)));
     }
 
     /** An API that serves although the definition has no master or no healthy member, serves from other hosts. */

@@ -3,6 +3,8 @@ package io.kha.internal.recipe.runtime;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.List;
@@ -21,9 +23,9 @@ public final class Fapolicyd {
         return hosts.isEmpty()
                 ? List.of()
                 : List.of(
-                        Problem.warning(
+                        Reported.warning(fleet,
                                 String.join(", ", hosts),
                                 "fapolicyd is active. It can block binaries that come from no package, such as the kubelet and the CNI plugins, with \"Operation not permitted\"",
-                                "make sure that the rules in /etc/fapolicyd/rules.d allow them; or run `systemctl disable --now fapolicyd`"));
+                                Help.of("make sure that the rules in /etc/fapolicyd/rules.d allow them").or("or run ", Help.command(hosts, "systemctl disable --now fapolicyd"))));
     }
 }

@@ -6,8 +6,11 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -52,7 +55,7 @@ public final class MirrorsUsed extends NamedStep {
             return Decision.satisfied();
         }
         if (cluster.runtime().engine() == Engine.DOCKER) {
-            return docker(seen, ImageMirrors.ofDockerHub(cluster));
+            return docker(seen, fleet, ImageMirrors.ofDockerHub(cluster));
         }
         return seen.get(Read.text(Notes.CONTAINERD_UNREAD)).exists()
                 ? Decision.change(
@@ -69,7 +72,7 @@ public final class MirrorsUsed extends NamedStep {
         return said.ok() && words.length == 2 ? Optional.of(DockerSettings.mirrors(words[1])) : Optional.empty();
     }
 
-    private static Decision docker(Seen seen, List<String> wanted) {
+    private static Decision docker(Seen seen, Fleet fleet, List<String> wanted) {
         var used = usedByDocker(seen);
         if (used.isEmpty() || used.get().equals(wanted)) {
             return Decision.satisfied(); // a Docker that does not run reads the file when it starts
@@ -79,12 +82,10 @@ public final class MirrorsUsed extends NamedStep {
         if (old
                 && (seen.get(Roles.KUBELET).exists()
                         || seen.file(Notes.ETCD_FORMED).exists())) {
-            return Decision.refused(
-                    seen.host().name(),
-                    "Docker " + version
+            return Reported.refused(fleet, seen.host().name(), "Docker " + version
                             + " reads its mirrors only when it starts, and a restart stops the host's containers",
-                    "drain the node, write \"registry-mirrors\": " + DockerSettings.json(wanted) + " into "
-                            + DockerSettings.PATH + ", run `systemctl restart docker`, and plan again");
+                    Help.manual("drain the node, write \"registry-mirrors\": " + DockerSettings.json(wanted) + " into "
+                            + DockerSettings.PATH ).and(", run ", Help.command(seen.host(), "systemctl restart docker"), ", and ", Remedy.RETRY));
         }
         var answer = new CommandAnswer(0, version + " " + DockerSettings.json(wanted) + "\n", "");
         return Decision.change(

@@ -13,8 +13,10 @@ import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.releases.AcceptedSettings;
 import io.kha.internal.releases.Artifacts;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -78,14 +80,12 @@ public final class KubeletAsked extends FixedReadsStep implements MaintenanceSte
             return Optional.empty();
         }
         var defined = fleet.cluster().node(seen.host()).kubeletArgs();
-        return Optional.of(Decision.refused(
+        return Optional.of(Reported.refused(fleet,
                 seen.host().name(),
-                "the kubelet " + fleet.cluster().kubernetes() + " does not start with these flags: "
-                        + String.join(", ", removed),
-                removed.stream().anyMatch(defined::containsKey)
+                "the kubelet " + fleet.cluster().kubernetes() + " does not start with these flags", String.join(", ", removed), Help.of(removed.stream().anyMatch(defined::containsKey)
                         ? "remove them from the definition's extraArgs, and apply that with the running version first"
                         : "remove them from " + String.join(" and ", new NodeFiles(seen).filesWith(removed))
-                                + " on the node"));
+                                + " on the node")));
     }
 
     /** Downloads the kubelet's package, if the host has another version, without installing it. */

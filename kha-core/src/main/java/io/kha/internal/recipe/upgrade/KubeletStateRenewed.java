@@ -10,6 +10,8 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.KubeletState;
 import io.kha.internal.render.PoolKubelet;
@@ -18,6 +20,7 @@ import io.kha.internal.render.SettingLines;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
@@ -188,7 +191,7 @@ public final class KubeletStateRenewed extends DrainingStep {
             var now = PlannedFleet.advisory(fleet);
             return changed(now.seen(seen.host()), now).isEmpty()
                     ? super.decide(seen, fleet)
-                    : apart(seen, "another change that starts the kubelet without a drain");
+                    : apart(seen, fleet, "another change that starts the kubelet without a drain");
         }
         if (setting(cluster).decide(seen, fleet) instanceof Decision.Refused refused) {
             return refused;
@@ -196,7 +199,7 @@ public final class KubeletStateRenewed extends DrainingStep {
         return cluster.binaries().isPresent()
                         && !hasBegun(seen)
                         && Components.of(cluster).hasOtherKubelet(seen, fleet)
-                ? apart(seen, "another version")
+                ? apart(seen, fleet, "another version")
                 : super.decide(seen, fleet);
     }
 
@@ -217,11 +220,11 @@ public final class KubeletStateRenewed extends DrainingStep {
                 .toList();
     }
 
-    private static Decision apart(Seen seen, String other) {
-        return Decision.refused(
+    private static Decision apart(Seen seen, Fleet fleet, String other) {
+        return Reported.refused(fleet,
                 seen.host().name(),
                 "the kubelet's settings for CPUs or memory change together with " + other,
-                "apply the definition without the change of these settings first");
+                Help.manual("").and(Remedy.APPLY.as("apply the definition without the change of these settings first")));
     }
 
     @Override

@@ -25,7 +25,7 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
         var file = folder.toAbsolutePath().resolve("simulated-hosts.json.gz");
         if (Files.exists(folder) && !Files.isDirectory(folder)) {
             throw ErrorCode.LOCAL_IO.exception(
-                    folder + " is a file, and simulated hosts need a directory: give another name");
+                    folder + " is a file, and simulated hosts need a directory", "give another name");
         }
         try {
             return new FleetFile(
@@ -33,7 +33,7 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
                     Lock.ifFree(folder, "simulated-hosts.lock")
                             .orElseThrow(() ->
                                     ErrorCode.LOCKED.exception("another call is using the simulated hosts in " + folder
-                                            + ". Nothing was changed: try again when that call has finished")));
+                                            + ". Nothing was changed", "try again when that call has finished")));
         } catch (IOException e) {
             throw unusable(file, e);
         }
@@ -90,7 +90,7 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
     private static KhaException unusable(Path file, IOException e) {
         return ErrorCode.LOCAL_IO.exception(
                 "cannot save the simulated hosts in " + file + " (" + e.getMessage()
-                        + "): name a directory that has free space, and that this user may read and write",
+                        + ")", "name a directory that has free space, and that this user may read and write",
                 e);
     }
 
