@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.document.Clauses;
 import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.document.Unhealthy;
 import io.kha.internal.model.CheckIds;
@@ -107,14 +106,15 @@ final class ResultLayout {
         var diagnostics = report.diagnostics();
         var summary = causes.summary(report.findings());
         text.append('\n');
-        List<String> next = List.of();
+        List<Fix> next = List.of();
         if (summary.isPresent() && hasSummary(groups.get(0).get(0))) {
             next = next(groups.get(0), summary.get().next());
-            text.append("  cause: " + summary.get().cause() + "\n").append(ProblemLayout.items("  next: ", String.join("; ", next)));
+            text.append("  cause: " + summary.get().cause() + "\n");
+            next.forEach(fix -> text.append(ProblemLayout.items("  next: ", fix.text())));
         }
         text.append(groups.isEmpty() ? "  " : "\n");
         for (var group : groups) {
-            var said = group.equals(groups.get(0)) ? next : List.<String>of();
+            var said = group.equals(groups.get(0)) ? next : List.<Fix>of();
             text.append(ProblemLayout.alike(
                     group.stream().map(it -> brief(diagnostics.get(report.findings().indexOf(it.finding())), it, said)).toList(), NAMED_HOSTS, Optional.empty()));
             int more = group.stream().mapToInt(it -> it.brief().consequences()).sum();
@@ -128,24 +128,21 @@ final class ResultLayout {
         return scrolls ? all + "\n\n" + verdict : all;
     }
 
-    /** The first thing to do about the root cause, and the alternatives whose commands its block does not show. */
-    private static List<String> next(List<Symptom> root, String advice) {
+    /** The first thing to do about the root cause, and the alternatives whose calls its block does not show. */
+    private static List<Fix> next(List<Symptom> root, String advice) {
         var first = root.get(0);
-        if (isUnreachable(first)) {
-            var sentences = new ArrayList<>(Clauses.sentences(first.brief().next()));
-            if (root.size() > 1) {
-                var alike = root.stream().map(Symptom::diagnostic).toList();
-                sentences.set(0, ProblemLayout.merged(alike, 0, Optional.empty()).orElse(sentences.get(0)));
-            }
-            return sentences;
-        }
-        var next = new ArrayList<String>();
-        for (var sentence : Clauses.sentences(advice)) {
-            if (next.isEmpty()
-                    || Clauses.snippets(sentence).stream()
-                            .noneMatch(first.finding().remedy()::contains)) {
-                next.add(sentence);
-            }
+        var below = first.diagnostic().remedies();
+        var next = new ArrayList<>(first.brief().fixes());
+        if (isUnreachable(first) && !next.isEmpty()) {
+            var alike = root.stream().map(it -> it.diagnostic().withRemedies("", it.brief().fixes())).toList();
+            ProblemLayout.merged(alike, 0, Optional.empty()).ifPresent(text -> next.set(0, Fix.of(text, List.of())));
+        } else if (advice.equals(first.finding().remedy())) {
+            return below;
+        } else if (next.isEmpty() || !advice.equals(first.brief().next())) {
+            return List.of(Fix.of(advice, List.of()));
+        } else {
+            var calls = below.stream().flatMap(it -> it.actions().stream()).filter(it -> it.kind().equals(Fix.Action.CALL)).toList();
+            next.subList(1, next.size()).removeIf(it -> calls.containsAll(it.actions()));
         }
         return next;
     }
@@ -162,9 +159,9 @@ final class ResultLayout {
     }
 
     /** A finding without the advice that the summary has given. */
-    private static Diagnostic brief(Diagnostic it, Symptom symptom, List<String> said) {
+    private static Diagnostic brief(Diagnostic it, Symptom symptom, List<Fix> said) {
         boolean repeats =
-                !said.isEmpty() && (isUnreachable(symptom) || said.containsAll(Clauses.sentences(it.remedy())));
+                !said.isEmpty() && (isUnreachable(symptom) || said.containsAll(it.remedies()));
         var shorter = it.withText(symptom.brief().detail(), List.of());
         return repeats ? shorter.withRemedies("", List.of()) : shorter;
     }

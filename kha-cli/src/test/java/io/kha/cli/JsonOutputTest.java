@@ -113,6 +113,7 @@ class JsonOutputTest {
     void thePageHasEveryCommandAndATrueExample() throws IOException {
         var page = Files.readString(Path.of("../docs/reference/json.md"));
         var listed = page.lines()
+                .takeWhile(line -> !line.equals("## Remedies"))
                 .filter(line -> line.matches("\\| `[a-z].*"))
                 .flatMap(line ->
                         Stream.of(line.split("\\|")[1].replaceAll("[` ]", "").split(",")));

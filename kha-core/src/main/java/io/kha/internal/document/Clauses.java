@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds where prose may be broken into lines. Quoted text, text in brackets and YAML are never divided. */
-public final class Clauses {
+final class Clauses {
 
     /** Text in quotes of any kind. An apostrophe opens none. */
     static final String QUOTED = "`[^`]*+`|\"(?:[^\"\\\\]++|\\\\.)*+\"|(?<![^ =(])'[^']*+'(?!\\w)";
@@ -64,7 +64,7 @@ public final class Clauses {
     }
 
     /** The sentences of a remedy, without their separators. */
-    public static List<String> sentences(String remedy) {
+    static List<String> sentences(String remedy) {
         return of(remedy).stream()
                 .map(clause -> clause.replaceFirst("[;.] $", "\n"))
                 .collect(Collectors.joining())
@@ -95,15 +95,6 @@ public final class Clauses {
         }
         parts.add(sentence.substring(at));
         return parts;
-    }
-
-    /** The commands and YAML in a text, with their backticks. The mere name of a key is not among them. */
-    public static List<String> snippets(String text) {
-        return units(text).stream()
-                .map(it -> text.substring(it.start, it.end))
-                .filter(SNIPPET.asMatchPredicate())
-                .distinct()
-                .toList();
     }
 
     private static List<Span> units(String text) {

@@ -5,7 +5,6 @@ import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Failure;
 import io.kha.Host;
-import io.kha.Wording;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
@@ -24,7 +23,7 @@ final class FirstFailure {
     private final Consumer<Event> listener;
     private final Facts facts;
     private final Redactor redactor;
-    private final Wording wording;
+    private final Cluster cluster;
 
     @Nullable
     private volatile Refusal failure;
@@ -32,8 +31,8 @@ final class FirstFailure {
     /** Whether the failure is that the API does not answer. */
     private boolean silentApi;
 
-    FirstFailure(Consumer<Event> listener, Facts facts, Wording wording) {
-        this.wording = wording;
+    FirstFailure(Consumer<Event> listener, Facts facts, Cluster cluster) {
+        this.cluster = cluster;
         this.facts = facts;
         this.redactor = facts.redactor();
         this.listener = listener;
@@ -49,7 +48,7 @@ final class FirstFailure {
                 : first.worded(
                         ErrorCode.CONTROL_PLANE_PROBLEM,
                         first.failure().said() + "\n" + clean(cause),
-                        "").helped(Remedies.of(cause), wording);
+                        "").helped(Remedies.of(cause), cluster.wording());
     }
 
     @Nullable
@@ -84,7 +83,7 @@ final class FirstFailure {
         var fenced = result.exit() == OpResult.FENCED;
         var remedy = fenced
                 ? Remedies.thenPlanAgain("wait until the run that has taken over this host has finished")
-                : Remedies.of(node.host(), op, result, cause, wording);
+                : Remedies.of(node.host(), op, result, cause, cluster);
         var code = Remedies.code(node.host(), op, result, cause);
         of(code, node.host().name(), node.step().id(), op.describe(), fenced ? -1 : result.exit(), said, remedy);
     }
@@ -133,7 +132,7 @@ final class FirstFailure {
     void of(ErrorCode code, String host, String step, String operation, int exit, String said, Help help) {
         if (failure == null) {
             var first = new Failure(host, step, clean(operation), exit, clean(said), "");
-            failure = Refusal.of(code, first).with(help.error(code, wording, host, "").redacted(redactor::masked));
+            failure = Refusal.of(code, first).with(help.error(code, cluster.wording(), host, "").redacted(redactor::masked));
             listener.accept(new Event.Failed(host, step, first.said()));
         }
     }

@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.Wording;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.InitializedNodes;
+import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Advice;
@@ -17,6 +18,7 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.Read;
+import java.time.Duration;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -87,12 +89,12 @@ public final class Remedies {
         return Help.manual(work).and(", then ", Remedy.RETRY);
     }
 
-    static Help of(Host host, Op op, OpResult result, Cause cause, Wording wording) {
+    static Help of(Host host, Op op, OpResult result, Cause cause, Cluster cluster) {
         var running = Help.of(
                 ". The command keeps running for some minutes, and rolls back its change if the cause remains. Wait until ",
                 Help.command(host, "systemctl is-active " + cause.running()),
                 " says inactive on the host");
-        return first(host, op, result, cause, wording).and(running.when(!cause.running().isEmpty()), AGAIN);
+        return first(host, op, result, cause, cluster).and(running.when(!cause.running().isEmpty()), AGAIN);
     }
 
     /** kubectl has one exit status for all failures of a drain, so only its output tells of a PDB. */
@@ -122,7 +124,7 @@ public final class Remedies {
         return KnownFailure.inLog(cause).map(KnownFailure::help).orElse(SHOWN);
     }
 
-    private static Help first(Host host, Op op, OpResult result, Cause cause, Wording wording) {
+    private static Help first(Host host, Op op, OpResult result, Cause cause, Cluster cluster) {
         var said = result.err() + result.out();
         if (said.contains(PDB_REFUSES)) {
             return Remedy.ALLOW_EVICTION.of();
@@ -152,14 +154,17 @@ public final class Remedies {
         var unknown = Help.manual("kha found no cause: look for it in the host's logs, which ").and(Remedy.DIAGNOSE, " collects");
         if ((result.exit() == 137 || GAVE_UP.matcher(said).find())
                 && TOO_SLOW.matcher(cause.text()).find()) {
-            var longer = Help.of("or let kubeadm wait longer, for example with ", Remedy.KUBEADM_TIMEOUT);
+            long now = cluster.kubeadm().timeout().orElse(Duration.ZERO).toMinutes();
+            long minutes = Math.min(30, Math.max(15, 2 * now)); // a definition takes at most 30
+            var longer = Help.of("or let kubeadm wait longer, for example with ", Remedy.KUBEADM_TIMEOUT.of(minutes))
+                    .when(minutes > now && new Release(cluster.kubernetes()).hasTimeouts());
             return Help.manual("no component has failed, but the logs show timeouts, so the host may be too slow or overloaded: give it more CPU, memory or a faster disk")
                     .orAfter(", ", longer.when(op instanceof Op.Exec exec && exec.argv().contains("kubeadm")));
         }
         if (result.exit() == 137) {
             return Help.of("the command was stopped after " + op.timeout().toSeconds() + " s, and ", unknown);
         }
-        var advice = CommandNote.of(op, Advice.class).flatMap(it -> it.after(said, wording));
+        var advice = CommandNote.of(op, Advice.class).flatMap(it -> it.after(said, cluster.wording()));
         return said.isBlank() || GAVE_UP.matcher(said).find() ? unknown : SHOWN.and(advice.orElse(Help.NONE));
     }
 }

@@ -80,7 +80,7 @@ final class Runner {
         this.cancellation = cancellation;
         this.bounds = new PlanBounds(plan);
         facts.approved = bounds;
-        this.failure = new FirstFailure(listener, facts, plan.cluster().wording());
+        this.failure = new FirstFailure(listener, facts, plan.cluster());
         survey.outages().reportTo(listener, failure);
         this.counter = new StepCounter(plan, bounds, listener);
         this.schedule = new Schedule(graph);

@@ -133,34 +133,30 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         if (out != null && out.severity() == Problem.Severity.ERROR) {
             var check = StepId.HOST_IDENTITY.id();
             return new Symptom(new Finding(Finding.Severity.ERROR, check, host.name(), out.what(), out.remedy()))
-                    .root(Rank.SILENT, out.what(), out.remedy());
+                    .with(facts.reports.of(out, ErrorCode.UNKNOWN))
+                    .root(Rank.SILENT);
         }
         if (out != null) {
-            return new Symptom(new Finding(Finding.Severity.WARNING, ANSWERS, host.name(), out.what(), out.remedy()));
+            return new Symptom(new Finding(Finding.Severity.WARNING, ANSWERS, host.name(), out.what(), out.remedy()))
+                    .with(facts.reports.of(out, ErrorCode.UNKNOWN));
         }
         boolean api = host.equals(Fleet.API);
         var cause = api ? SilentApi.cause(cluster, facts, survey).strip().replace("\n  ", " ") : "";
         var what = cause.isEmpty() ? silence : silence + "; " + cause.replace("\n", "; ");
         var help = cause.isEmpty() ? remedy(host) : Help.manual("fix that cause");
-        var remedy = help.text(cluster.wording());
         var sign = !api && facts.refuses(host) ? Sign.NO_LOGIN : Sign.NONE;
         boolean canLeave = Remedies.canLeave(host, cluster, facts);
         var symptom = new Symptom(new Finding(Finding.Severity.ERROR, ANSWERS, host.name(), what, ""), sign)
                 .helped(help.and(", then verify again", Remedies.ifLost(host).when(canLeave)), cluster.wording());
         if (api) {
-            var next = remedy + "; " + Remedy.DIAGNOSE.in(cluster) + " collects the logs";
+            var next = help.or(Remedy.DIAGNOSE, " collects the logs");
             return symptom.root(
-                    Rank.COMPONENT, List.of(), cause.lines().findFirst().orElse(silence), next);
+                    Rank.COMPONENT, List.of(), cause.lines().findFirst().orElse(silence), next, cluster.wording());
         }
-        var lost = "; if it is lost for good, move it to " + Remedy.LEAVING.in(cluster) + " and "
-                + Remedy.APPLY.applied(cluster);
-        return symptom.root(
-                Rank.SILENT,
-                facts.refuses(host) ? silence : "the host does not answer",
-                remedy
-                        + (canLeave
-                                ? "; during a long repair, list it in " + Remedy.OUT_FOR_REPAIR.in(cluster) + lost
-                                : ""));
+        var without = help.or("during a long repair, list it in ", Remedy.OUT_FOR_REPAIR.on(host))
+                .or("if it is lost for good, move it to ", Remedy.LEAVING.on(host), " and ", Remedy.APPLY.run());
+        var why = facts.refuses(host) ? silence : "the host does not answer";
+        return symptom.root(Rank.SILENT, List.of(host.name()), why, canLeave ? without : help, cluster.wording());
     }
 
     private boolean hasJoined(String host) {

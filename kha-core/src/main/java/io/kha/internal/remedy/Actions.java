@@ -55,7 +55,7 @@ final class Actions {
             case SET_NODE_PROXY, NODE_PROXY -> set("endpoint", "nodeProxy");
             case NGINX_PACKAGED -> set("endpoint.nginx.mode", "packaged");
             case APISERVER_PROXY -> set("kubeadm.apiserverProxy", true);
-            case KUBEADM_TIMEOUT -> set("kubeadm.timeout", "15m");
+            case KUBEADM_TIMEOUT -> set("kubeadm.timeout", text + "m");
             case ETCD_IMAGE -> set("etcd.image", text);
             case SET_ETCD_MODE -> set("etcd.mode", text);
             case ETCD_FLAG -> set("etcd.extraArgs." + arguments.get(1), arguments.get(2).toString());

@@ -140,7 +140,7 @@ public enum Remedy {
             "`kubeadm: {kubelet: {failCgroupV1: false}, ignorePreflight: [SystemVerification]}`"),
     SELINUX_PERMISSIVE(".system(s -> s.selinuxPermissive())", "`system: {selinuxPermissive: true}`"),
     IGNORE_PREFLIGHT(".kubeadm(k -> k.ignorePreflight(\"%s\"))", "`kubeadm: {ignorePreflight: [%s]}`"),
-    KUBEADM_TIMEOUT(".kubeadm(k -> k.timeout(Duration.ofMinutes(15)))", "`kubeadm: {timeout: 15m}`"),
+    KUBEADM_TIMEOUT(".kubeadm(k -> k.timeout(Duration.ofMinutes(%s)))", "`kubeadm: {timeout: %sm}`"),
     EXTRA_VOLUMES(".kubeadm(k -> k.extraVolumes(..))", "`kubeadm.extraVolumes`"),
     SIGNED_IN(".binaries(Binaries.units().signedIn(folder))", "`binaries: {signedIn: DIR}`"),
     CLUSTER_CA(".pki(p -> p.clusterCa(..))", "`pki.clusterCa`"),

@@ -1,6 +1,9 @@
 package io.kha.internal.step;
 
+import io.kha.ErrorCode;
 import io.kha.Finding;
+import io.kha.Fix;
+import io.kha.internal.util.Diagnostics;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -10,10 +13,11 @@ import java.util.function.UnaryOperator;
  * @param hosts where the cause is; none for the whole cluster
  * @param cause the cause in one short line
  * @param next what to do first, in one short line
+ * @param fixes {@code next} as data; empty if it is the finding's remedy, or only words
  * @param detail what was found, without the consequences
  * @param consequences how many findings and failed checks it explains
  */
-public record Brief(Rank rank, List<String> hosts, String cause, String next, String detail, int consequences) {
+public record Brief(Rank rank, List<String> hosts, String cause, String next, List<Fix> fixes, String detail, int consequences) {
     /** The kinds of root cause, in the order in which to deal with them. */
     public enum Rank {
         /** An unfinished operation, which has stopped things on purpose. */
@@ -34,14 +38,15 @@ public record Brief(Rank rank, List<String> hosts, String cause, String next, St
 
     static Brief of(Finding finding) {
         var hosts = finding.host().isEmpty() ? List.<String>of() : List.of(finding.host());
-        return new Brief(Rank.NONE, hosts, finding.what(), finding.remedy(), finding.what(), 0);
+        return new Brief(Rank.NONE, hosts, finding.what(), finding.remedy(), List.of(), finding.what(), 0);
     }
 
-    public Brief reworded(UnaryOperator<String> change) {
-        return new Brief(rank, hosts, change.apply(cause), change.apply(next), change.apply(detail), consequences);
+    Brief redacted(UnaryOperator<String> mask) {
+        var help = Diagnostics.error(ErrorCode.UNKNOWN, "", "", "").withRemedies(next, fixes).redacted(mask);
+        return new Brief(rank, hosts, mask.apply(cause), help.remedy(), help.remedies(), mask.apply(detail), consequences);
     }
 
     Brief explaining(int more) {
-        return new Brief(rank, hosts, cause, next, detail, consequences + more);
+        return new Brief(rank, hosts, cause, next, fixes, detail, consequences + more);
     }
 }

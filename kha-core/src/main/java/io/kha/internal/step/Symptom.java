@@ -142,7 +142,7 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
     public Symptom redacted(UnaryOperator<String> mask) {
         var it = with(diagnostic().redacted(mask));
         return new Symptom(
-                it.finding, sign, "", brief.reworded(text -> Shown.visible(mask.apply(text))), code, it.remedies);
+                it.finding, sign, "", brief.redacted(text -> Shown.visible(mask.apply(text))), code, it.remedies);
     }
 
     public Diagnostic diagnostic() {
@@ -162,8 +162,16 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
     }
 
     public Symptom root(Rank rank, List<String> hosts, String what, String next) {
+        return root(rank, hosts, what, next, List.of());
+    }
+
+    public Symptom root(Rank rank, List<String> hosts, String what, Help next, Wording wording) {
+        return root(rank, hosts, what, next.text(wording), next.fixes(wording));
+    }
+
+    private Symptom root(Rank rank, List<String> hosts, String what, String next, List<Fix> fixes) {
         return new Symptom(
-                finding, sign, cause, new Brief(rank, hosts, what, next, brief.detail(), brief.consequences()), code, remedies);
+                finding, sign, cause, new Brief(rank, hosts, what, next, fixes, brief.detail(), brief.consequences()), code, remedies);
     }
 
     /** Counts more consequences. */

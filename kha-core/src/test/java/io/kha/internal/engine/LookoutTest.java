@@ -65,10 +65,14 @@ class LookoutTest implements Transport {
     }
 
     private Failure failure(Op... ops) {
+        return failure(bench.cluster, ops);
+    }
+
+    private Failure failure(Cluster cluster, Op... ops) {
         var step = Bench.step("own/step", List.of(), (seen, fleet) -> Decision.change("to do", List.of(ops)));
         try (var kha =
                 Kha.over(this, o -> o.executor(Runnable::run).recipe(Recipe.of(List.of(Bench.on("m1", step)))))) {
-            return ((Outcome.Failed) kha.apply(kha.plan(bench.cluster))).failure();
+            return ((Outcome.Failed) kha.apply(kha.plan(cluster))).failure();
         } finally {
             assertEquals(0, open, "connections are closed");
         }
@@ -127,7 +131,8 @@ class LookoutTest implements Transport {
     void aCopyOfACommandHasItsAdvice() {
         var upgrade = Advice.IGNORE_PREFLIGHT.on(HostScript.of("upgrade").detached(Duration.ofMinutes(1), Map.of()));
         var result = new OpResult(1, "", "[ERROR Mem]: too little\n[ERROR NumCPU]: too few");
-        var remedy = Remedies.of(Host.of("10.0.0.1"), Copying.copy(upgrade), result, Cause.NONE, Wording.COMMAND)
+        var cluster = bench.cluster.toBuilder().build(Wording.COMMAND);
+        var remedy = Remedies.of(Host.of("10.0.0.1"), Copying.copy(upgrade), result, Cause.NONE, cluster)
                 .text(Wording.COMMAND);
         assertTrue(remedy.contains("ignorePreflight: [Mem, NumCPU]"), remedy);
     }
@@ -181,6 +186,10 @@ class LookoutTest implements Transport {
                 "no component has failed, but the logs show timeouts, so the host may be too slow or overloaded: give it more CPU, memory or a faster disk, or let kubeadm wait longer, for example with"
                         + " .kubeadm(k -> k.timeout(Duration.ofMinutes(15)))" + AGAIN,
                 failure(INIT).remedy());
+        var patient = bench.cluster.with(c -> c.kubeadm(k -> k.timeout(Duration.ofMinutes(25))));
+        assertTrue(failure(patient, INIT).remedy().contains("Duration.ofMinutes(30)"));
+        var longest = bench.cluster.with(c -> c.kubeadm(k -> k.timeout(Duration.ofMinutes(30))));
+        assertTrue(failure(longest, INIT).remedy().endsWith("a faster disk" + AGAIN));
         logs = Map.of("kubelet", "kubelet unit dial tcp 10.0.0.80:8443: connect: connection timed out\n");
         assertTrue(failure(INIT).remedy().contains("kha found no cause"));
     }

@@ -53,9 +53,9 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
                             .anyMatch(it -> !fleet.answers(it)
                                     && !cluster.outForRepair().contains(it));
             var next = absent
-                    ? "apply, naming the dead hosts as absent: " + Remedy.PLAN_ABSENT.in(fleet)
-                    : fault.next(first.getValue()).text(cluster.wording());
-            return lost.root(Rank.QUORUM, first.getValue(), fault.what(), next);
+                    ? Help.of("apply, naming the dead hosts as absent: ", Remedy.PLAN_ABSENT).on(Repairs.away(cluster.hosts(), fleet))
+                    : fault.next(first.getValue());
+            return lost.root(Rank.QUORUM, first.getValue(), fault.what(), next, cluster.wording());
         }
         if (!dataless.isEmpty()) {
             return lost.root(
@@ -77,15 +77,14 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
         return SurvivingMembers.areEnough(fleet)
                 ? lost.root(
                         Rank.QUORUM,
+                        lost.brief().hosts(),
                         "the API is down because etcd's members form no quorum, although they have their data",
-                        Remedy.APPLY.applied(cluster)
-                                + " to start stopped members; if they run, check the network between them")
+                        Remedy.APPLY.run().and(" to start stopped members").or("if they run, check the network between them"), cluster.wording())
                 : lost.root(
                         Rank.QUORUM,
                         silent,
                         "no answer, so etcd has no quorum and the API is down",
-                        Remedy.REACH.in(cluster, enough + String.join(", ", silent)) + "; if lost for good, begin with "
-                                + Remedy.BACKUP_FROM.in(cluster, survivors.get(0)));
+                        Remedy.REACH.of(enough + String.join(", ", silent)).on(silent).or("if lost for good, begin with ", Remedy.BACKUP_FROM.of(survivors.get(0))), cluster.wording());
     }
 
     /** Adds the state of each member to the finding that none is healthy. */

@@ -204,7 +204,7 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
                         .map(why -> new StartFault(
                                 Rank.COMPONENT,
                                 "etcd exits: " + why,
-                                Help.manual("fix that error. " + Remedy.DIAGNOSE.in(cluster) + " collects the whole log"),
+                                Help.manual("fix that error. ").and(Remedy.DIAGNOSE.mention(), " collects the whole log"),
                                 NOT_THE_DATA.matcher(why).find() ? Cure.BY_HAND : Cure.UNKNOWN)));
     }
 }

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.host.Swap;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
@@ -55,7 +56,7 @@ public final class KubeletCheck extends NamedCheck {
                     Remedy.APPLY.as("apply a plan, which turns swap off")));
             }
             KubeletDriver.other(seen, fleet.cluster())
-                    .ifPresent(own -> settings.add(driver(seen, own, fleet.cluster())));
+                    .ifPresent(own -> settings.add(driver(seen, own, fleet)));
             settings.forEach(it -> findings.add(new Symptom(it).root(Rank.SETTING)));
             if (settings.isEmpty() && !isHeldBack(seen, fleet)) {
                 stopped(seen, fleet.cluster()).ifPresent(findings::add);
@@ -79,15 +80,14 @@ public final class KubeletCheck extends NamedCheck {
                 .root(it.rank()));
     }
 
-    private Finding driver(Seen seen, String own, Cluster cluster) {
+    private Finding driver(Seen seen, String own, Fleet fleet) {
+        var cluster = fleet.cluster();
         var docker = cluster.runtime().engine() == Engine.DOCKER;
         var runtime = RuntimeReady.cgroupDriver(seen, cluster);
-        return error(
-                seen.host().name(),
-                "the kubelet has the cgroup driver " + own + ", but " + cluster.runtime() + " has " + runtime + ", so "
+        return error(fleet, seen.host().name(), "the kubelet has the cgroup driver " + own + ", but " + cluster.runtime() + " has " + runtime + ", so "
                         + (docker ? "the kubelet does not start" : "pods fail to start or lose their limits"),
                 docker
-                        ? "apply a plan, which gives the kubelet Docker's cgroup driver"
-                        : KubeletDriver.remedy(own, cluster));
+                        ? Remedy.APPLY.as("apply a plan, which gives the kubelet Docker's cgroup driver")
+                        : Help.of(KubeletDriver.remedy(own, cluster)));
     }
 }
