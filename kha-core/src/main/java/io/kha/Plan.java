@@ -136,7 +136,7 @@ public final class Plan implements JsonDocument {
         var document = PlanDocument.read(json, cluster.wording());
         if (!document.cluster().equals(cluster.name())) {
             throw ErrorCode.OTHER_CLUSTER.exception("the plan is for cluster \"" + document.cluster() + "\", not for \""
-                    + cluster.name() + "\": read it with the cluster it was made for");
+                    + cluster.name() + "\"", "read it with the cluster it was made for");
         }
         var problems =
                 document.problems().stream().map(SavedProblem::read).toList();

@@ -88,7 +88,7 @@ final class Resolution {
                 .orElseThrow(
                         () -> ErrorCode.HOST_UNREACHABLE.exception(
                                 master.address()
-                                        + " does not resolve to the address of a host: correct the name or its DNS record, or give the master's address"));
+                                        + " does not resolve to the address of a host", "correct the name or its DNS record, or give the master's address"));
         var resolved = new Host(master.name(), address, master.port());
         return new Cluster(
                 entry.draft.withHosts(host -> resolved),
@@ -119,8 +119,7 @@ final class Resolution {
         for (var host : named(cluster)) {
             var address = addresses.getOrDefault(host.address(), "");
             if (Ip.address(address).isEmpty() && !address.equals(host.address())) {
-                throw ErrorCode.OTHER_DEFINITION.exception("the plan has no address for " + host.address()
-                        + ": use the cluster that it was made for, or plan again");
+                throw ErrorCode.OTHER_DEFINITION.exception("the plan has no address for " + host.address(), "use the cluster that it was made for, or plan again");
             }
         }
         return with(cluster, addresses);

@@ -4,7 +4,6 @@ import io.kha.Cancellation;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Kha;
-import io.kha.KhaException;
 import io.kha.MaintenanceWindow;
 import io.kha.Plan;
 import java.io.IOException;
@@ -81,8 +80,7 @@ final class Apply extends ChangingCommand {
     @Override
     Plan plan(Kha kha, Cluster cluster) {
         if (saved != null && absent.names().length > 0) {
-            throw new KhaException(
-                    ErrorCode.INVALID_CALL, "a saved plan says which hosts may be absent: give --absent to kha plan");
+            throw ErrorCode.INVALID_CALL.exception( "a saved plan says which hosts may be absent", "give --absent to kha plan");
         }
         return saved == null ? kha.plan(cluster, absent.names()) : Plan.read(cluster, saved);
     }

@@ -103,9 +103,8 @@ abstract class ClusterCommand extends HostsCommand {
     @Override
     final int execute() throws IOException {
         if (simulated && simulatedIn.isGiven()) {
-            throw new KhaException(
-                    ErrorCode.INVALID_CALL,
-                    "--simulated discards its hosts, but --simulated-in keeps them: use only one of the two");
+            throw ErrorCode.INVALID_CALL.exception(
+                    "--simulated discards its hosts, but --simulated-in keeps them", "use only one of the two");
         }
         checkOptions();
         boolean builds = simulated && needsCluster();

@@ -175,8 +175,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                     fleet,
                     "snapshot",
                     "kha keeps a snapshot of etcd on a master before the " + occasion.kind() + ", which needs " + needed
-                            + " MiB in /var/lib/kha, but the disks are too full: "
-                            + able.stream()
+                            + " MiB in /var/lib/kha, but the disks are too full", able.stream()
                                     .map(master -> master + " has " + SPACE.mib(fleet.seen(master)) + " MiB free")
                                     .collect(Collectors.joining(", ")),
                     Help.manual("free disk space on one of these masters. Earlier snapshots are in " + Notes.SNAPSHOTS)

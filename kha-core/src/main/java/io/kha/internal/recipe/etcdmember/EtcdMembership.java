@@ -125,8 +125,7 @@ public record EtcdMembership(
             return Optional.of(Reported.refused(
                     fleet,
                     "etcd",
-                    "an etcd member is to be added, but etcd has members that are not in the definition: "
-                            + String.join(", ", forgotten(cluster)),
+                    "an etcd member is to be added, but etcd has members that are not in the definition", String.join(", ", forgotten(cluster)),
                     wayOut(cluster, EtcdInstructions.addOrLeave(forgotten(cluster)))));
         }
         var named = Stream.concat(cluster.etcdMembers().stream(), cluster.leaving().stream())
