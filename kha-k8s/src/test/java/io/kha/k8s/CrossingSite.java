@@ -79,7 +79,7 @@ final class CrossingSite {
     /** The number of the change that fails in the next apply; 0 for none. */
     int failingOperation;
 
-    private CrossingSite(Layout layout, SimulatedFleet fleet, Cluster definition) {
+    CrossingSite(Layout layout, SimulatedFleet fleet, Cluster definition) {
         this.layout = layout;
         this.fleet = fleet;
         this.definition = definition;

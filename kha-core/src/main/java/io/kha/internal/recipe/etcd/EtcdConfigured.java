@@ -57,7 +57,7 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
         var waits = afterRemovals(seen, fleet);
         return member.strangers(seen, fleet)
                 .filter(any -> waits.isEmpty())
-                .or(() -> member.addressChange(seen))
+                .or(() -> member.addressChange(seen, fleet))
                 .or(() -> FullEtcd.quotaRefusal(seen, fleet))
                 .or(() -> waits)
                 .orElseGet(() -> Decision.change(REASON, restart(seen, fleet)));

@@ -41,7 +41,7 @@ public final class EtcdFormed extends NamedStep {
         var member = EtcdMember.of(seen.host(), fleet);
         var refusal = member.modeChange(seen, fleet)
                 .or(() -> member.imageRefusal(seen))
-                .or(() -> EtcdImage.arm64Refusal(seen, fleet.cluster()));
+                .or(() -> EtcdImage.arm64Refusal(seen, fleet));
         if (refusal.isPresent()) {
             return refusal.get();
         }

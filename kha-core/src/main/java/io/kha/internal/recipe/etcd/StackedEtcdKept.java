@@ -10,9 +10,11 @@ import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -45,12 +47,12 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
         if (seen.get(EXISTING).exists()) {
             return etcd.existing().isPresent()
                     ? Decision.satisfied()
-                    : Decision.refused(
-                            seen.host().name(),
-                            "the cluster uses an existing etcd that kha does not manage, but the definition does not say so",
-                            "define " + Remedy.EXISTING_ETCD.in(fleet)
-                                    + "; to change the etcd layout, you must first destroy the cluster with "
-                                    + Remedy.RESET.in(fleet));
+                    : Reported.refused(
+                    fleet,
+                    seen.host().name(),
+                    "the cluster uses an existing etcd that kha does not manage, but the definition does not say so",
+                    Help.of("define ", Remedy.EXISTING_ETCD)
+                        .or("to change the etcd layout, you must first destroy the cluster with ", Remedy.RESET));
         }
         if (etcd.existing().isPresent()) {
             return Roles.isMaster(seen) || seen.file(Notes.ETCD_FORMED).exists()
@@ -125,10 +127,8 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
     }
 
     private static Decision otherKind(Seen seen, Fleet fleet, String has) {
-        return Decision.refused(
-                seen.host().name(),
-                "the cluster's etcd is " + has + ", but the definition's is not",
-                (has.equals("stacked") ? Remedy.DEFINE_STACKED : Remedy.DEFINE_EXTERNAL).in(fleet)
-                        + ". kha does not convert a running etcd. If that is not your cluster, take the host out of the definition");
+        return Reported.refused(fleet, seen.host().name(), "the cluster's etcd is " + has + ", but the definition's is not",
+                Help.of(has.equals("stacked") ? Remedy.DEFINE_STACKED : Remedy.DEFINE_EXTERNAL, ". kha does not convert a running etcd")
+.orAfter(". ", "If that is not your cluster, take the host out of the definition"));
     }
 }

@@ -4,8 +4,11 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Wording;
 import io.kha.internal.recipe.state.Machine;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
@@ -51,13 +54,15 @@ public final class EtcdImage {
     }
 
     /** Refuses an etcd before 3.5 on arm64, where it exits at once unless a variable allows the experiment. */
-    public static Optional<Decision> arm64Refusal(Seen seen, Cluster cluster) {
+    public static Optional<Decision> arm64Refusal(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         return old(cluster) && seen.get(Machine.READ).out().strip().equals("aarch64")
-                ? Optional.of(Decision.refused(
-                        seen.host().name(),
-                        "etcd up to 3.4 (" + cluster.etcd().image(cluster.kubernetes())
+                ? Optional.of(Reported.refused(
+                    fleet,
+                    seen.host().name(),
+                    "etcd up to 3.4 (" + cluster.etcd().image(cluster.kubernetes())
                                 + ") does not start on arm64, the architecture of this host",
-                        "use an image of etcd 3.5 for all members: " + Remedy.ETCD_IMAGE.in(cluster, EXAMPLE)))
+                    Help.of("use an image of etcd 3.5 for all members: ", Remedy.ETCD_IMAGE.of(EXAMPLE))))
                 : Optional.empty();
     }
 

@@ -310,14 +310,14 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
     }
 
     /** Refuses to restart a member with another address or port, because etcd keeps the URLs that the member was added with. */
-    public Optional<Decision> addressChange(Seen seen) {
+    public Optional<Decision> addressChange(Seen seen, Fleet fleet) {
         return Optional.ofNullable(membership(seen).otherUrls().get(host.name()))
-                .map(urls -> Decision.refused(
-                        host.name(),
-                        "the other etcd members expect this member at " + urls + ", but the definition says "
+                .map(urls -> Reported.refused(
+                    fleet,
+                    host.name(),
+                    "the other etcd members expect this member at " + urls + ", but the definition says "
                                 + EtcdMembership.peer(host, cluster),
-                        "restore the old address and " + Remedy.ETCD_PEER_PORT.in(cluster)
-                                + ". kha does not move etcd members"));
+                    Help.of("restore the old address and ", Remedy.ETCD_PEER_PORT, ". kha does not move etcd members")));
     }
 
     /** Waits until the member answers. A learner does so once it has got etcd's data, which may take minutes. */

@@ -8,9 +8,11 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.releases.Artifacts;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -168,32 +170,32 @@ public final class EtcdProgram extends NamedStep {
             }
         }
         if (!packages.isEmpty() && distribution.isRedHat()) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     seen.host().name(),
                     "the host has no etcd, and the repositories of "
                             + distribution.ids().get(0) + " have none",
-                    "provide the etcd binaries: " + Remedy.ETCD_PROGRAMS.in(fleet) + orAnImage(fleet.cluster()));
+                    Help.of("provide the etcd binaries: ", Remedy.ETCD_PROGRAMS, orAnImage(fleet.cluster())));
         }
         var version = version(seen, fleet);
         var newer = newer(version, fleet.cluster());
         if (newer.isPresent()) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     seen.host().name(),
                     "etcd " + version + (packages.contains("etcd-server") ? " from the host's distribution" : "")
                             + " is too old for Kubernetes " + fleet.cluster().kubernetes()
                             + ", which needs " + newer.get() + " or later",
-                    "provide a newer etcd: " + Remedy.ETCD_PROGRAMS.in(fleet) + orAnImage(fleet.cluster()));
+                    Help.of("provide a newer etcd: ", Remedy.ETCD_PROGRAMS, orAnImage(fleet.cluster())));
         }
         if (replacesEtcd(seen, fleet)) {
             if (!sent(fleet.inventory(), "etcd")) {
-                return Decision.refused(
-                        seen.host().name(),
-                        "the host has etcd data, and kha would install the distribution's etcd for it. Only the same or the next minor version can use the data",
-                        "provide the etcd version that the members have, or a newer one ("
-                                + EtcdImage.PATCH_RULES + "): " + Remedy.ETCD_PROGRAMS.in(fleet)
-                                + (Artifacts.existFor(fleet.cluster().kubernetes())
-                                        ? "; or let kha download it: `downloads: {}`"
-                                        : ""));
+                return Reported.refused(
+                    fleet,
+                    seen.host().name(),
+                    "the host has etcd data, and kha would install the distribution's etcd for it. Only the same or the next minor version can use the data",
+                    Help.of("provide the etcd version that the members have, or a newer one (" + EtcdImage.PATCH_RULES + "): ", Remedy.ETCD_PROGRAMS, (Artifacts.existFor(fleet.cluster().kubernetes())
+                                        ? Help.alternative("; ", "or let kha download it: `downloads: {}`") : Help.NONE)));
             }
             ops.add(0, new Op.Remove(NextEtcdSent.PATH));
         }
@@ -203,12 +205,12 @@ public final class EtcdProgram extends NamedStep {
         if (!sent(fleet.inventory(), "etcd")) {
             var unit = seen.get(PACKAGE_UNIT);
             if (unit.isActive()) {
-                return Decision.refused(
-                        seen.host().name(),
-                        "another etcd runs on this host (" + PACKAGE_UNIT.name() + ") and uses the ports of a member",
-                        "if nobody needs that etcd, run `systemctl disable --now " + PACKAGE_UNIT.name()
-                                + "`; otherwise let kha send its own etcd, with other ports: "
-                                + Remedy.ETCD_PROGRAMS.in(fleet));
+                return Reported.refused(
+                    fleet,
+                    seen.host().name(),
+                    "another etcd runs on this host (" + PACKAGE_UNIT.name() + ") and uses the ports of a member",
+                    Help.of("if nobody needs that etcd, run ", Help.command(seen.host(), "systemctl disable --now " + PACKAGE_UNIT.name()))
+                        .or("otherwise let kha send its own etcd, with other ports: ", Remedy.ETCD_PROGRAMS));
             }
             if (!unit.enabled().equals("masked")) {
                 ops.add(new Op.Unit(PACKAGE_UNIT.name(), Op.Unit.Action.MASK));
@@ -221,9 +223,8 @@ public final class EtcdProgram extends NamedStep {
     }
 
     /** Only Docker runs an external etcd from an image. */
-    private static String orAnImage(Cluster cluster) {
-        return cluster.runtime().engine() == Engine.DOCKER
-                ? ", or run etcd from an image: " + Remedy.SET_ETCD_MODE.in(cluster, "container")
-                : "";
+    private static Help orAnImage(Cluster cluster) {
+        return Help.alternative(", ", "or run etcd from an image: ", Remedy.SET_ETCD_MODE.of("container"))
+                .when(cluster.runtime().engine() == Engine.DOCKER);
     }
 }

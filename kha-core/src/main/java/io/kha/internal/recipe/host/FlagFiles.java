@@ -9,12 +9,15 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.Extras;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Reported;
+import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -59,16 +62,17 @@ public final class FlagFiles {
     }
 
     /** An error for each such file, except those that are {@code coming}. */
-    public static List<Problem> missing(Seen seen, Cluster cluster, Predicate<String> coming) {
-        return missing(named(seen.host(), cluster), seen, cluster, coming);
+    public static List<Problem> missing(Seen seen, Fleet fleet, Predicate<String> coming) {
+        return missing(named(seen.host(), fleet.cluster()), seen, fleet, coming);
     }
 
     /** Those of the errors whose flag the host has already. */
-    static List<Problem> missingInUse(Seen seen, Cluster cluster) {
+    static List<Problem> missingInUse(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         var used = named(seen.host(), cluster).stream()
                 .filter(file ->
                         Known.orElse(() -> seen.text(flagFile(file, cluster)).contains(file.path()), true));
-        return missing(used.toList(), seen, cluster, path -> false);
+        return missing(used.toList(), seen, fleet, path -> false);
     }
 
     private static String flagFile(Named file, Cluster cluster) {
@@ -78,15 +82,16 @@ public final class FlagFiles {
         return (file.component() == Component.KUBELET ? NodeFiles.FLAGS : Apiservers.manifest(file.program())).path();
     }
 
-    private static List<Problem> missing(List<Named> files, Seen seen, Cluster cluster, Predicate<String> coming) {
+    private static List<Problem> missing(List<Named> files, Seen seen, Fleet fleet, Predicate<String> coming) {
         var problems = new ArrayList<Problem>();
         for (var file : files) {
             var path = file.onHost().orElse(null);
             if (path == null && !runsWith(file, seen)) {
-                problems.add(Problem.error(
-                        seen.host().name(),
-                        file.words() + ", but its pod does not see that file of the host",
-                        "mount the file into the pod with " + Remedy.EXTRA_VOLUMES.in(cluster)));
+                problems.add(Reported.error(
+                    fleet,
+                    seen.host().name(),
+                    file.words() + ", but its pod does not see that file of the host",
+                    Help.of("mount the file into the pod with ", Remedy.EXTRA_VOLUMES)));
             } else if (path != null && !seen.get(Read.file(path)).exists() && !coming.test(path)) {
                 problems.add(Problem.error(
                         seen.host().name(),

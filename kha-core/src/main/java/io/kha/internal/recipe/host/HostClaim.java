@@ -10,8 +10,10 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.identity.OtherNetworks;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -75,32 +77,32 @@ public final class HostClaim extends NamedStep {
             return other.get();
         }
         if (Ownership.lacksState(seen)) {
-            return Decision.refused(
-                    seen.host().name(),
-                    "kha has set up this node, but " + Notes.CLUSTER + " is missing",
-                    "check whether a disk is not mounted, or another mount hides the directory: `findmnt --target /var/lib`"
-                            + "; if the disk is lost, reinstall the host");
+            return Reported.refused(fleet, seen.host().name(), "kha has set up this node, but " + Notes.CLUSTER + " is missing",
+                    Help.manual("check whether a disk is not mounted, or another mount hides the directory: ")
+.and(Help.command(seen.host(), "findmnt --target /var/lib"))
+.or("if the disk is lost, reinstall the host"));
         }
         if (!mark.isFile()
                 && (seen.file(Roles.KUBELET.path()).exists()
                         || seen.file(Roles.ADMIN.path()).exists())) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     seen.host().name(),
                     "the host belongs to a Kubernetes cluster that kha did not build",
-                    "use another host; or adopt that cluster, with the definition that "
-                            + Remedy.ADOPT.in(fleet)
-                            + " generates"
-                            + (seen.unit(Names.KUBELET).isActive()
-                                    ? ""
-                                    : "; or, to destroy everything on this host, including etcd's data, run `kubeadm reset`"
-                                            + (member ? " and remove etcd's data in " + data : "")));
+                    Help.of("use another host")
+                            .or("or adopt that cluster, with the definition that ", Remedy.ADOPT, " generates")
+                            .or(Help.of("or, to destroy everything on this host, including etcd's data, run ")
+                                    .and(Help.command(seen.host(), "kubeadm reset"))
+                                    .and(Help.manual(" and remove etcd's data in " + data).when(member))
+                                    .when(!seen.unit(Names.KUBELET).isActive())));
         }
         if (member && foreign(seen, fleet, mark.isFile())) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     seen.host().name(),
                     "the host has etcd data in " + data + " that may belong to another cluster",
-                    "give etcd another directory: " + Remedy.ETCD_DATA.in(fleet)
-                            + "; or, if nobody needs the data, remove what is in " + data);
+                    Help.of("give etcd another directory: ", Remedy.ETCD_DATA)
+                        .or("or, if nobody needs the data, remove what is in " + data));
         }
         var leftovers = Leftovers.refusal(seen, fleet, mark.isFile());
         if (leftovers.isPresent()) {

@@ -12,9 +12,11 @@ import io.kha.internal.recipe.state.AutomaticReboots;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -105,30 +107,33 @@ public final class HostFacts extends NamedStep implements Reviewer {
         }
         var vip = vip(seen.host(), fleet.cluster());
         return vip.isPresent() && !carries(seen, vip.get())
-                ? Decision.refused(
-                        name,
-                        "the host has no network interface " + vip.get().interfaceName()
+                ? Reported.refused(
+                    fleet,
+                    name,
+                    "the host has no network interface " + vip.get().interfaceName()
                                 + ", which the definition sets for the VIP "
                                 + vip.get().address(),
-                        "remove " + Remedy.INTERFACE.in(fleet)
-                                + ", and kha finds each master's interface; or set an interface that all masters have (see `ip link`)")
-                : space(seen, fleet.cluster())
+                    Help.of("remove ", Remedy.INTERFACE.mention(), Help.remove("endpoint.on"), ", and kha finds each master's interface")
+                        .or("or set an interface that all masters have (see `ip link`)", Help.set("endpoint.on")))
+                : space(seen, fleet)
                         .or(() -> NodeRequirements.refusal(seen, fleet))
                         .orElseGet(Decision::satisfied);
     }
 
-    private static Optional<Decision> space(Seen seen, Cluster cluster) {
+    private static Optional<Decision> space(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         return (isNew(seen) ? DiskSpace.ofNewHost(seen, cluster) : Optional.<Decision>empty())
                 .or(() -> DiskSpace.ofSystem(seen))
                 .map(full -> full instanceof Decision.Refused it
                                 && !isNew(seen)
                                 && cluster.masters().size() > 2
                                 && cluster.masters().contains(seen.host())
-                        ? Decision.refused(
-                                it.where(),
-                                it.what(),
-                                it.remedy() + "; or name the master in " + Remedy.OUT_FOR_REPAIR.in(cluster)
-                                        + " for now")
+                        ? Reported.refused(
+                    fleet,
+                    it.where(),
+                    it.what(),
+                    Help.of(it.remedy())
+                        .or("or name the master in ", Remedy.OUT_FOR_REPAIR.on(seen.host()), " for now"))
                         : full);
     }
 

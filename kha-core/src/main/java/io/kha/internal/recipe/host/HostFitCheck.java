@@ -46,8 +46,8 @@ public final class HostFitCheck extends NamedCheck {
             DiskSpace.ofPrograms(seen, fleet.cluster()).forEach(disk -> found.add(full(disk, "")));
         }
         for (var host : hosts) {
-            var used = FlagFiles.missingInUse(fleet.seen(host), fleet.cluster());
-            for (var file : FlagFiles.missing(fleet.seen(host), fleet.cluster(), path -> false)) {
+            var used = FlagFiles.missingInUse(fleet.seen(host), fleet);
+            for (var file : FlagFiles.missing(fleet.seen(host), fleet, path -> false)) {
                 var finding = error(file.where(), file.what(), file.remedy());
                 found.add(
                         used.contains(file)

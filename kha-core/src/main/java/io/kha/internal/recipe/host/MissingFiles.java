@@ -28,7 +28,7 @@ final class MissingFiles {
                     () -> plan.steps().stream().filter(step -> step.host().equals(host.name()));
             List<Problem> missing;
             try {
-                missing = FlagFiles.missing(fleet.seen(host), fleet.cluster(), path -> own.get()
+                missing = FlagFiles.missing(fleet.seen(host), fleet, path -> own.get()
                         .flatMap(step -> plan.ops().apply(step).stream())
                         .anyMatch(op -> writes(op, path)));
             } catch (UnknownRead u) {

@@ -7,7 +7,9 @@ import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -41,71 +43,73 @@ public final class NodeRequirements {
                 || seen.get(Roles.KUBELET).exists()) { // already a node, whose kubelet runs
             return Optional.empty();
         }
-        return ofVersion(seen, cluster)
+        return ofVersion(seen, fleet)
                 .or(() -> cluster.masters().contains(seen.host())
-                        ? processors(seen, cluster, HostFiles.of(seen).keySet()).or(() -> memory(seen, cluster))
+                        ? processors(seen, fleet, HostFiles.of(seen).keySet()).or(() -> memory(seen, fleet))
                         : Optional.empty());
     }
 
     /** The requirements that depend on the version, and so count for an upgrade too. */
-    public static Optional<Decision> ofVersion(Seen seen, Cluster cluster) {
-        return cgroups(seen, cluster, HostFiles.of(seen).keySet()).or(() -> kernel(seen, cluster));
+    public static Optional<Decision> ofVersion(Seen seen, Fleet fleet) {
+        return cgroups(seen, fleet, HostFiles.of(seen).keySet()).or(() -> kernel(seen, fleet));
     }
 
     /** Kubelets support cgroups v2 from 1.19 on, and v1 up to 1.34, or longer if the kubelet's configuration allows it. */
-    private static Optional<Decision> cgroups(Seen seen, Cluster cluster, Set<String> files) {
+    private static Optional<Decision> cgroups(Seen seen, Fleet fleet, Set<String> files) {
+        var cluster = fleet.cluster();
         boolean two = files.contains("/sys/fs/cgroup/cgroup.controllers");
         boolean one = !two && files.contains("/sys/fs/cgroup/memory");
         if (two && !Release.of(cluster).runsOnCgroups2()) {
-            return refused(
-                    seen,
-                    "the host has cgroups of version 2, which the kubelet supports from 1.19 on",
-                    "boot the host with systemd.unified_cgroup_hierarchy=0 on the kernel's command line, or use a newer"
-                            + " Kubernetes");
+            return refused(seen, fleet,
+"the host has cgroups of version 2, which the kubelet supports from 1.19 on",
+Help.of("boot the host with systemd.unified_cgroup_hierarchy=0 on the kernel's command line")
+                        .orAfter(", ", "or use a newer" + " Kubernetes"));
         }
         return one
                         && Release.of(cluster).refusesCgroups1()
                         && !Boolean.FALSE.equals(
                                 cluster.node(seen.host()).kubelet().get("failCgroupV1"))
-                ? refused(
-                        seen,
-                        "the host has cgroups of version 1, with which the kubelet does not start from 1.35 on",
-                        "boot the host with systemd.unified_cgroup_hierarchy=1 on the kernel's command line; or allow version 1: "
-                                + Remedy.CGROUPS_V1.in(cluster))
+                ? refused(seen, fleet,
+"the host has cgroups of version 1, with which the kubelet does not start from 1.35 on",
+Help.of("boot the host with systemd.unified_cgroup_hierarchy=1 on the kernel's command line")
+                        .or("or allow version 1: ", Remedy.CGROUPS_V1))
                 : Optional.empty();
     }
 
-    private static Optional<Decision> kernel(Seen seen, Cluster cluster) {
+    private static Optional<Decision> kernel(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         if (!Release.of(cluster).needsLinux419() || ignored(cluster, "SystemVerification")) {
             return Optional.empty();
         }
         var release = CommandOutput.of(seen, KernelModules.RELEASE).strip();
         return BEFORE_419.matcher(release).lookingAt()
-                ? refused(
-                        seen,
-                        "the host has Linux " + release + ", but kubeadm " + cluster.kubernetes()
+                ? refused(seen, fleet,
+"the host has Linux " + release + ", but kubeadm " + cluster.kubernetes()
                                 + " needs 4.19 or later",
-                        "use Kubernetes 1.34 or later, or 1.31; or skip kubeadm's check: "
-                                + Remedy.IGNORE_PREFLIGHT.in(cluster, "SystemVerification"))
+Help.of("use Kubernetes 1.34 or later")
+                        .orAfter(", ", "or 1.31")
+                        .or("or skip kubeadm's check: ", Remedy.IGNORE_PREFLIGHT.of("SystemVerification")))
                 : Optional.empty();
     }
 
-    private static Optional<Decision> processors(Seen seen, Cluster cluster, Set<String> files) {
+    private static Optional<Decision> processors(Seen seen, Fleet fleet, Set<String> files) {
+        var cluster = fleet.cluster();
         return files.contains(PROCESSOR + 0) && !files.contains(PROCESSOR + 1) && !ignored(cluster, "NumCPU")
-                ? refused(
-                        seen,
-                        "the host has one processor, but kubeadm needs two on a master",
-                        "add a processor, or allow one: " + Remedy.IGNORE_PREFLIGHT.in(cluster, "NumCPU"))
+                ? refused(seen, fleet,
+"the host has one processor, but kubeadm needs two on a master",
+Help.of("add a processor")
+                        .orAfter(", ", "or allow one: ", Remedy.IGNORE_PREFLIGHT.of("NumCPU")))
                 : Optional.empty();
     }
 
-    private static Optional<Decision> memory(Seen seen, Cluster cluster) {
+    private static Optional<Decision> memory(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         return Release.of(cluster).checksMemory() && !ignored(cluster, "Mem")
                 ? less(seen, MASTER_MEMORY)
-                        .flatMap(has -> refused(
-                                seen,
-                                has + ", but kubeadm needs " + MASTER_MEMORY + " on a master",
-                                more(seen) + ", or allow less: " + Remedy.IGNORE_PREFLIGHT.in(cluster, "Mem")))
+                        .flatMap(has -> refused(seen, fleet,
+has + ", but kubeadm needs " + MASTER_MEMORY + " on a master",
+Help.of(more(seen))
+                        .orAfter(", ", "or allow less: ", Remedy.IGNORE_PREFLIGHT.of("Mem"))))
                 : Optional.empty();
     }
 
@@ -155,7 +159,7 @@ public final class NodeRequirements {
                 || cluster.kubeadm().ignorePreflight().stream().anyMatch(check::equalsIgnoreCase);
     }
 
-    private static Optional<Decision> refused(Seen seen, String what, String remedy) {
-        return Optional.of(Decision.refused(seen.host().name(), what, remedy));
+    private static Optional<Decision> refused(Seen seen, Fleet fleet, String what, Help help) {
+        return Optional.of(Reported.refused(fleet, seen.host().name(), what, help));
     }
 }

@@ -9,8 +9,10 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.runtime.Fapolicyd;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -96,11 +98,11 @@ public final class Selinux extends NamedStep implements Reviewer {
                 .toList();
         return hosts.isEmpty() || cluster.system().isSelinuxPermissive()
                 ? List.of()
-                : List.of(Problem.warning(
-                        String.join(", ", hosts),
-                        "SELinux is enforcing, and Debian's policy does not let the kubelet write its files, so it cannot start",
-                        "set " + Remedy.SELINUX_PERMISSIVE.in(cluster)
-                                + ", unless you have changed the policy for it"));
+                : List.of(Reported.warning(
+                    fleet,
+                    String.join(", ", hosts),
+                    "SELinux is enforcing, and Debian's policy does not let the kubelet write its files, so it cannot start",
+                    Help.of("set ", Remedy.SELINUX_PERMISSIVE, ", unless you have changed the policy for it")));
     }
 
     private static boolean wouldConfine(Seen seen) {

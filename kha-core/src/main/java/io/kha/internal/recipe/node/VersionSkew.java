@@ -120,7 +120,7 @@ public final class VersionSkew {
         if (cluster.holdsVersion(seen.host())) { // its configuration follows the cluster's, and loses the cgroup driver
             return Release.of(cluster).runtimeTellsDriver() ? RuntimeCheck.version(seen, cluster) : Optional.empty();
         }
-        return NodeRequirements.ofVersion(seen, cluster)
+        return NodeRequirements.ofVersion(seen, fleet)
                 .or(() -> cluster.runtime().engine() == Engine.DOCKER
                         ? Optional.empty()
                         : RuntimeCheck.version(seen, cluster));

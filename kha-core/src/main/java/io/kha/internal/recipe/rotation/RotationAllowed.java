@@ -264,7 +264,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                     fleet,
                     WHERE,
                     "these flags of the definition name files that kha does not rotate: " + String.join(", ", flags),
-                    Help.of(Help.set("extraArgs"), Remedy.APPLY.as("apply the definition"), " without these flags first"));
+                    Help.of(Help.set("kubeadm.extraArgs"), Remedy.APPLY.as("apply the definition"), " without these flags first"));
         }
         return keys.stream()
                 .sorted()

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ApiserverProxy;
 import io.kha.internal.render.ControlPlaneFiles;
@@ -60,36 +61,32 @@ public final class IssuersCheck extends NamedCheck {
             for (var master : fleet.answering(fleet.cluster().masters())) {
                 finding(
                                 master.name(),
-                                issuer,
-                                fleet.cluster(),
-                                fleet.seen(master).get(question(issuer, fleet.cluster())))
+                                issuer, fleet, fleet.seen(master).get(question(issuer, fleet.cluster())))
                         .ifPresent(findings::add);
             }
         }
         return findings;
     }
 
-    private static String remedy(TokenIssuer issuer, Cluster cluster) {
+    private static Help remedy(TokenIssuer issuer, Cluster cluster) {
         boolean byProxy = byProxy(issuer, cluster);
-        return "check that the issuer runs, that masters reach it "
-                + (byProxy ? "through the" : "without a") + " proxy, and that the definition has its CA"
-                + (!byProxy && ApiserverProxy.wouldCarry(issuer, cluster)
-                        ? "; if they need the proxy, set " + Remedy.APISERVER_PROXY.in(cluster)
-                        : "");
+        return Help.of("check that the issuer runs, that masters reach it "
+                + (byProxy ? "through the" : "without a") + " proxy, and that the definition has its CA")
+.or(Help.of("if they need the proxy, set ", Remedy.APISERVER_PROXY).when(!byProxy && ApiserverProxy.wouldCarry(issuer, cluster)));
     }
 
-    private Optional<Finding> finding(String master, TokenIssuer issuer, Cluster cluster, CommandAnswer answer) {
+    private Optional<Finding> finding(String master, TokenIssuer issuer, Fleet fleet, CommandAnswer answer) {
         if (answer.exit() == CommandAnswer.NO_PROGRAM) {
             return Optional.of(warning(
                     master, "the OIDC issuer " + issuer.url() + " was not checked", "install curl on the host"));
         }
         if (!answer.ok()) {
             return Optional.of(warning(
-                    master,
+                    fleet, master,
                     "the host cannot fetch " + issuer.discovery()
                             + ", so OIDC authentication may fail there: "
                             + Shown.plain(answer.err().lines().findFirst().orElse("")),
-                    remedy(issuer, cluster)));
+                    remedy(issuer, fleet.cluster())));
         }
         var named = YamlTrees.ifReadable(answer.out()).stream()
                 .map(document -> document.path("issuer").asText())

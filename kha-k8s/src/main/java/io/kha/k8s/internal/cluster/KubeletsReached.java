@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Kubeadm;
 import io.kha.internal.nodes.ServedPorts;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
@@ -43,7 +44,7 @@ final class KubeletsReached extends ApiCheck {
                         question.getKey().name(),
                         "the API does not reach the kubelet, so `kubectl logs` and `exec` fail for its pods: "
                                 + PodsReached.words(answer),
-                        answer.body().contains("x509:") ? Help.of(Help.set("pki.kubeletServingCertificates", true), "the apiserver refuses the kubelet's certificate: ", Remedy.APPLY.as("apply a plan"), " with pki.kubeletServingCertificates").orAfter(", ", "or renew the certificate that you gave the kubelet") : Help.of(ServedPorts.toReachKubelet(question.getKey(), fleet.cluster())));
+                        answer.body().contains("x509:") ? untrusted(fleet.cluster()) : Help.of(ServedPorts.toReachKubelet(question.getKey(), fleet.cluster())));
             }
             if (answer.status() == 0) {
                 return; // after a timeout, the other kubelets were not asked
@@ -70,5 +71,18 @@ final class KubeletsReached extends ApiCheck {
                     }
                 }));
         return questions;
+    }
+
+    /** With serving certificates kha sets the flag itself, and refuses a definition that has it. */
+    private static Help untrusted(Cluster cluster) {
+        var flag = "kubelet-certificate-authority";
+        var removal = Help.remove("kubeadm.extraArgs.apiserver.kubelet-certificate-authority")
+                .as("remove its flag " + flag + " from the definition, and ");
+        return Help.of(
+                        "the apiserver refuses the kubelet's certificate: ",
+                        removal.when(cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey(flag)),
+                        Help.set("pki.kubeletServingCertificates", true),
+                        Remedy.APPLY.as("apply a plan with pki.kubeletServingCertificates"))
+                .orAfter(", ", "or renew the certificate that you gave the kubelet");
     }
 }
