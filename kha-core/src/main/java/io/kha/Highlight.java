@@ -19,7 +19,7 @@ public final class Highlight implements JsonDocument {
     /** The definition reverts what an earlier apply has changed. The subject is the number of that apply. */
     public static final String REVERT = "revert";
 
-    /** What there is to know of the last apply. The subject is unfinished, unrecorded, unchanged, or kha if another version made it. */
+    /** What there is to know of the last apply. The subject is unfinished, unrecorded, unchanged, pending for edits around a restore, or kha if another version made it. */
     public static final String HISTORY = "history";
 
     /** Hosts are no longer as the last apply left them. The subject is the id of the step that repairs them. */

@@ -2,4 +2,5 @@ given: {m1: {files: {/etc/kubernetes/pki/etcd/ca.crt: {ca: three etcd-ca}, /etc/
 done: [{on: m1, days-ago: 300}]
 cluster: {renew-before: 90}
 but: {m3: {silent: true}}
-expect: satisfied
+expect:
+  refused: {where: postponed, what: "needs all members, but m3 does not answer", remedy: m3}

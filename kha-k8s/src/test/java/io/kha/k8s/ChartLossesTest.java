@@ -17,6 +17,7 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Secret;
+import io.kha.fixtures.HistoryWrites;
 import io.kha.internal.objects.Doc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -264,6 +265,7 @@ class ChartLossesTest extends WithSnapshots {
         var backup = newFile();
         kha.backup(earlier, backup);
         var later = with(chart("2.0.0", DEPLOYMENT));
+        host(0).delete(HistoryWrites.FILE); // or the restore would know the edit as pending, and leave it
         says("did not list: shop/Secret/key", kha.apply(kha.restore(later, backup)));
         apply(kha.plan(later)); // only ends the restore
         assertEquals(List.of("shop/Secret/key"), lost(Converged.to(kha, later)));

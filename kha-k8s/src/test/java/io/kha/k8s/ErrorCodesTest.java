@@ -353,10 +353,11 @@ class ErrorCodesTest extends WithSeededHosts {
 
     @Test
     void allStepsAndChecksOfKhaHaveACode() {
-        var steps = Stream.of(StepId.values()).map(StepId::id);
+        assertTrue(Stream.of(StepId.values())
+                .map(step -> step.declared().code())
+                .noneMatch(Set.of(ErrorCode.CUSTOM, ErrorCode.UNKNOWN)::contains));
         var checks = Stream.of(kha.verify(cluster), kha.checkHosts(cluster)).flatMap(it -> it.checks().stream());
-        var without = Stream.concat(steps, checks)
-                .filter(id -> Set.of(ErrorCode.CUSTOM, ErrorCode.UNKNOWN)
+        var without = checks.filter(id -> Set.of(ErrorCode.CUSTOM, ErrorCode.UNKNOWN)
                         .contains(new Symptom(new Finding(Finding.Severity.ERROR, id, "", "", "")).code()))
                 .toList();
         assertEquals(List.of(), without, "add these to codes.properties");

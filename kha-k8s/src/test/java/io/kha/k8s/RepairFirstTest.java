@@ -150,7 +150,7 @@ class RepairFirstTest {
         dies("m1");
         var wanted = replaced(NEW, "m1", "m2 m3 m4").with(c -> c.kubeadm(k -> k.kubectlUsers("root"))
                 .etcd(OLD.etcd().extraArgs(Map.of("snapshot-count", "5000"))));
-        postpones(kha.plan(wanted), "upgrade/control-plane", ".kubernetes(\"1.36.4\")");
+        postpones(kha.plan(wanted), "(waiting: Kubernetes upgrade, kubeadm join", ".kubernetes(\"1.36.4\")");
         joinsFirst(replaced(OLD, "m1", "m2 m3 m4"));
     }
 
@@ -174,7 +174,7 @@ class RepairFirstTest {
         var updated = OLD.with(c -> c.maintenance(m -> m.hostUpdate("next")));
         failsAt(updated, "m1", "reboot-if-needed");
         dies("m1");
-        postpones(kha.plan(updated, "m1"), "upgrade/host", "m1 does not answer");
+        postpones(kha.plan(updated, "m1"), "(waiting: package update", "m1 does not answer");
         var rest = kha.plan(updated, "m1");
         assertFalse(rest.isUpToDate());
         says(Metrics.of(kha.status(updated)).with(rest), "kha_plan_errors{cluster=\"prod\"} 1");
@@ -185,7 +185,7 @@ class RepairFirstTest {
     void kubeletsWaitForAnAbsentMaster_andAWorkerJoinsMeanwhile() {
         failsAt(NEW, "m1", "script drain");
         dies("m1");
-        postpones(kha.plan(grown(NEW), "m1"), "upgrade/kubelet");
+        postpones(kha.plan(grown(NEW), "m1"), "Kubernetes upgrade");
         assertEquals(List.of(), ran("script (drain|restart-master)"));
         says(node("w3"), "v1.37.2");
     }
@@ -194,7 +194,7 @@ class RepairFirstTest {
     void aWorkerThatJoinsWhileSettingsWaitGetsThemLater() {
         Converged.to(kha, OLD.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 60)))));
         var wanted = grown(OLD).with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 70))));
-        postpones(kha.plan(wanted.with(c -> c.outForRepair("m3"))), "settings/kubelet", "m3 is out for repair");
+        postpones(kha.plan(wanted.with(c -> c.outForRepair("m3"))), "(waiting: Kubernetes configuration", "m3 is out for repair");
         says(node("w3"), "v1.36.4");
         kha.apply(kha.plan(wanted)).orThrow();
         assertEquals(1, ran("^w3: script set-kubelet").size());
@@ -372,7 +372,7 @@ class RepairFirstTest {
         dies("m1");
         says(kha.plan(replaced(with.apply("3.7.0"), "m1", "m2 m3 m4")).errors(), "3.7");
         var wanted = replaced(with.apply("3.6.5"), "m1", "m2 m3 m4");
-        postpones(kha.plan(wanted), "etcd/configured");
+        postpones(kha.plan(wanted), "(waiting: etcd");
         says(node("m4"), "v" + wanted.kubernetes());
         assertEquals(
                 List.of("m2", "m3"),
@@ -393,8 +393,8 @@ class RepairFirstTest {
                 .leaving(List.of(hosts("m3"))));
         var edited = moved.with(c -> c.etcd(moved.etcd().extraArgs(Map.of("snapshot-count", "5000"))));
         var wanted = edited.with(c -> c.kubernetes("1.37.2"));
-        says(kha.plan(edited).postponed(), "etcd/configured");
-        says(kha.plan(wanted.with(c -> c.workers(List.of()))).postponed(), "etcd/configured");
+        says(kha.plan(edited).postponed(), "(waiting: etcd");
+        says(kha.plan(wanted.with(c -> c.workers(List.of()))).postponed(), "(waiting: etcd");
         says(kha.plan(wanted).errors(), "cannot restart until these hosts have left: [m3]", "only the hosts changed");
         kha.apply(kha.plan(moved)).orThrow();
         kha.apply(kha.plan(wanted)).orThrow();

@@ -134,7 +134,7 @@ class RoutineChangesTest {
         editWeb("{replicas: 5}");
         var plan = kha.plan(grown);
         assertEquals(List.of(), plan.destroys());
-        says(plan.postponed(), "(waiting: " + (chart ? "chart" : "manifests") + "-objects/web)");
+        says(plan.postponed(), "(waiting: add-on web)");
 
         var stop = Cancellation.create();
         var first = kha.apply(
@@ -161,9 +161,9 @@ class RoutineChangesTest {
         var web = applied(with(WEB.formatted(ON_W1))).addons().all().get(0);
         var grown = CLUSTER.with(c -> c.workers(W1, W2, W3).addons(Addons.of(web, Manifests.of("later", MAP))));
         editWeb("{replicas: 5}");
-        says(kha.plan(grown).postponed(), "(waiting: manifests-objects/web)");
+        says(kha.plan(grown).postponed(), "(waiting: add-on web)");
         editWeb("{template: {spec: {nodeSelector: {kubernetes.io/hostname: mistyped}}}}");
-        says(kha.apply(kha.plan(grown)), "(waiting: manifests-objects/web, manifests-ready/web, manifests/later)");
+        says(kha.apply(kha.plan(grown)), "(waiting: add-on web, add-on later)");
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.kha.internal.document;
 
 import io.kha.PlannedStep;
-import io.kha.internal.step.StepId;
+import io.kha.internal.step.Area;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -62,63 +62,7 @@ public final class WorkText {
         return !api ? hosts : count == 0 ? "the API" : hosts + " and the API";
     }
 
-    /** The subject of a step's group. A user's step, and one of a group that is not listed, has its title. */
     public static String topic(PlannedStep step) {
-        return StepId.behind(step.id()).map(id -> topic(id, step)).orElse(step.title());
-    }
-
-    private static String topic(StepId id, PlannedStep step) {
-        return switch (id) {
-            case KUBEADM_INIT -> "kubeadm init";
-            case KUBEADM_JOIN, KUBEADM_JOIN_CONTROL_PLANE, KUBEADM_JOIN_STACKED -> "kubeadm join";
-            case KUBEADM_RENEWED, KUBEADM_EXPIRED, ETCD_RENEWED, BINARIES_CERTIFICATES -> "certificates";
-            case HOST_HOSTS -> "/etc/hosts";
-            case UPGRADE_HOST -> "package update";
-            case UPGRADE_IMAGES -> "images";
-            case UPGRADE_CONTAINERD, UPGRADE_RUNTIME -> "container runtime";
-            default -> ofGroup(id.id().split("/", -1)[0], step);
-        };
-    }
-
-    private static String ofGroup(String group, PlannedStep step) {
-        return switch (group) {
-            case "host", "system" -> "operating system";
-            case "runtime" -> "container runtime";
-            case "pki" -> "CAs and keys";
-            case "renew" -> "certificates";
-            case "stage", "rotation" -> "key rotation";
-            case "kubernetes" -> "Kubernetes binaries";
-            case "binaries", "control-plane" -> "Kubernetes components";
-            case "images" -> "images";
-            case "etcd", "stacked", "existing-etcd" -> "etcd";
-            case "snapshot", "backup" -> "etcd snapshot";
-            case "timer" -> "snapshot timer";
-            case "endpoint", "cluster-info" -> "API endpoint";
-            case "kubeadm", "node", "settings" -> "Kubernetes configuration";
-            case "kubelet" -> "kubelet";
-            case "kube-proxy" -> "kube-proxy";
-            case "network", "flannel" -> "pod network";
-            case "dns" -> "cluster DNS";
-            case "nodes", "drains", "repair", "cloud" -> "Node objects";
-            case "upgrade" -> "Kubernetes upgrade";
-            case "leaving" -> "host removal";
-            case "reset", "destroy" -> "reset";
-            case "restore" -> "restore";
-            case "adopt" -> "adoption";
-            case "hardening" -> "hardening";
-            case "encryption" -> "encryption at rest";
-            case "addons", "charts" -> "add-ons";
-            case "chart",
-                    "chart-objects",
-                    "chart-ready",
-                    "chart-rendered",
-                    "chart-repaired",
-                    "manifests",
-                    "manifests-kinds",
-                    "manifests-objects",
-                    "manifests-ready" ->
-                "add-on " + step.id().substring(step.id().indexOf('/') + 1);
-            default -> step.title();
-        };
+        return Area.words(step.id(), step.title());
     }
 }

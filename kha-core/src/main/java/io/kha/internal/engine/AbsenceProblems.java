@@ -45,8 +45,11 @@ final class AbsenceProblems {
                     Remedy.REACH.of(host).as("bring the host back").and(AGAIN),
                     cluster.wording()));
         }
+        var lost = cluster.etcdMembers().stream()
+                .filter(member -> facts.silence(member) != null && !facts.refuses(member))
+                .toList();
         var instead =
-                facts.refuses(host) ? AGAIN : job.silentAdvice(host, cluster, Remedies.canLeave(host, cluster, facts));
+                facts.refuses(host) ? AGAIN : job.silentAdvice(host, lost, cluster, Remedies.canLeave(host, cluster, facts));
         var error = facts.helped(
                 Problem.error(host.name(), silence + lostLogin(host), ""), facts.remedy(host).and(instead), cluster.wording());
         errors.put(error, host);

@@ -48,9 +48,10 @@ public interface Job {
     /**
      * How the remedy for a host that does not answer ends; it begins with making the host reachable.
      *
+     * @param lostMembers the members of etcd that do not answer
      * @param canLeave whether enough masters and members answer to go on without it, and to remove it
      */
-    Help silentAdvice(Host host, Cluster cluster, boolean canLeave);
+    Help silentAdvice(Host host, List<Host> lostMembers, Cluster cluster, boolean canLeave);
 
     /** How a caller leaves out workers that cause errors; empty if plans do not advise that. */
     Optional<WorkerAdvice> workerAdvice();

@@ -230,7 +230,9 @@ final class Planner {
     private void decide(Graph.Node node, FleetView fleet, Overlay overlay) {
         digests.begin();
         try {
-            plan(node, node.decide(fleet), false, overlay);
+            if (!postponements.leaves(node, fleet)) {
+                plan(node, node.decide(fleet), false, overlay);
+            }
         } catch (UnknownRead u) {
             if (u.why() == UnknownRead.Why.UNASKED) {
                 ask(node, u);
@@ -312,6 +314,7 @@ final class Planner {
         var gated = graph.rollingStepsOf(node.step().id());
         if (postponements.holds(
                 node.step().id(),
+                node.step().title(),
                 decision,
                 () -> !gated.isEmpty() && steps.stream().anyMatch(it -> gated.contains(it.id())))) {
             return;

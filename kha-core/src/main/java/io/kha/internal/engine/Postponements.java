@@ -6,10 +6,15 @@ import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.step.Agenda;
+import io.kha.internal.step.Area;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Op;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects the {@link Agenda} of a plan over the planner's passes. It only grows, so the passes end. */
 final class Postponements {
@@ -32,7 +38,14 @@ final class Postponements {
 
     private final Map<String, Problem> saved = new HashMap<>();
 
-    /** A saved plan still leaves changes by hand alone when it is resumed after its hosts have joined. */
+    private final Map<String, String> words = new HashMap<>();
+
+    /** The steps that are left out on single hosts, see {@link Agenda#on}, and those of them that have work in this pass. */
+    private final Set<String> left = new HashSet<>();
+
+    private final Set<String> leftWork = new LinkedHashSet<>();
+
+    /** When it is resumed after its hosts have joined, a saved plan still leaves out the same work, and changes by hand alone. */
     static Postponements resuming(Plan plan) {
         var it = new Postponements();
         var cause = Problem.warning(
@@ -42,12 +55,14 @@ final class Postponements {
         PlanOrigin.of(plan).agenda().postponed().stream()
                 .filter(Agenda::undoesChangesByHand)
                 .forEach(step -> it.saved.put(step, cause));
+        it.left.addAll(PlanOrigin.of(plan).agenda().postponed());
         return it;
     }
 
     void beginPass() {
         waiting.clear();
         decided.clear();
+        leftWork.clear();
         requests = new Agenda.Requests();
     }
 
@@ -60,7 +75,7 @@ final class Postponements {
      *
      * @param needed whether the step is the gate of one that is planned
      */
-    boolean holds(String step, Decision decision, BooleanSupplier needed) {
+    boolean holds(String step, String title, Decision decision, BooleanSupplier needed) {
         Problem cause = null;
         if (decision instanceof Decision.Refused it && Reported.isPostponed(it)) {
             cause = Problem.warning(it.where(), it.what(), it.remedy());
@@ -76,13 +91,44 @@ final class Postponements {
         }
         if (cause != null) {
             waiting.putIfAbsent(step, cause);
+            if (!(decision instanceof Decision.Change it)
+                    || granted.containsKey(step)
+                    || saved.containsKey(step)
+                    || it.ops().stream().anyMatch(Op::changes)) {
+                words.put(step, Area.words(step, title));
+            }
         }
         return cause != null;
     }
 
+    /** Whether a step is left out on its host, whatever it would do or refuse. */
+    boolean leaves(Graph.Node node, Fleet fleet) {
+        if (left.isEmpty() || !left.contains(Agenda.on(node.step().id(), node.host()))) {
+            return false;
+        }
+        if (mayHaveWork(node, fleet)) {
+            leftWork.add(Agenda.on(node.step().id(), node.host()));
+        }
+        return true;
+    }
+
+    private static boolean mayHaveWork(Graph.Node node, Fleet fleet) {
+        try {
+            return !(node.decide(fleet) instanceof Decision.Satisfied);
+        } catch (UnknownRead u) {
+            if (u.why() == UnknownRead.Why.UNASKED) {
+                throw u;
+            }
+            return true;
+        }
+    }
+
     /** Takes up what the last pass has asked for; false if nothing is new. Another order comes first, as it may spare a postponement. */
     boolean revise() {
-        return grant(decided) || moved.addAll(requests.moved()) || grant(requests.postponed());
+        return left.addAll(requests.left())
+                || grant(decided)
+                || moved.addAll(requests.moved())
+                || grant(requests.postponed());
     }
 
     private boolean grant(Map<String, Problem> asked) {
@@ -92,20 +138,21 @@ final class Postponements {
     }
 
     boolean has(String step) {
-        return waiting.containsKey(step) || granted.containsKey(step);
+        return waiting.containsKey(step) || granted.containsKey(step) || leftWork.contains(step);
     }
 
     Agenda agenda() {
-        return new Agenda(List.copyOf(waiting.keySet()), List.copyOf(moved));
+        return new Agenda(Lists.concat(waiting.keySet(), leftWork), List.copyOf(moved));
     }
 
-    /** A warning for each cause. */
+    /** A warning for each cause. It does not name steps that would only wait. */
     List<Problem> warnings(Reported.Table reports) {
         return Lists.grouped(List.copyOf(waiting.entrySet()), Map.Entry::getValue).entrySet().stream()
                 .map(cause -> reports.of(cause.getKey(), ErrorCode.POSTPONED)
                         .withText(
                                 cause.getValue().stream()
-                                        .map(Map.Entry::getKey)
+                                        .flatMap(step -> Stream.ofNullable(words.get(step.getKey())))
+                                        .distinct()
                                         .collect(Collectors.joining(", ", cause.getKey().what() + " (waiting: ", ")")),
                                 List.of()))
                 .map(reports::add)

@@ -1,14 +1,19 @@
 package io.kha.internal.engine;
 
+import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.step.Agenda;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.MastersPart;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Step;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -20,7 +25,8 @@ final class SkippedSteps {
     static Recipe onlyPlanned(Recipe recipe, Plan plan) {
         var shown = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
         var agenda = PlanOrigin.of(plan).agenda();
-        Predicate<Step> skipped = step -> agenda.postponed().contains(step.id())
+        var postponed = Set.copyOf(agenda.postponed());
+        Predicate<Step> skipped = step -> postponed.contains(step.id())
                 || (step instanceof MaintenanceStep rare && !shown.contains(rare.shownAs()));
         var ids = recipe.placements().stream()
                 .map(Placement::step)
@@ -31,8 +37,15 @@ final class SkippedSteps {
                 .map(p -> ids.contains(p.gate()) ? p.rolling("") : p)
                 .map(p -> skipped.test(MastersPart.unwrapped(p.step()))
                         ? Placement.on(cluster -> List.of(), p.step())
-                        : p)
+                        : withoutLeftHosts(p, postponed, plan.cluster()))
                 .toList();
         return Deadlock.eased(plan.cluster(), planned, (id, step) -> {});
+    }
+
+    private static Placement withoutLeftHosts(Placement p, Set<String> postponed, Cluster cluster) {
+        var hosts = new ArrayList<Host>(postponed.isEmpty() ? List.of() : p.where().apply(cluster));
+        return hosts.removeIf(host -> postponed.contains(Agenda.on(p.step().id(), host)))
+                ? new Placement(p.step(), any -> hosts, p.after(), p.rolling(), p.gate())
+                : p;
     }
 }

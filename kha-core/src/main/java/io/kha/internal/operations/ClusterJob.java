@@ -112,7 +112,7 @@ public record ClusterJob(
     }
 
     @Override
-    public Help silentAdvice(Host host, Cluster cluster, boolean canLeave) {
+    public Help silentAdvice(Host host, List<Host> lostMembers, Cluster cluster, boolean canLeave) {
         // Only an ordinary plan knows what is left of etcd.
         var lost = canLeave
                 ? Remedies.ifLost(host)
@@ -129,7 +129,7 @@ public record ClusterJob(
                 Help.alternative(
                         "; ",
                         "or keep it switched off, and ",
-                        Restore.by(recipe).orElseThrow().without(host, cluster, canLeave));
+                        Restore.by(recipe).orElseThrow().without(host, lostMembers, cluster, canLeave));
             default -> Help.of(", then ", Remedy.RETRY, lost);
         };
     }

@@ -11,6 +11,7 @@ import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
@@ -48,7 +49,8 @@ final class EndingNamespaces {
     }
 
     private static boolean isInstalled(Addon addon, Reviewer.Draft plan) {
-        var ids = Stream.of(StepId.CHART, StepId.CHART_REPAIRED, StepId.MANIFESTS, StepId.MANIFESTS_OBJECTS)
+        var ids = Stream.of(StepId.values())
+                .filter(id -> id.declared().traits().contains(Trait.CREATES_OBJECTS))
                 .map(id -> id.ofAddon(addon.name()))
                 .toList();
         return plan.steps().stream().anyMatch(step -> ids.contains(step.id()));

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -35,8 +36,21 @@ public final class Highlights {
         }
         var hosts = new PlanHosts(plan.fleet());
         var purpose = RenewalRecipe.is(plan.recipe()) ? Purpose.RENEWAL : Purpose.of(plan, hosts, applies);
-        var changes = applies && purpose.isEmpty() ? changes(plan, hosts, refused) : List.<Highlight>of();
+        var changes = applies && purpose.isEmpty() ? changes(plan, hosts, refused) : pendingInRestore(plan);
         return refused ? changes : Lists.concat(purpose, changes, Effects.of(plan, hosts));
+    }
+
+    private static List<Highlight> pendingInRestore(Draft plan) {
+        return Trait.ENDS_RESTORE.isIn(plan.recipe())
+                ? pending(
+                        "the restore may apply these pending edits in part; the next apply does the rest: ",
+                        History.of(plan.fleet()).pendingEdits(plan.fleet()))
+                : List.of();
+    }
+
+    private static List<Highlight> pending(String text, List<Highlight> edits) {
+        var quoted = edits.stream().map(edit -> "\"" + edit + "\"").toList();
+        return edits.isEmpty() ? List.of() : List.of(said("pending", text + Lists.few(quoted)));
     }
 
     private static List<Highlight> changes(Draft plan, PlanHosts hosts, boolean refused) {
@@ -77,7 +91,10 @@ public final class Highlights {
         } else {
             all.addAll(drift.secretFiles(edits));
         }
-        if (!unfinished.isEmpty()) {
+        var left = new ArrayList<Highlight>(History.isRestore(last) ? history.pendingEdits(plan.fleet()) : List.of());
+        left.removeAll(edits);
+        all.addAll(pending("this plan includes what the restore has left of these edits: ", left));
+        if (!unfinished.isEmpty() || !left.isEmpty()) {
             all.addAll(edits.isEmpty() ? drift.due() : List.of());
         } else if (!last.build().equals(Build.current())) {
             all.add(said(

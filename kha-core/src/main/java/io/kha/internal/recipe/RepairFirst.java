@@ -13,10 +13,12 @@ import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -25,15 +27,17 @@ import io.kha.internal.util.Matches;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lets hosts join before maintenance, as far as kubeadm's version skew allows, and postpones restarts for which etcd has no spare member. */
 record RepairFirst(Draft plan, Fleet fleet) {
-    private static final List<String> RUNTIMES = List.of(StepId.UPGRADE_RUNTIME.id(), StepId.UPGRADE_CONTAINERD.id());
     private static final Pattern HOST_PATH = Pattern.compile("(?:\\bpath: \"?|--audit-policy-file=)(/[^\\s\"]+)");
 
     static List<Problem> review(Draft plan) {
@@ -97,39 +101,49 @@ record RepairFirst(Draft plan, Fleet fleet) {
 
     /** A host joins after the control plane has its version and encryption keys, so these go ahead of drains for policies and runtimes. */
     private List<Agenda.Move> controlPlaneBeforeDrains() {
-        var ids = ids(plan.recipe());
-        var first = StepId.UPGRADE_IMAGES.id();
-        var last = StepId.UPGRADE_ADDONS.id();
-        if (!Trait.JOINS.isAmong(plan.steps()) || !ids.contains(first) || ids.indexOf(last) < ids.indexOf(first)) {
-            return List.of();
-        }
+        var preparing = ids(plan.recipe(), Trait.PREPARES_JOINS::isOf);
         var planned = Lists.grouped(plan.steps(), PlannedStep::id);
-        var passed = ids.subList(0, ids.indexOf(first)).stream()
-                .filter(planned::containsKey)
-                .dropWhile(id -> !id.equals(Drains.KUBELET_STATE.id()) && !RUNTIMES.contains(id))
+        var passed = plannedBefore(preparing, plan.recipe()).stream()
+                .dropWhile(id -> !Trait.YIELDS_TO_JOINS.isOf(id) || Trait.REPAIRS.isOf(id))
                 .toList();
-        if (passed.isEmpty()
+        if (!Trait.JOINS.isAmong(plan.steps())
+                || passed.isEmpty()
                 || !passed.stream().allMatch(id -> yieldsToJoins(id, passed))
-                || ids.subList(ids.indexOf(first), ids.indexOf(last) + 1).stream()
-                        .filter(planned::containsKey)
-                        .allMatch(id -> yieldsToJoins(id, passed))) {
+                || preparing.stream().filter(planned::containsKey).allMatch(id -> yieldsToJoins(id, passed))) {
             return List.of();
         }
         var masters = fleet.cluster().masters().stream().map(Host::name).toList();
         var ofMasters = passed.stream()
                 .filter(id -> planned.getOrDefault(id, List.of()).stream().anyMatch(it -> masters.contains(it.host())))
                 .toList();
-        var moves = new ArrayList<>(List.of(new Agenda.Move(first, last, passed.get(0))));
+        var moves = new ArrayList<>(List.of(Agenda.Move.of(preparing, passed.get(0))));
         // kubeadm's upgrade needs the master's runtime, and would give its kubelet a stored policy without a drain.
         if (StepId.UPGRADE_CONTROL_PLANE.isAmong(plan.steps())
-                || ofMasters.stream().anyMatch(RUNTIMES::contains)) {
-            ofMasters.forEach(id -> moves.add(Agenda.Move.ofMasters(id, first)));
+                || ofMasters.stream().anyMatch(Trait.REPLACES_RUNTIME::isOf)) {
+            ofMasters.forEach(id -> moves.add(Agenda.Move.ofMasters(id, preparing.get(0))));
         }
         return moves;
     }
 
-    private static List<String> ids(Recipe recipe) {
-        return recipe.placements().stream().map(it -> it.step().id()).toList();
+    /** The steps of a kind, with users' steps between them. */
+    private static List<String> ids(Recipe recipe, Predicate<String> kind) {
+        var ids = new ArrayDeque<>(recipe.placements().stream()
+                .map(it -> it.step().id())
+                .dropWhile(kind.negate())
+                .toList());
+        while (!ids.isEmpty() && !kind.test(ids.getLast())) {
+            ids.removeLast();
+        }
+        return List.copyOf(ids);
+    }
+
+    private List<String> plannedBefore(List<String> steps, Recipe recipe) {
+        var planned = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
+        return recipe.placements().stream()
+                .map(it -> it.step().id())
+                .takeWhile(id -> !steps.isEmpty() && !steps.contains(id))
+                .filter(planned::contains)
+                .toList();
     }
 
     /** Restarts without a drain yield only if they wait behind the drains for a kubelet's policy. */
@@ -140,21 +154,16 @@ record RepairFirst(Draft plan, Fleet fleet) {
     }
 
     private void joinBeforeDrains(Recipe recipe) {
-        var ids = ids(recipe);
+        var joining = ids(recipe, id -> Trait.ADDS_MASTERS.isOf(id) || Trait.JOINS.isOf(id));
         var planned = plan.steps().stream().map(PlannedStep::id).distinct().toList();
-        var ahead = ids.stream()
-                .limit(Math.max(0, ids.indexOf(StepId.SETTINGS_NOTED.id())))
-                .filter(planned::contains)
-                .toList();
+        var ahead = plannedBefore(joining, recipe);
         int at = ahead.size();
         while (at > 0 && yieldsToJoins(ahead.get(at - 1), ahead.subList(0, at))) {
             at--;
         }
         if (at < ahead.size()
                 && planned.stream().skip(planned.indexOf(ahead.get(at))).anyMatch(Trait.JOINS::isOf)) {
-            plan.requests()
-                    .moved()
-                    .add(new Agenda.Move(StepId.SETTINGS_NOTED.id(), StepId.KUBEADM_JOIN.id(), ahead.get(at)));
+            plan.requests().moved().add(Agenda.Move.of(joining, ahead.get(at)));
         }
     }
 
@@ -162,10 +171,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
         var members = fleet.cluster().etcdMembers();
         var away = Repairs.away(members, fleet);
         boolean betterLater = restart.alive() < restart.voters() || (restart.voters() == 2 && members.size() > 2);
-        // The other steps wait for every member, also if the quorum could do without.
-        boolean needsAll = restart.stopsApi()
-                || Stream.of(Drains.KUBELET, Drains.CONTAINERD, Drains.RUNTIME, Drains.KUBELET_STATE)
-                        .noneMatch(drain -> drain.id().equals(restart.step()));
+        boolean needsAll = restart.stopsApi() || !Trait.NEEDS_ONLY_QUORUM.isOf(restart.step());
         if (!away.isEmpty() && needsAll) {
             plan.postpone(
                     restart.step(),
@@ -176,16 +182,11 @@ record RepairFirst(Draft plan, Fleet fleet) {
             if (restart.step().equals(StepId.UPGRADE_CONTROL_PLANE.id())
                     && StepId.KUBEADM_JOIN_STACKED.isAmong(plan.steps())) {
                 joinBeforeUpgrade();
-            } else if (Stream.of(
-                            StepId.KUBEADM_JOIN_STACKED,
-                            StepId.STACKED_DEAD_MEMBERS,
-                            StepId.ETCD_JOINED,
-                            StepId.LEAVING_ETCD)
-                    .anyMatch(step -> step.isAmong(plan.steps()))) {
+            } else if (Trait.CHANGES_MEMBERS.isAmong(plan.steps())) {
                 plan.postpone(
                         restart.step(),
                         "a restart of an etcd member would stop the API until this plan has changed the members of etcd, so the restart is left to the next plan",
-                        "then apply " + Remedy.NEW_PLAN.in(fleet));
+                        Help.of("then apply ", Remedy.NEW_PLAN));
             }
         }
     }
@@ -195,16 +196,13 @@ record RepairFirst(Draft plan, Fleet fleet) {
         var upgrade = StepId.UPGRADE_CONTROL_PLANE.id();
         storedVersion().ifPresent(stored -> {
             if (stored.equals(fleet.cluster().kubernetes())) {
-                plan.requests()
-                        .moved()
-                        .add(new Agenda.Move(StepId.SETTINGS_NOTED.id(), StepId.KUBEADM_KUBECTL_USERS.id(), upgrade));
+                plan.requests().moved().add(Agenda.Move.of(ids(plan.recipe(), Trait.ADDS_MASTERS::isOf), upgrade));
             } else if (!Pending.hasBegun(fleet) && VersionSkew.running(fleet).equals(Optional.of(stored))) {
                 plan.postpone(
                         upgrade,
                         "the upgrade would stop the API while etcd has only two members. Until the upgrade, a master can join only with Kubernetes "
                                 + stored,
-                        "apply the definition with " + Remedy.SET_VERSION.in(fleet, stored)
-                                + " first, and upgrade afterwards");
+                        Help.of("apply the definition with ", Remedy.SET_VERSION.of(stored), " first, and upgrade afterwards", Remedy.APPLY.as("")));
             }
         });
     }
@@ -216,12 +214,12 @@ record RepairFirst(Draft plan, Fleet fleet) {
                 ? storedVersion()
                         .filter(stored ->
                                 stored.minor() > fleet.cluster().kubernetes().minor())
-                        .map(stored -> Problem.error(
+                        .map(stored -> Reported.error(
+                                fleet,
                                 "kubernetes",
                                 "an upgrade to " + stored + " has begun, so no host can join with "
                                         + fleet.cluster().kubernetes(),
-                                "finish the upgrade with " + Remedy.SET_VERSION.in(fleet, stored)
-                                        + "; or roll it back with " + Remedy.RESTORE.in(fleet)))
+                                Help.of("finish the upgrade with ", Remedy.SET_VERSION.of(stored)).or("or roll it back with ", Remedy.RESTORE)))
                 : Optional.empty();
     }
 

@@ -21,6 +21,7 @@ import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.node.WorkersBehind;
 import io.kha.internal.recipe.removal.RemovedHosts;
 import io.kha.internal.recipe.renewal.RenewalRecipe;
+import io.kha.internal.recipe.restore.LeftWork;
 import io.kha.internal.recipe.runtime.BoundDocker;
 import io.kha.internal.recipe.upgrade.AddonsSpared;
 import io.kha.internal.recipe.upgrade.RemovedApis;
@@ -49,6 +50,7 @@ public final class Reviews {
             new Review(Topic.REPAIR, RepairFirst::review),
             new Review(Topic.ROOT_CAUSE, ErrorCode.HOST_UNFIT, DamagedHosts::review),
             new Review(Topic.REPAIR, FilesFirst::review),
+            new Review(Topic.REPAIR, LeftWork::review),
             new Review(Topic.REPAIR, ErrorCode.DRIFT, AddonsReview::keepChangesByHand),
             new Review(Topic.FILES_OF_FLAGS, ErrorCode.DRIFT, DriftReview::shadowed),
             new Review(Topic.LEFTOVERS, ErrorCode.DRIFT, DriftReview::edited),

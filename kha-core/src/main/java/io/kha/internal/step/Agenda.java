@@ -1,5 +1,6 @@
 package io.kha.internal.step;
 
+import io.kha.Host;
 import io.kha.Problem;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
@@ -9,11 +10,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * How the work of one plan differs from its recipe.
  *
- * @param postponed the ids of the steps that wait for a later plan
+ * @param postponed the ids of the steps that wait for a later plan; see also {@link #on}
  * @param moved the steps that come earlier
  */
 public record Agenda(List<String> postponed, List<Move> moved) {
@@ -21,6 +23,11 @@ public record Agenda(List<String> postponed, List<Move> moved) {
 
     /** The steps from {@code first} to {@code last} come just before the step {@code before}, and end before it begins. */
     public record Move(String first, String last, String before) {
+        /** Moves steps that stand together in their recipe, and users' steps between them. */
+        public static Move of(List<String> steps, String before) {
+            return new Move(steps.get(0), steps.get(steps.size() - 1), before);
+        }
+
         /** Moves a step only on the masters. */
         public static Move ofMasters(String step, String before) {
             return new Move(MastersPart.idOf(step), MastersPart.idOf(step), before);
@@ -65,9 +72,9 @@ public record Agenda(List<String> postponed, List<Move> moved) {
     }
 
     /** What reviews ask for. The steps then decide again, and the reviews see the result. */
-    public record Requests(Map<String, Problem> postponed, List<Move> moved) {
+    public record Requests(Map<String, Problem> postponed, List<Move> moved, Set<String> left) {
         public Requests() {
-            this(new LinkedHashMap<>(), new ArrayList<>());
+            this(new LinkedHashMap<>(), new ArrayList<>(), new HashSet<>());
         }
     }
 
@@ -80,43 +87,21 @@ public record Agenda(List<String> postponed, List<Move> moved) {
         return ordered;
     }
 
-    public static boolean undoesChangesByHand(String step) {
-        return isOneOf(step, StepId.CHART_OBJECTS, StepId.MANIFESTS_OBJECTS);
+    /** The entry of {@link #postponed} for a step that is left out on one host. No other step waits with it. */
+    public static String on(String step, Host host) {
+        return step + "@" + host.name();
     }
 
-    private static boolean isOneOf(String step, StepId... kinds) {
-        return StepId.behind(step).filter(List.of(kinds)::contains).isPresent();
+    public static boolean undoesChangesByHand(String step) {
+        return Declaration.of(step).traits().contains(Trait.REVERTS_EDITS);
     }
 
     /** Whether a step has to wait because an earlier one is postponed. */
     public static boolean follows(String step, String postponed) {
-        if (StepId.behind(postponed).isEmpty()) { // kha does not know what needs a user's step
-            return true;
-        }
-        if (undoesChangesByHand(postponed)) { // the add-on may not get ready as it is
-            var addon = postponed.substring(postponed.indexOf('/') + 1);
-            return step.equals(StepId.CHART_READY.ofAddon(addon)) || step.equals(StepId.MANIFESTS_READY.ofAddon(addon));
-        }
-        if (isOneOf(postponed, StepId.CHART_READY, StepId.MANIFESTS_READY)) {
-            // Later add-ons and users' steps may build on it, and an add-on that waits may still use a former VIP.
-            return StepId.of(step).isEmpty() || isOneOf(step, StepId.SETTINGS_FORMER_VIP);
-        }
-        if (Trait.JOINS.isOf(step)) { // a host joins with the definition's version and endpoint
-            return Trait.SETS_VERSION.isOf(postponed)
-                    || postponed.equals(StepId.SETTINGS_ENDPOINT.id())
-                    || (!step.equals(StepId.KUBEADM_JOIN.id()) && Trait.JOINS.isOf(postponed));
-        }
-        if (step.equals(StepId.LEAVING_NODES.id())) { // a dead host needs no successor for its pods
-            return postponed.equals(StepId.LEAVING_DRAINED.id());
-        }
-        if (Trait.NEEDS_NEW_NODES.isOf(step)) {
-            return Trait.JOINS.isOf(postponed)
-                    || postponed.equals(StepId.BINARIES_NODE.id())
-                    || Trait.NEEDS_NEW_NODES.isOf(postponed);
-        }
-        return !Trait.REPAIRS.isOf(step)
-                && (Trait.MAINTAINS.isOf(step)
-                        || !Trait.MAINTAINS.isOf(postponed)
-                        || Trait.SETS_VERSION.isOf(postponed));
+        return StepId.behind(postponed).isEmpty() // kha does not know what needs a user's step
+                || Declaration.of(step).needed().stream()
+                        .filter(Declaration.of(postponed).given()::contains)
+                        .anyMatch(need ->
+                                need != Need.OWN_OBJECTS || Area.addon(step).equals(Area.addon(postponed)));
     }
 }

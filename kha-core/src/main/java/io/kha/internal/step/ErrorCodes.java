@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The codes of what kha's steps and checks report. Each has a usual one in the resource {@code codes.properties}. */
+/** The codes of what kha's steps and checks report. A step's usual one is in {@link StepId}, a check's in the resource {@code codes.properties}. */
 public final class ErrorCodes {
     private static final Map<String, ErrorCode> USUAL = read();
 
@@ -34,11 +34,13 @@ public final class ErrorCodes {
     private ErrorCodes() {}
 
     public static ErrorCode ofStep(String id) {
-        return StepId.behind(id).map(step -> usual(step.id())).orElse(ErrorCode.CUSTOM);
+        return Declaration.of(id).code();
     }
 
     static ErrorCode usual(String id) {
-        return USUAL.getOrDefault(id, USUAL.getOrDefault(id.split("/", -1)[0], ErrorCode.CUSTOM));
+        return StepId.of(id).isPresent()
+                ? ofStep(id)
+                : USUAL.getOrDefault(id, USUAL.getOrDefault(id.split("/", -1)[0], ErrorCode.CUSTOM));
     }
 
     /** For an HTTP status of the API that is an error; 0 stands for no answer. */

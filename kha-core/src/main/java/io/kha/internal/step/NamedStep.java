@@ -18,7 +18,7 @@ public abstract class NamedStep implements Step {
         this.title = title;
     }
 
-    /** A step of another module that has another form in a restore. */
+    /** A step that has another form in a restore. */
     public interface Restoring {
         Step inRestore();
     }

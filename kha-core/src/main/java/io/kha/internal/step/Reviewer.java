@@ -36,6 +36,12 @@ public interface Reviewer {
             List<PlannedStep> steps,
             Function<PlannedStep, List<Op>> ops,
             Agenda.Requests requests) {
+        /** The warning for work that is due, but that no step of this plan can do. The apply then ends as postponed. */
+        public Problem skipped(String what, Help help) {
+            var warning = Reported.warning(fleet, Outcome.Cancelled.POSTPONED, what, help);
+            return ErrorCodes.give(fleet, ErrorCode.POSTPONED, warning);
+        }
+
         /** Leaves a step to a later plan, as if it had decided {@link io.kha.step.Decision#postponed}. */
         public void postpone(String step, String what, String remedy) {
             requests.postponed().putIfAbsent(step, Problem.warning(Outcome.Cancelled.POSTPONED, what, remedy));

@@ -33,8 +33,6 @@ public enum Trait {
     NEEDS_ONE_AUTHORITY,
     /** kubeadm signs with the first CA of a bundle and trusts only that, so all masters must have the same first one. */
     NEEDS_ONE_SIGNER,
-    /** Plans by what etcd holds now, so a restore leaves it to the next plan. */
-    NEEDS_PRESENT_DATA,
     /** Stops waiting for a step that a user leaves out, as a {@link MaintenanceStep} does. */
     DROPS_WAITS,
     /** Can let nodes that exist take pods which they do not take now. */
@@ -47,12 +45,25 @@ public enum Trait {
     REPAIRS,
     /** Restarts a program for its new certificate. */
     RENEWS,
-    /** Waits for a postponed join, but not for postponed maintenance. */
-    NEEDS_NEW_NODES,
-    /** Waits for every postponed step. If it is postponed itself and sets no version, only its like wait for it. */
-    MAINTAINS,
     /** New hosts may join before it. */
     YIELDS_TO_JOINS,
+    /** Gives the control plane the version and keys with which hosts join, so it moves ahead of drains with the joins. */
+    PREPARES_JOINS,
+    /** Is a part of a master's join, and moves with it. */
+    ADDS_MASTERS,
+    REPLACES_RUNTIME,
+    /** Adds or removes members of etcd. */
+    CHANGES_MEMBERS,
+    /** Can restart a member of etcd while another is away. Other restarts wait for every member. */
+    NEEDS_ONLY_QUORUM,
+    /** Decides by the nodes as they are before the plan, or does not wait for the repair of their files. */
+    NEEDS_NODE_FILES,
+    /** Says where packages and images come from. */
+    SETS_SOURCES,
+    /** Reverts manual changes to an add-on's objects. */
+    REVERTS_EDITS,
+    /** Can create an add-on's objects. */
+    CREATES_OBJECTS,
     /** Static pods keep running. The step declares their restart only to keep a quorum in case it fails. */
     KEEPS_STATIC_PODS,
     DRAINS_FOR_RESET,

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Rotation;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
+import io.kha.internal.util.Matches;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -60,8 +63,8 @@ class StepIdsTest {
         sources().forEach((file, text) -> GUESS.matcher(text)
                 .results()
                 .forEach(guess -> found.add(file.getFileName().toString())));
-        // A plan's summary groups ids by their first part, and the id of a release's file is no step's.
-        assertEquals(Set.of("WorkText.java", "ReleaseFile.java"), found, "give the step a Trait");
+        // The id of a release's file is no step's.
+        assertEquals(Set.of("ReleaseFile.java"), found, "give the step a Trait");
     }
 
     @Test
@@ -69,6 +72,41 @@ class StepIdsTest {
         StandardRecipe.placements(null).stream()
                 .map(placement -> placement.step().id())
                 .forEach(id -> assertTrue(StepId.of(id).isPresent(), id));
+    }
+
+    @Test
+    void noSecondListDeclaresSteps() throws IOException {
+        var list = Pattern.compile("(Set|List|Map)<StepId\\b|(StepId\\.[A-Z_]+,\\s*){3}");
+        var cases = Pattern.compile("case ([A-Z]+_[A-Z_]+)");
+        var standard = StandardRecipe.placements(null).stream()
+                .map(it -> StepId.of(it.step().id()).orElseThrow().name())
+                .toList();
+        var found = new TreeSet<String>();
+        sources().forEach((file, text) -> {
+            if (list.matcher(text).find()
+                    || (text.contains("StepId") && Matches.of(cases, text).anyMatch(standard::contains))) {
+                found.add(file.getFileName().toString());
+            }
+        });
+        var codes = Files.readString(Path.of("src/main/resources/io/kha/internal/step/codes.properties"));
+        Stream.of(codes.split("\\s+")).filter(id -> StepId.of(id).isPresent()).forEach(found::add);
+        assertEquals(Set.of(), found, "declare it in StepId");
+    }
+
+    /** A move takes everything between its first and its last step. */
+    @Test
+    void stepsThatMoveTogetherStandTogether() {
+        var ids = StandardRecipe.placements(null).stream()
+                .map(it -> it.step().id())
+                .toList();
+        for (var kind : List.<Predicate<String>>of(
+                Trait.PREPARES_JOINS::isOf,
+                Trait.ADDS_MASTERS::isOf,
+                id -> Trait.ADDS_MASTERS.isOf(id) || Trait.JOINS.isOf(id))) {
+            assertEquals(
+                    ids.stream().filter(kind).toList(),
+                    ids.stream().dropWhile(kind.negate()).takeWhile(kind).toList());
+        }
     }
 
     @Test

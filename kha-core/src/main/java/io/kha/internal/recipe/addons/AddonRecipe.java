@@ -108,9 +108,13 @@ public final class AddonRecipe {
         return placements.stream().map(placement -> placement.step().id()).toList();
     }
 
-    /** The series of add-ons for a restore, which has to reach its end whatever ports their pods take. */
-    public static Step inRestore(Step addons) {
-        return addons instanceof StepSeries series ? series.with(AddonRecipe::memberInRestore) : addons;
+    /** A step as a restore has it, which has to reach its end whatever ports the add-ons' pods take. */
+    public static Placement inRestore(Placement p) {
+        if (p.step() instanceof StepSeries series) {
+            var members = series.with(AddonRecipe::memberInRestore);
+            return new Placement(members, p.where(), p.after(), p.rolling(), p.gate());
+        }
+        return p.step() instanceof ChartsRendered || p.step() instanceof ObjectsMoved ? movingInRestore(p) : p;
     }
 
     private static Placement memberInRestore(Placement member) {
@@ -139,11 +143,9 @@ public final class AddonRecipe {
     }
 
     /** One of the two steps that move objects into charts, for a restore: the backup may have a chart under an earlier name. */
-    public static Placement movingInRestore(Placement p) {
+    private static Placement movingInRestore(Placement p) {
         return new Placement(
-                p.step() instanceof ChartsRendered
-                        ? new ChartsRendered(true)
-                        : p.step() instanceof ObjectsMoved ? new ObjectsMoved(true) : p.step(),
+                p.step() instanceof ChartsRendered ? new ChartsRendered(true) : new ObjectsMoved(true),
                 Where.when(
                         cluster -> !Charts.of(cluster).isEmpty(),
                         cluster -> List.copyOf(p.where().apply(cluster))),

@@ -1,33 +1,41 @@
 package io.kha.internal.recipe.drift;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.certificates.KubeadmRenewed;
+import io.kha.internal.recipe.certificates.KubeletExpired;
+import io.kha.internal.recipe.certificates.NodeBack;
+import io.kha.internal.recipe.certificates.ServingCertificateRead;
 import io.kha.internal.recipe.certificates.Unrepaired;
 import io.kha.internal.recipe.node.NodeFilesWhole;
+import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Seen;
+import io.kha.step.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Keeps work that needs running nodes from being planned on nodes that have lost their files. */
 public final class FilesFirst {
-    /** These decide by the nodes as they are before the plan, or do not wait for their repair. */
-    private static final List<StepId> LATER = List.of(StepId.STACKED_FLAGS, StepId.SETTINGS_KUBELET_CERTIFICATE);
-
     private static final Unrepaired LOST =
             (host, fleet) -> Known.asked(() -> lost(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()))
                     .orElse(List.of());
@@ -54,7 +62,7 @@ public final class FilesFirst {
         return !whole.contains(path) && !whole.contains(Notes.BEFORE_KUBEADM + path);
     }
 
-    /** A renewal goes around such nodes, as long as most masters can serve. */
+    /** A renewal goes around such nodes, as long as most masters can serve. What is due there is postponed. */
     public static List<Problem> ofRenewal(Reviewer.Draft plan) {
         var fleet = plan.fleet();
         var masters = fleet.cluster().masters();
@@ -63,14 +71,35 @@ public final class FilesFirst {
                 .toList();
         boolean serves = 2 * stopped.stream().filter(masters::contains).count() < masters.size();
         return stopped.stream()
-                .map(host -> new Problem(
-                        serves ? Problem.Severity.WARNING : Problem.Severity.ERROR,
-                        host.name(),
-                        host.name() + " lacks " + Lists.few(FOR_RENEWAL.files(host, fleet))
-                                + ", so the renewal of its certificates cannot be completed",
-                        "apply " + Remedy.NEW_PLAN.in(fleet)
-                                + ", which writes lost files and renews certificates, even expired ones"))
+                .map(host -> {
+                    var what = host.name() + " lacks " + Lists.few(FOR_RENEWAL.files(host, fleet))
+                            + ", so the renewal of its certificates cannot be completed";
+                    var help = Help.of(
+                            "apply ",
+                            Remedy.NEW_PLAN,
+                            ", which writes lost files and renews certificates, even expired ones");
+                    return serves && isRenewalDue(host, plan)
+                            ? plan.skipped(what, help)
+                            : problem(!serves, host, what, help, fleet);
+                })
                 .toList();
+    }
+
+    private static Problem problem(boolean refuses, Host host, String what, Help help, Fleet fleet) {
+        return refuses
+                ? Reported.error(fleet, host.name(), what, help)
+                : Reported.warning(fleet, host.name(), what, help);
+    }
+
+    /** Asks the steps as if the node had its files. A certificate that this plan issues is not read without a restart either. */
+    private static boolean isRenewalDue(Host host, Reviewer.Draft plan) {
+        var fleet = plan.fleet();
+        return plan.steps().stream()
+                        .anyMatch(step ->
+                                StepId.RENEW_CERTIFICATES.is(step) && step.host().equals(host.name()))
+                || Stream.<Step>of(new KubeadmRenewed(), new KubeletExpired(), new NodeBack(), new ServingCertificateRead())
+                        .anyMatch(step -> !Known.orElse(
+                                () -> step.decide(fleet.seen(host), fleet) instanceof Decision.Satisfied, false));
     }
 
     public static List<Problem> review(Reviewer.Draft plan) {
@@ -86,28 +115,28 @@ public final class FilesFirst {
             if (lost.isEmpty()) {
                 continue;
             }
-            var severity = fleet.cluster().masters().contains(host) ? Problem.Severity.ERROR : Problem.Severity.WARNING;
+            boolean master = fleet.cluster().masters().contains(host);
             var what = host.name() + " lacks " + Lists.few(lost);
             if (Lists.only(FilesRewritten.class, steps).isEmpty()) {
-                problems.add(new Problem(
-                        severity,
-                        host.name(),
+                problems.add(problem(
+                        master,
+                        host,
                         what,
-                        "first apply " + Remedy.NEW_PLAN.in(fleet) + ", which writes lost files"));
+                        Help.of("first apply ", Remedy.NEW_PLAN, ", which writes lost files"), fleet));
                 continue;
             }
             var stopsApi = Stream.of(Apiservers.MANIFEST.path(), NodeFile.CONFIG, Roles.KUBELET.path())
                     .anyMatch(lost::contains);
             if (stopsApi && Known.orElse(() -> Pending.upgrade(fleet) && !Pending.hasBegun(fleet), false)) {
-                problems.add(new Problem(
-                        severity,
-                        host.name(),
+                problems.add(problem(
+                        master,
+                        host,
                         "the node lacks " + Lists.few(lost),
-                        "first apply the definition with the version that is running, which recreates lost files"));
+                        Help.of(VersionSkew.running(fleet).map(Remedy.SET_VERSION::of).orElse(Help.NONE), Remedy.APPLY).as("first apply the definition with the version that is running, which recreates lost files"), fleet));
             }
             var kubeconfig = lost.contains(Roles.KUBELET.path());
             plan.steps().stream()
-                    .filter(step -> LATER.stream().anyMatch(id -> id.is(step))
+                    .filter(step -> Trait.NEEDS_NODE_FILES.isOf(step.id())
                             || (kubeconfig
                                     && (StepId.DRAINS_PACED.is(step)
                                             || !HostScript.subjects(
@@ -116,7 +145,7 @@ public final class FilesFirst {
                     .forEach(step -> plan.postpone(
                             step.id(),
                             what + ", which this plan writes first",
-                            "then apply " + Remedy.NEW_PLAN.in(fleet)));
+                            Help.of("then apply ", Remedy.NEW_PLAN)));
         }
         return problems;
     }

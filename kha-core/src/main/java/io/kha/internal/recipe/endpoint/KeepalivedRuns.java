@@ -20,6 +20,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -32,7 +33,7 @@ import java.util.Optional;
  * Runs keepalived on every master, so that the VIP is on a master whose load balancer answers. After a restart, waits until this master
  * can take the VIP again before the next one restarts. Otherwise no master could have the VIP for some seconds.
  */
-public final class KeepalivedRuns extends NamedStep {
+public final class KeepalivedRuns extends NamedStep implements NamedStep.Restoring {
     private static final String UNIT = Keepalived.UNIT;
     private static final PackageUnit PACKAGES = new PackageUnit("keepalived.service");
 
@@ -266,7 +267,9 @@ public final class KeepalivedRuns extends NamedStep {
         return new KeepalivedRuns(true);
     }
 
-    public static KeepalivedRuns withoutFormerPeers() {
+    /** A restore keeps no former peers. */
+    @Override
+    public Step inRestore() {
         return new KeepalivedRuns(false);
     }
 }

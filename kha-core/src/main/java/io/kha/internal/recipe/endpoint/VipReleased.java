@@ -2,6 +2,7 @@ package io.kha.internal.recipe.endpoint;
 
 import io.kha.Cni;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -30,10 +31,13 @@ public final class VipReleased extends NamedStep implements MaintenanceStep {
         var cluster = fleet.cluster();
         // While any host is absent, no step restarts or awaits the pods of a network that may use the endpoint.
         var needed = cluster.network().kind() == Cni.Kind.NONE ? cluster.hosts() : Where.nodes(cluster);
-        return !former.isEmpty()
-                        && needed.stream().allMatch(fleet::answers)
-                        && new KeepalivedRuns(true).decide(seen, fleet, Map.of()) instanceof Decision.Change change
+        if (former.isEmpty()
+                || !(new KeepalivedRuns(true).decide(seen, fleet, Map.of()) instanceof Decision.Change change)) {
+            return Decision.satisfied();
+        }
+        var away = Repairs.away(needed, fleet);
+        return away.isEmpty()
                 ? Decision.change("keepalived has " + String.join(", ", former.values()), change.ops())
-                : Decision.satisfied();
+                : Repairs.postponement("the release of the former VIP needs all hosts", away, fleet);
     }
 }

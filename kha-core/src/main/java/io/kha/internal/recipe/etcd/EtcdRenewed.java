@@ -27,7 +27,7 @@ import java.util.Optional;
  * and is used when members reconnect.
  */
 public final class EtcdRenewed extends NamedStep {
-    /** While a member does not answer, the certificates of others are renewed only this late. */
+    /** While a member does not answer, the renewal of the others is postponed. This late, the plan is refused instead. */
     private static final Duration URGENT = Duration.ofDays(7);
 
     public EtcdRenewed() {
@@ -48,10 +48,18 @@ public final class EtcdRenewed extends NamedStep {
         var ops = new ArrayList<Op>();
         var absent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
         var due = fleet.cluster().pki().renewBefore();
-        var before = absent.isEmpty() || due.compareTo(URGENT) < 0 ? due : URGENT;
-        var reason = LeafFiles.renewal(EtcdCertificates.leaves(seen.host()), seen, fleet, before, ops);
+        var leaves = EtcdCertificates.leaves(seen.host());
+        var reason = LeafFiles.renewal(leaves, seen, fleet, due, ops);
         if (ops.isEmpty() || !member.serves(seen)) {
             return Decision.satisfied(); // for a member that is not healthy, pki/etcd-members renews them
+        }
+        if (!absent.isEmpty()) {
+            var urgent = new ArrayList<Op>();
+            LeafFiles.renewal(leaves, seen, fleet, URGENT, urgent);
+            if (urgent.isEmpty()) {
+                return Repairs.postponement(
+                        "the renewal of etcd's certificates needs all members", absent, fleet);
+            }
         }
         var refusal = CaFiles.ETCD
                 .silentOwner(fleet)

@@ -5,9 +5,11 @@ import static io.kha.internal.util.JsonTrees.JSON;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.core.type.TypeReference;
+import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.internal.definition.Edits;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
@@ -197,6 +199,21 @@ public record History(List<Entry> entries) {
     /** The newest apply that has ended. */
     public Optional<Entry> applied() {
         return entries.stream().filter(Entry::ended).findFirst();
+    }
+
+    /** The edits since the last ordinary apply, which a restore may have left out. It always follows those of hosts and the version. */
+    public List<Highlight> pendingEdits(Fleet fleet) {
+        return entries.stream()
+                .filter(entry -> entry.ended() && !isRestore(entry))
+                .limit(1)
+                .flatMap(last -> Edits.between(last.form(), NormalForm.of(fleet.cluster(), fleet.inventory())).stream())
+                .filter(edit -> !edit.subject()
+                        .matches("(kubernetes|masters|workers|leaving|outForRepair|etcd\\.members)(\\..*)?"))
+                .toList();
+    }
+
+    public static boolean isRestore(Entry entry) {
+        return List.of("restore", "undo-restore").contains(entry.operation());
     }
 
     /** With a newer entry, and without the oldest ones that it leaves no room for. The last that has ended always stays. */

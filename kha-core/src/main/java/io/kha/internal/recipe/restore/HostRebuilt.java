@@ -24,12 +24,14 @@ import io.kha.internal.recipe.state.RebuildFiles;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeletState;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -111,10 +113,11 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
         if (running.size() == 1
                 && running.get(0).startsWith("1." + cluster.kubernetes().minor() + ".")
                 && wiped.stream().map(it -> misfits.reason(it, running.get(0))).anyMatch(Optional::isEmpty)) {
-            all.add(Problem.warning(
+            all.add(Reported.warning(
+                    fleet,
                     "restore",
                     "masters are wiped only because their Kubernetes patch version differs from the backup's, although their version could use the backup's data",
-                    "to keep them, restore with " + Remedy.SET_VERSION.in(cluster, running.get(0))));
+                    Help.of("to keep them, restore with ", Remedy.SET_VERSION.of(running.get(0)), Remedy.RETRY.as(""))));
         }
         KubeletState.otherRoot(cluster)
                 .filter(any -> wiped.stream().anyMatch(host -> Roles.isNode(fleet.seen(host))))
@@ -133,12 +136,12 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
             fleet.answering(Lists.concat(cluster.etcdMembers(), wiped)).stream()
                     .filter(host -> fleet.seen(host).file(Notes.ETCD_FORMED).exists())
                     .limit(1)
-                    .forEach(host -> all.add(Problem.warning(
+                    .forEach(host -> all.add(Reported.warning(
+                            fleet,
                             "restore",
                             "this plan keeps no snapshot of the present data, because etcd has no quorum and no master can replay its newest WAL. kha cannot restore from the files that it moves to "
                                     + Notes.REBUILT,
-                            "if you may need that data and have no copy, first save it by "
-                                    + Remedy.BACKUP_FROM.in(cluster, host))));
+                            Help.of("if you may need that data and have no copy, first save it by ", Remedy.BACKUP_FROM.of(host)))));
         }
         var rejoined = FormerCluster.nodes(fleet).stream()
                 .filter(host -> !wiped.contains(host)

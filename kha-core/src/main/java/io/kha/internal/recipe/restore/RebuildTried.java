@@ -15,6 +15,7 @@ import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -23,24 +24,13 @@ import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Gets what a host will need after its wipe, while a failure still leaves the cluster as it runs. Like an upgrade it replaces kubeadm first,
  * which alone knows the names of its images.
  */
 final class RebuildTried extends FixedReadsStep implements MaintenanceStep, Reviewer {
-    /** The steps that say where packages and images come from. They follow the wipe, and may be what makes a download work. */
-    private static final Set<StepId> SOURCES = EnumSet.of(
-            StepId.HOST_FILES,
-            StepId.HOST_PROXY,
-            StepId.HOST_REPOSITORIES,
-            StepId.IMAGES_MIRRORS,
-            StepId.IMAGES_MIRRORS_USED,
-            StepId.RUNTIME_ACCESS_CHANGED);
-
     private final Restore restore;
     private final Recipe recipe;
 
@@ -57,13 +47,14 @@ final class RebuildTried extends FixedReadsStep implements MaintenanceStep, Revi
                 && misfits.reason(seen.host()).isPresent();
     }
 
+    /** Changes of sources follow the wipe, and may be what makes a download work. */
     private boolean canFetch(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         boolean runs = !Where.runtimes(cluster).contains(seen.host())
                 || (seen.unit(cluster.runtime().unit()).isActive() && !Pending.moveToContainerd(seen, cluster));
         return runs
                 && recipe.placements().stream()
-                        .filter(it -> StepId.of(it.step().id()).stream().anyMatch(SOURCES::contains))
+                        .filter(it -> Trait.SETS_SOURCES.isOf(it.step().id()))
                         .filter(it -> it.where().apply(cluster).contains(seen.host()))
                         .allMatch(it -> it.step().decide(seen, fleet) instanceof Decision.Satisfied);
     }

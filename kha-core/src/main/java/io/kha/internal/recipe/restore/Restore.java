@@ -12,11 +12,13 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.History;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
@@ -53,22 +55,42 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
     /** The names of the backup's nodes that the definition no longer lists. */
     public List<String> droppedNodes(Cluster cluster) {
         var defined = Where.withLeaving(cluster).stream().map(Host::name).toList();
-        return backup.stream()
-                .flatMap(it -> it.contents().definedNodes().stream())
+        return ownNodes().stream()
                 .filter(name -> !defined.contains(name))
                 .toList();
     }
 
+    /** The backup's nodes that were kha's. Lost masters may have been deleted from the definition before a survivor's backup was made. */
+    List<String> ownNodes() {
+        var masters = history().flatMap(History::applied).stream()
+                .flatMap(last -> YamlTrees.ifReadable(last.form().yaml()).stream())
+                .flatMap(definition -> Lists.stream(definition.path("masters")))
+                .map(host -> host.has("name")
+                        ? host.path("name").asText()
+                        : Host.of(host.path("address").asText(host.asText())).name())
+                .toList();
+        return backup.stream()
+                .map(Unpacked::contents)
+                .flatMap(it -> Stream.concat(
+                        it.definedNodes().stream(), masters.stream().filter(it.nodes()::contains)))
+                .distinct()
+                .toList();
+    }
+
     /** How to go on without a lost host. The data from before a restore still lists its member, and needs a quorum. */
-    public String without(Host host, Cluster cluster, boolean quorum) {
-        var forget = Remedy.FORGET.in(cluster, "it") + " or put a clean host in its place";
+    public Help without(Host host, List<Host> lostMembers, Cluster cluster, boolean quorum) {
+        var forget = Help.of(Remedy.FORGET.of("it").on(host), " or put a clean host in its place");
         if (kind() == Kind.RESTORE || !cluster.etcdMembers().contains(host)) {
             return forget;
         }
         return quorum
-                ? "move it to " + Remedy.LEAVING.in(cluster)
-                : forget + ", then " + Remedy.RESTORE.applied(cluster)
-                        + ", as too few members are left to undo the restore";
+                ? Help.of("move it to ", Remedy.LEAVING.on(host))
+                : Help.of(Remedy.FORGET.of(lostMembers), " or put clean hosts in their place")
+                        .and(", then ", Remedy.RESTORE.run(), ", as too few members are left to undo the restore");
+    }
+
+    static Help noteRemoved(List<Host> members) {
+        return Help.command(members, "rm " + NOTE.path()).as("remove " + NOTE.path());
     }
 
     /** The restore that a recipe carries out. */

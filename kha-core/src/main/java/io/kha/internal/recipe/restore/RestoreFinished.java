@@ -7,11 +7,13 @@ import io.kha.Problem;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
 import io.kha.step.Check;
@@ -42,7 +44,7 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
     @Override
     public List<Finding> findings(Fleet fleet) {
         return Symptom.findings(problem(fleet).stream()
-                .map(found -> new Finding(Finding.Severity.ERROR, id(), "", found.what(), found.remedy()))
+                .map(found -> Reported.finding(fleet, Finding.Severity.ERROR, id(), "", found.what(), Reported.help(fleet, found)))
                 .map(finding -> new Symptom(finding).root(Rank.OPERATION))
                 .toList());
     }
@@ -61,44 +63,42 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
         var progress = new RestoreProgress(fleet);
         var kind = progress.latest().map(Restore.Kind::of).orElse(Restore.Kind.RESTORE);
         if (progress.committed().isPresent()) {
-            return Optional.of(Problem.error(
+            return Optional.of(Reported.error(
+                    fleet,
                     "etcd",
                     "a restore has put all of etcd's data in place, but has not finished",
-                    "apply " + Remedy.NEW_PLAN.in(fleet) + ", which finishes the work"
-                            + (kind == Restore.Kind.RESTORE
-                                    ? "; or roll back to the data from before the restore by "
-                                            + Remedy.UNDO_RESTORE.in(fleet)
-                                    : "")));
+                    Help.of("apply ", Remedy.NEW_PLAN, ", which finishes the work").or(Help.of("or roll back to the data from before the restore by ", Remedy.UNDO_RESTORE).when(kind == Restore.Kind.RESTORE))));
         }
         if (progress.members().stream()
                 .noneMatch(seen -> seen.get(RestoreProgress.BEGUN).exists())) {
             return Optional.empty();
         }
         if (kind != Restore.Kind.RESTORE) {
-            return Optional.of(Problem.error(
+            return Optional.of(Reported.error(
+                    fleet,
                     "etcd",
                     "the undo of a restore was started and has not finished",
-                    Remedy.UNDO_RESTORE.applied(fleet.cluster()) + " again"));
+                    Help.of(Remedy.UNDO_RESTORE.run(), " again")));
         }
         long having = progress.members().stream()
                 .filter(seen -> seen.file(Notes.ETCD_FORMED).exists())
                 .count();
         if (2 * having <= progress.members().size()
                 || Known.orElse(() -> ControlPlane.existing(fleet).isEmpty(), false)) {
-            return Optional.of(Problem.error(
+            return Optional.of(Reported.error(
+                    fleet,
                     "etcd",
                     "a restore was started and has not finished",
-                    "to continue, " + Remedy.RESTORE.applied(fleet.cluster()) + " again"));
+                    Help.of("to continue, ", Remedy.RESTORE.run(), " again")));
         }
         var swapped = progress.members().stream()
                 .anyMatch(seen -> RestoreProgress.reached(progress.latest().orElse(""), Restore.Stage.SWAPPED, seen));
-        return Optional.of(Problem.error(
+        return Optional.of(Reported.error(
+                fleet,
                 "etcd",
                 "a restore was started and has not finished",
-                "to continue, " + Remedy.RESTORE.applied(fleet.cluster()) + " again; "
-                        + (swapped
+                Help.of("to continue, ", Remedy.RESTORE.run(), " again").or(swapped
                                 ? "to roll back to the data from before the restore"
-                                : "to abandon the restore and keep the cluster's current data")
-                        + ", " + Remedy.UNDO_RESTORE.applied(fleet.cluster())));
+                                : "to abandon the restore and keep the cluster's current data", ", ", Remedy.UNDO_RESTORE.run())));
     }
 }

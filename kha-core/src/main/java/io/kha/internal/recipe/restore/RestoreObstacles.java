@@ -10,6 +10,7 @@ import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
@@ -46,7 +47,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                             + only,
                     "keep one of them among the masters, or switch them off");
         }
-        return reasons.refusal("backup", "the backup cannot be restored");
+        return reasons.refusal(fleet, "backup", "the backup cannot be restored");
     }
 
     private void missing(RestoreReasons reasons) {
@@ -56,7 +57,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         if (!keys.isEmpty()) {
             reasons.add(
                     "the backup's Secrets need encryption keys that the definition lacks: " + String.join(", ", keys),
-                    "add the keys that the cluster had on " + contents.taken() + " to encryptionKeys");
+                    Help.of("add the keys that the cluster had on ", contents.taken(), " to encryptionKeys", Remedy.GIVE_KEYS.as("")));
         }
         var lacking = BackupContents.paths(cluster).stream()
                 .filter(path -> !contents.keys().containsKey(path))
@@ -74,7 +75,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
             reasons.add(
                     "the backup has files that are neither in " + RestoredKeys.FOLDER + " nor named by the definition: "
                             + String.join(", ", elsewhere),
-                    "define the apiserver's flags and extraVolumes that the cluster had");
+                    Help.of("define the apiserver's flags and extraVolumes that the cluster had", Remedy.EXTRA_VOLUMES.as("")));
         }
     }
 
@@ -109,8 +110,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         if (!differences.isEmpty()) {
             reasons.add(
                     "the definition differs from the backup's cluster: " + String.join(", ", differences.values()),
-                    Remedy.AS_IN_BACKUP.in(cluster)
-                            + (fits ? "" : ", with " + Remedy.SET_VERSION.in(cluster, advised)));
+                    Help.of(Remedy.AS_IN_BACKUP, Help.of(", with ", Remedy.SET_VERSION.of(advised)).when(!fits)));
         }
         fleet.answering(cluster.etcdMembers()).stream()
                 .flatMap(member -> EtcdVersions.wanted(fleet.seen(member), fleet).stream())
@@ -121,7 +121,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                         .ifPresent(needed -> reasons.add(
                                 "the backup has data of etcd " + needed + ", which etcd 3." + etcd.getMinor()
                                         + " cannot use",
-                                "define an external etcd " + needed + " or later")));
+                                Help.of("define an external etcd ", needed, " or later", Remedy.DEFINE_EXTERNAL.as("")))));
         for (var ca : CaFiles.values()) {
             var own = restore.contents().keys().get(ca.certificate());
             if (own != null
@@ -131,7 +131,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                             .isPresent()) {
                 reasons.add(
                         "the definition gives another CA than the backup's " + ca.certificate(),
-                        "set the backup's CAs in the definition, or set none");
+                        Help.of("set the backup's CAs in the definition, or set none", Remedy.CLUSTER_CA.as("")));
             }
         }
     }

@@ -5,6 +5,9 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.restore.Restore.Stage;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -144,11 +147,11 @@ public record RestoreProgress(Fleet fleet) {
         var hosts = withoutDisk();
         return hosts.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Decision.refused(
+                : Optional.of(Reported.refused(
+                        fleet,
                         "etcd",
                         "a restore has put data into " + fleet.cluster().etcd().dataDir() + " on " + hosts
                                 + ", but the directory is empty now",
-                        "mount etcd's disk there, and plan again; if the disk is lost for good, remove "
-                                + Restore.NOTE.path() + " on these hosts first"));
+                        Help.of(Help.manual("mount etcd's disk there, and "), Remedy.RETRY).or("if the disk is lost for good, ", Restore.noteRemoved(hosts), " on these hosts first")));
     }
 }

@@ -1,6 +1,9 @@
 package io.kha.internal.recipe.restore;
 
+import io.kha.internal.remedy.Help;
+import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
+import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,16 +13,20 @@ import java.util.Set;
 /** Collects the reasons of one refusal. Advice that wipes hosts is held back until nothing else is in the way. Not thread-safe. */
 final class RestoreReasons {
     private final List<String> reasons = new ArrayList<>();
-    private final Set<String> harmless = new LinkedHashSet<>();
-    private final Set<String> wiping = new LinkedHashSet<>();
+    private final Set<Help> harmless = new LinkedHashSet<>();
+    private final Set<Help> wiping = new LinkedHashSet<>();
 
     void add(String reason, String remedy) {
+        add(reason, Help.manual(remedy));
+    }
+
+    void add(String reason, Help remedy) {
         reasons.add(reason);
         harmless.add(remedy);
     }
 
     /** Adds a reason whose remedy resets hosts. */
-    void addWiping(String reason, String remedy) {
+    void addWiping(String reason, Help remedy) {
         reasons.add(reason);
         wiping.add(remedy);
     }
@@ -28,16 +35,16 @@ final class RestoreReasons {
         return harmless.isEmpty() && !wiping.isEmpty();
     }
 
-    Optional<Decision> refusal(String where, String summary) {
+    Optional<Decision> refusal(Fleet fleet, String where, String summary) {
         if (reasons.isEmpty()) {
             return Optional.empty();
         }
-        var remedy = advisesWiping()
-                ? String.join("; ", wiping)
-                : String.join("; ", harmless)
-                        + (wiping.isEmpty()
-                                ? ""
-                                : ". Do not reset any host yet, because the next plan says how to continue");
-        return Optional.of(Decision.refused(where, summary + ", because " + String.join("; and ", reasons), remedy));
+        // Every reason has to go, so these are no alternatives.
+        var remedy = (advisesWiping() ? wiping : harmless)
+                .stream().reduce((first, next) -> first.and("; ", next)).orElseThrow();
+        if (!advisesWiping() && !wiping.isEmpty()) {
+            remedy = remedy.and(". Do not reset any host yet, because the next plan says how to continue");
+        }
+        return Optional.of(Reported.refused(fleet, where, summary + ", because " + String.join("; and ", reasons), remedy));
     }
 }

@@ -5,6 +5,7 @@ import static io.kha.step.Placement.onApi;
 
 import io.kha.Cluster;
 import io.kha.ErrorCode;
+import io.kha.Host;
 import io.kha.internal.recipe.addons.AddonRecipe;
 import io.kha.internal.recipe.backup.SnapshotBefore;
 import io.kha.internal.recipe.backup.TimerSet;
@@ -12,7 +13,6 @@ import io.kha.internal.recipe.backup.TimerTried;
 import io.kha.internal.recipe.base.Order;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.drift.FilesRewritten;
-import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.etcd.EtcdDataChecked;
 import io.kha.internal.recipe.host.HostClaim;
 import io.kha.internal.recipe.host.HostFilesPlaced;
@@ -21,50 +21,29 @@ import io.kha.internal.recipe.identity.HostIdentity;
 import io.kha.internal.recipe.node.NodesMarked;
 import io.kha.internal.recipe.restore.Restore.Stage;
 import io.kha.internal.recipe.upgrade.PoliciesKept;
-import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Declaration;
+import io.kha.internal.step.InRestore;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
-import io.kha.internal.util.Lists;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.step.Step;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** A recipe with the steps of a restore. The recipe's own steps prepare bare hosts, and start what the restore has stopped. */
 public final class RestoreRecipe {
 
-    /** Maintenance waits for the next plan, so that no drain, gate or upgrade keeps a restore from ending. */
-    private static final Set<StepId> MAINTENANCE = EnumSet.of(
-            StepId.UPGRADE_ADDONS,
-            StepId.UPGRADE_ADDONS_SPARED,
-            StepId.UPGRADE_CONTAINERD,
-            StepId.UPGRADE_CONTROL_PLANE,
-            StepId.UPGRADE_DEAD_NODES,
-            StepId.UPGRADE_HOST,
-            StepId.UPGRADE_IMAGES,
-            StepId.UPGRADE_KUBELET,
-            StepId.UPGRADE_KUBELET_FLAGS,
-            StepId.UPGRADE_RUNTIME,
-            StepId.RUNTIME_DOCKER_PROXY,
-            StepId.STACKED_NEXT_ETCD,
-            StepId.DRAINS_ENDED);
+    private final Restore restore;
+    private final List<Placement> all;
 
-    private RestoreRecipe() {}
-
-    private static Recipe withoutMaintenance(Recipe recipe) {
-        var left = PoliciesKept.in(recipe);
-        for (var placement : recipe.placements()) {
-            var step = placement.step();
-            if (step instanceof MaintenanceStep
-                    && StepId.of(step.id()).filter(MAINTENANCE::contains).isPresent()) {
-                left = left.without(step.id());
-            }
-        }
-        return left;
+    private RestoreRecipe(Recipe recipe, Restore restore) {
+        this.restore = restore;
+        this.all = new ArrayList<>(recipe.placements());
     }
 
     public static Recipe of(Recipe recipe, Restore restore) {
@@ -82,135 +61,141 @@ public final class RestoreRecipe {
             throw ErrorCode.INVALID_RECIPE.exception(
                     "a restore needs a recipe with the standard steps " + String.join(", ", needed));
         }
-        var all = new ArrayList<Placement>();
-        var barrier = new String[0];
-        for (var placement : withoutMaintenance(recipe).placements()) {
-            for (var each : StepId.of(placement.step().id())
-                    .map(id -> instead(id, placement, recipe, restore))
-                    .orElse(List.of(placement))) {
-                all.add(each.after(barrier));
-            }
-            // After the checks and the snapshot, and before any step that treats nodes and bare hosts differently.
-            if (restore.rebuilds() && placement.step().id().equals(StepId.HOST_IDENTITY.id())) {
-                all.add(afterAll(all, on(Where::withLeaving, new RebuildTried(restore, recipe))));
-                all.add(afterAll(all, on(Cluster::etcdMembers, new RebuildBegun(restore))));
-                all.add(afterAll(
-                        all, on(Where::withLeaving, new HostRebuilt(restore)).rolling("")));
-                barrier = new String[] {StepId.RESTORE_REBUILT.id()};
-            }
+        var it = new RestoreRecipe(PoliciesKept.in(recipe), restore);
+        it.adaptSteps();
+        it.replaceData();
+        it.startAgain();
+        it.takeWhatIsNeeded();
+        if (restore.rebuilds()) {
+            it.rebuildHosts(recipe);
         }
         // Last of all: after any failure, the next restore has to go on instead of beginning anew.
-        all.add(afterAll(all, on(Cluster::etcdMembers, new RestoreStage(restore, Stage.DONE))));
-        return Recipe.of(all);
+        it.all.add(afterAll(it.all, it.stage(Cluster::etcdMembers, Stage.DONE)));
+        return Recipe.of(it.all);
+    }
+
+    /** What depends on the hosts is decided by {@link LeftWork}. */
+    private void takeWhatIsNeeded() {
+        for (var step : all.stream().map(Placement::step).toList()) {
+            var taken = Declaration.of(step.id()).restore();
+            if (taken == InRestore.NEVER || (taken == InRestore.AFTER_SWAP && restore.swaps())) {
+                drop(step.id());
+            } else if (taken == InRestore.DATA_UNKNOWN
+                    || (taken == InRestore.WITHOUT_BACKUP && restore.backup().isPresent())) {
+                change(step.id(), RestoreRecipe::nowhere);
+            }
+        }
+    }
+
+    private void drop(String id) {
+        all.replaceAll(p -> new Placement(
+                p.step(),
+                p.where(),
+                p.after().stream().filter(other -> !other.equals(id)).collect(Collectors.toSet()),
+                p.rolling(),
+                p.gate()));
+        var rest = Recipe.of(all).without(id);
+        all.clear();
+        all.addAll(rest.placements());
+    }
+
+    /** The standard steps that work differently in a restore. */
+    private void adaptSteps() {
+        List.<Step>of(
+                        new EtcdDataChecked(restore.swaps()),
+                        new HostClaim(restore.backup().isPresent()),
+                        new HostIdentity(origin()),
+                        new HostFilesPlaced(false),
+                        new FilesRewritten(true),
+                        new NodesMarked(true),
+                        new TimerSet(false),
+                        new TimerTried(false))
+                .forEach(step -> change(step.id(), p -> with(p, step)));
+        all.replaceAll(p -> p.step() instanceof NamedStep.Restoring own ? with(p, own.inRestore()) : p);
+        all.replaceAll(AddonRecipe::inRestore);
+    }
+
+    private ClusterIdentity origin() {
+        return restore.backup().map(backup -> backup.contents().identity()).orElse(ClusterIdentity.NONE);
+    }
+
+    private void replaceData() {
+        var replaces = restore.backup().isPresent() || (restore.kind() == Restore.Kind.UNDO && restore.swaps());
+        var allowed = new RestoreAllowed(origin(), restore.rebuilds());
+        before(StepId.ETCD_DATA, p -> List.of(on(Where.when(cluster -> replaces, Cluster::hosts), allowed)));
+        if (restore.rebuilds()) {
+            var occasion = new BeforeRestore(restore);
+            before(
+                    StepId.SNAPSHOT_UPGRADE,
+                    p -> SnapshotBefore.placements(occasion, p.after().toArray(String[]::new)));
+        }
+        var keys = on(Where.when(cluster -> replaces, Cluster::masters), new RestoredKeys(restore));
+        before(StepId.PKI_SERVICE_ACCOUNTS, p -> List.of(keys), StepId.RESTORE_KEYS.id());
+        before(StepId.ETCD_FORMED, p -> swapping(restore), StepId.RESTORE_COMMITTED.id());
+        before(
+                StepId.ETCD_JOINED,
+                p -> List.of(on(p.where(), new RestoredQuorumAwaited()).after(StepId.ETCD_FORMED.id())),
+                StepId.RESTORE_QUORUM.id());
+    }
+
+    /** Kubelets start once the data is in place, and hosts join once the lost ones are forgotten. */
+    private void startAgain() {
+        var kubelet =
+                all.remove(place(StepId.KUBELET_RUNS)).after(StepId.RESTORE_COMMITTED.id(), StepId.ETCD_HEALTHY.id());
+        // A stacked etcd needs other kubelets for its quorum.
+        var serving = stage(Where.kubeadm(Cluster::masters), Stage.SERVING).after(StepId.KUBELET_RUNS.id());
+        before(StepId.KUBEADM_INIT, p -> List.of(kubelet, serving));
+        change(
+                StepId.STACKED_DEAD_MEMBERS.id(),
+                p -> restore.swaps() && restore.kind() == Restore.Kind.RESTORE
+                        ? nowhere(p) // a newly restored etcd has only members that live
+                        : with(p, new RestoredMembersRemoved(p.step())).after(StepId.RESTORE_SERVING.id()));
+        var undoing = Where.when(cluster -> restore.kind() == Restore.Kind.UNDO, Cluster::masters);
+        before(
+                StepId.KUBEADM_JOIN_STACKED,
+                p -> Order.inTurn(
+                        List.of(StepId.KUBEADM_INIT.id(), StepId.BINARIES_NODE.id()),
+                        List.of(stage(undoing, Stage.RESTARTED), onApi(new RestoredNodesDeleted(restore)))));
+        all.replaceAll(p -> Trait.JOINS.isOf(p.step().id()) ? p.after(StepId.RESTORE_NODES.id()) : p);
+    }
+
+    /** After the checks and the snapshot, and before any step that treats nodes and bare hosts differently. */
+    private void rebuildHosts(Recipe recipe) {
+        int at = place(StepId.HOST_IDENTITY) + 1;
+        all.subList(at, all.size()).replaceAll(p -> p.after(StepId.RESTORE_REBUILT.id()));
+        var first = all.subList(0, at);
+        first.add(afterAll(first, on(Where::withLeaving, new RebuildTried(restore, recipe))));
+        first.add(afterAll(first, on(Cluster::etcdMembers, new RebuildBegun(restore))));
+        first.add(afterAll(first, Order.oneAtATime(Where::withLeaving, new HostRebuilt(restore))));
+    }
+
+    private Placement stage(Function<Cluster, List<Host>> hosts, Stage stage) {
+        return on(hosts, new RestoreStage(restore, stage));
+    }
+
+    private int place(StepId step) {
+        return all.stream().map(p -> p.step().id()).toList().indexOf(step.id());
+    }
+
+    /** Adds steps before a standard one, if the recipe has it, and lets it wait for some of them. */
+    private void before(StepId step, Function<Placement, List<Placement>> added, String... awaited) {
+        int at = place(step);
+        if (at >= 0) {
+            all.addAll(at, added.apply(all.get(at)));
+            change(step.id(), p -> p.after(awaited));
+        }
+    }
+
+    private void change(String step, UnaryOperator<Placement> change) {
+        all.replaceAll(p -> p.step().id().equals(step) ? change.apply(p) : p);
+    }
+
+    private static Placement nowhere(Placement placement) {
+        return on(cluster -> List.of(), placement.step());
     }
 
     private static Placement afterAll(List<Placement> earlier, Placement placement) {
         return placement.after(earlier.stream().map(p -> p.step().id()).toArray(String[]::new));
-    }
-
-    /** What a restore has in the place of a standard step. */
-    private static List<Placement> instead(StepId id, Placement placement, Recipe recipe, Restore restore) {
-        var origin =
-                restore.backup().map(backup -> backup.contents().identity()).orElse(ClusterIdentity.NONE);
-        var replaces = restore.backup().isPresent() || (restore.kind() == Restore.Kind.UNDO && restore.swaps());
-        return switch (id) {
-            case ETCD_WHOLE, KUBELET_REGISTERED, NODES_ROLES, KUBELET_RUNS -> List.of();
-            case CLUSTER_FOUNDING, ETCD_UNDIVIDED, ETCD_QUORUM, SNAPSHOT_UPGRADE_AWAITED ->
-                restore.swaps() ? List.of() : List.of(placement);
-            // The restored etcd has no leaving member, and the next plan drains and resets what is left of these hosts.
-            case MAINTENANCE_ALLOWED,
-                    LEAVING_CHECKED,
-                    LEAVING_DRAINED,
-                    LEAVING_PACED,
-                    LEAVING_NODES,
-                    LEAVING_ETCD,
-                    LEAVING_RESET,
-                    LEAVING_VIP ->
-                List.of(restore.backup().isPresent() ? on(cluster -> List.of(), placement.step()) : placement);
-            case ETCD_DATA ->
-                List.of(
-                        on(
-                                Where.when(cluster -> replaces, Cluster::hosts),
-                                new RestoreAllowed(origin, restore.rebuilds())),
-                        with(placement, new EtcdDataChecked(restore.swaps())));
-            case ADDONS_BEFORE_NODES, ADDONS_INSTALLED ->
-                List.of(with(placement, AddonRecipe.inRestore(placement.step())));
-            case CHARTS_RENDERED, CHARTS_OBJECTS_MOVED -> List.of(AddonRecipe.movingInRestore(placement));
-            case NODES_READY ->
-                List.of(
-                        placement.step() instanceof NamedStep.Restoring own
-                                ? with(placement, own.inRestore())
-                                : placement);
-            case NODE_REWRITTEN -> List.of(with(placement, new FilesRewritten(true)));
-            case HOST_FILES -> List.of(with(placement, new HostFilesPlaced(false)));
-            case TIMER_SET -> List.of(with(placement, new TimerSet(false)));
-            case TIMER_TRIED -> List.of(with(placement, new TimerTried(false)));
-            case HOST_CLAIM ->
-                List.of(with(placement, new HostClaim(restore.backup().isPresent())));
-            case NODES_MARKS -> List.of(with(placement, new NodesMarked(true)));
-            case HOST_IDENTITY -> List.of(with(placement, new HostIdentity(origin)));
-            case SNAPSHOT_UPGRADE ->
-                !restore.swaps()
-                        ? List.of(placement)
-                        : restore.backup().isEmpty()
-                                ? List.of()
-                                : SnapshotBefore.placements(
-                                        new BeforeRestore(restore),
-                                        placement.after().toArray(String[]::new));
-            case PKI_SERVICE_ACCOUNTS ->
-                List.of(
-                        on(Where.when(cluster -> replaces, Cluster::masters), new RestoredKeys(restore)),
-                        placement.after(StepId.RESTORE_KEYS.id()));
-            case ETCD_FORMED -> Lists.with(swapping(restore), placement.after(StepId.RESTORE_COMMITTED.id()));
-            case ETCD_JOINED ->
-                List.of(
-                        on(placement.where(), new RestoredQuorumAwaited()).after(StepId.ETCD_FORMED.id()),
-                        placement.after(StepId.RESTORE_QUORUM.id()));
-            case ENDPOINT_KEEPALIVED ->
-                List.of(
-                        placement.step() instanceof KeepalivedRuns
-                                ? with(placement, KeepalivedRuns.withoutFormerPeers())
-                                : placement);
-            case KUBEADM_INIT ->
-                List.of(
-                        kubelet(recipe).after(StepId.RESTORE_COMMITTED.id(), StepId.ETCD_HEALTHY.id()),
-                        // A stacked etcd needs other kubelets for its quorum.
-                        on(Where.kubeadm(Cluster::masters), new RestoreStage(restore, Stage.SERVING))
-                                .after(StepId.KUBELET_RUNS.id()),
-                        placement);
-            // A newly restored etcd has only members that live.
-            case STACKED_DEAD_MEMBERS ->
-                List.of(
-                        restore.swaps() && restore.kind() == Restore.Kind.RESTORE
-                                ? on(cluster -> List.of(), placement.step())
-                                : with(placement, new RestoredMembersRemoved(placement.step()))
-                                        .after(StepId.RESTORE_SERVING.id()));
-            case KUBEADM_JOIN_STACKED ->
-                List.of(
-                        on(
-                                        Where.when(cluster -> restore.kind() == Restore.Kind.UNDO, Cluster::masters),
-                                        new RestoreStage(restore, Stage.RESTARTED))
-                                .after(StepId.KUBEADM_INIT.id(), StepId.BINARIES_NODE.id()),
-                        onApi(new RestoredNodesDeleted(restore))
-                                .after(
-                                        StepId.KUBEADM_INIT.id(),
-                                        StepId.BINARIES_NODE.id(),
-                                        StepId.RESTORE_RESTARTED.id()),
-                        placement.after(StepId.RESTORE_NODES.id()));
-            case KUBEADM_JOIN_CONTROL_PLANE, KUBEADM_JOIN -> List.of(placement.after(StepId.RESTORE_NODES.id()));
-            default ->
-                List.of(
-                        Trait.NEEDS_PRESENT_DATA.isOf(id.id())
-                                ? on(cluster -> List.of(), placement.step())
-                                : placement);
-        };
-    }
-
-    private static Placement kubelet(Recipe recipe) {
-        return recipe.placements().stream()
-                .filter(p -> p.step().id().equals(StepId.KUBELET_RUNS.id()))
-                .findFirst()
-                .orElseThrow();
     }
 
     private static Placement with(Placement placement, Step step) {

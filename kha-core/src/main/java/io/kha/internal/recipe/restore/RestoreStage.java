@@ -24,6 +24,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeadmDocuments;
@@ -172,7 +173,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
                 if (now.seen(master).get(STOPPING).status() == RunState.Status.RUNNING) {
                     var what = "the restore is still stopping the control plane";
                     return Optional.of(ErrorCodes.refused(
-                            fleet, ErrorCode.HOST_BUSY, master.name(), what, "plan again in a minute"));
+                            fleet, ErrorCode.HOST_BUSY, master.name(), what, Remedy.RETRY.as("plan again in a minute")));
                 }
             }
         }
@@ -188,7 +189,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
                     ErrorCode.STALE_PLAN,
                     "restore",
                     "the plan is out of date: a later restore has begun, this one was undone or has progressed, or a member has lost its data",
-                    "make a new plan. " + Remedy.PLAN.in(fleet) + " shows the state of the restore"));
+                    Help.of("make a new plan. ", Remedy.PLAN, " shows the state of the restore")));
         }
         return disks.or(() -> committed
                         || restore.kind() == Restore.Kind.RESTORE
@@ -202,7 +203,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
     private List<Op> commit(Seen seen) {
         var text = restore.backup()
                 .map(backup -> RestoreProgress.committing(
-                        backup.snapshot().sha256(), backup.contents().definedNodes()))
+                        backup.snapshot().sha256(), restore.ownNodes()))
                 .orElse(RestoreProgress.committing("", List.of()));
         return restore.swaps() || seen.text(RestoreProgress.BEGUN.path()).isEmpty()
                 ? NeededOps.text(seen, RestoreProgress.BEGUN.path(), text)

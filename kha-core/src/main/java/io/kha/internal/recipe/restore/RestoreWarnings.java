@@ -7,10 +7,12 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.RepairWaits;
+import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.time.Instant;
@@ -24,16 +26,13 @@ public final class RestoreWarnings {
 
     /** For a plan of undoRestore that has nothing to do. */
     public static Problem nothingToUndo(Fleet fleet) {
-        return Problem.warning(
+        return Reported.warning(
+                fleet,
                 "restore",
                 new RestoreProgress(fleet).latest().isEmpty()
                         ? "no etcd member has a record of a restore, so there is nothing to undo"
                         : "the last restore has already been undone or abandoned",
-                "to roll back to another point in time, use " + Remedy.RESTORE.in(fleet)
-                        + (new RestoreProgress(fleet).hasFormerAside()
-                                ? "; to undo the restore before that one too, remove " + Restore.NOTE.path()
-                                        + " on all members, and " + Remedy.UNDO_AGAIN.in(fleet)
-                                : ""));
+                Help.of("to roll back to another point in time, use ", Remedy.RESTORE).or(Help.of("to undo the restore before that one too, ", Restore.noteRemoved(fleet.cluster().etcdMembers()), " on all members, and ", Remedy.UNDO_AGAIN).when(new RestoreProgress(fleet).hasFormerAside())));
     }
 
     /** Needs {@link Restore#reads} of the members. */
@@ -41,7 +40,7 @@ public final class RestoreWarnings {
         var progress = new RestoreProgress(fleet);
         var data = fleet.cluster().etcd().dataDir() + "/";
         var all = new ArrayList<Problem>();
-        BiConsumer<String, String> warn = (what, remedy) -> all.add(Problem.warning("restore", what, remedy));
+        BiConsumer<String, Object> warn = (what, remedy) -> all.add(Reported.warning(fleet, "restore", what, Help.of(remedy)));
         if (restore.kind() == Restore.Kind.UNDO) {
             warn.accept(
                     "etcd's revision decreases, so clients that watch the API stop seeing changes. kha restarts the node components and the workloads of kube-system, flannel, Calico and Cilium",
@@ -51,14 +50,12 @@ public final class RestoreWarnings {
             if (restore.kind() == Restore.Kind.RESTORE) {
                 warn.accept(
                         "an earlier restore has put its data in place, so this plan only finishes that restore, and keeps what was written since",
-                        "to restore the same backup again, finish this restore first; if etcd has lost its quorum for good, remove "
-                                + Restore.NOTE.path() + " on all members instead");
+                        Help.of("to restore the same backup again, finish this restore first").or("if etcd has lost its quorum for good, ", Restore.noteRemoved(fleet.cluster().etcdMembers()), " on all members instead"));
             }
             if (!AllAddons.of(fleet.cluster()).isEmpty()) {
                 warn.accept(
                         "this plan leaves the add-ons as they are, so that the restore can finish even if they are broken",
-                        "afterwards apply " + Remedy.NEW_PLAN.in(fleet)
-                                + ", which updates the add-ons to match the definition");
+                        Help.of("afterwards apply ", Remedy.NEW_PLAN, ", which updates the add-ons to match the definition"));
             }
             return all;
         }
@@ -77,8 +74,7 @@ public final class RestoreWarnings {
                 && progress.hasSwapped()) {
             warn.accept(
                     "an earlier restore has not finished, and this plan starts over: the backup or the members differ, or a member has lost its copy of the restored data",
-                    "if the API has accepted writes since then, make a backup first; " + Remedy.UNDO_RESTORE.in(fleet)
-                            + " rolls back to the data from before that restore");
+                    Help.of("if the API has accepted writes since then, make a backup first").or(Remedy.UNDO_RESTORE, " rolls back to the data from before that restore"));
         }
         restore.backup().ifPresent(backup -> ofEtcd(backup, fleet.cluster(), warn));
         var others = RestoredKeys.files(restore, fleet.cluster()).keySet().stream()
@@ -103,11 +99,7 @@ public final class RestoreWarnings {
                                 + (folder.equals(Names.BEFORE_RESTORE)
                                         ? "from before the last restore"
                                         : "that was set aside when an earlier restore was undone"),
-                        "copy the directory elsewhere if you need it and " + Remedy.SNAPSHOTS.in(fleet)
-                                + " has no snapshot of that time"
-                                + (folder.equals(Names.BEFORE_RESTORE)
-                                        ? "; or roll back to that data first, by " + Remedy.UNDO_RESTORE.in(fleet)
-                                        : ""));
+                        Help.of("copy the directory elsewhere if you need it and ", Remedy.SNAPSHOTS.mention(), " has no snapshot of that time").or(Help.of("or roll back to that data first, by ", Remedy.UNDO_RESTORE).when(folder.equals(Names.BEFORE_RESTORE))));
             }
         }
         return all;
@@ -132,7 +124,7 @@ public final class RestoreWarnings {
                 .toList();
     }
 
-    private static void ofEtcd(Restore.Unpacked backup, Cluster cluster, BiConsumer<String, String> warn) {
+    private static void ofEtcd(Restore.Unpacked backup, Cluster cluster, BiConsumer<String, Object> warn) {
         new SavedEtcd(backup.contents())
                 .alarm()
                 .ifPresent(
@@ -146,8 +138,7 @@ public final class RestoreWarnings {
             warn.accept(
                     "the backup's database has " + (backup.bytes() >> 20)
                             + " MiB and fills the definition's quota, so the restored etcd would accept no writes",
-                    "set " + FullEtcd.QUOTA + "=" + 2 * backup.bytes()
-                            + " in etcd's extraArgs; for a stacked etcd that still runs, apply that before the restore");
+                    Help.of("set ", FullEtcd.QUOTA, "=", 2 * backup.bytes(), " in etcd's extraArgs; for a stacked etcd that still runs, apply that before the restore", Help.set("etcd.extraArgs." + FullEtcd.QUOTA, String.valueOf(2 * backup.bytes()))));
         }
     }
 

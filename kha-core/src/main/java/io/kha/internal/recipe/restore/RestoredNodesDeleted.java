@@ -41,9 +41,7 @@ final class RestoredNodesDeleted extends FixedReadsStep {
                 .toList();
         var defined = Where.nodes(fleet.cluster()).stream().map(Host::name).toList();
         // A node that no definition names, as after a join command, may well live.
-        var had = restore.backup()
-                .map(backup -> backup.contents().definedNodes())
-                .orElseGet(() -> new RestoreProgress(fleet).nodes());
+        var had = restore.backup().isPresent() ? restore.ownNodes() : new RestoreProgress(fleet).nodes();
         return Stream.concat(had.stream(), defined.stream())
                 .distinct()
                 .filter(name -> !kept.contains(name))

@@ -5,8 +5,10 @@ import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -37,12 +39,13 @@ final class UndoObstacles {
         // A restore that has stopped nothing may not have come to its note.
         var former = FormerCluster.of(fleet).filter(noted -> undoes || progress.isStopped());
         if (undoes && former.isEmpty()) {
-            return Optional.of(Decision.refused(
+            return Optional.of(Reported.refused(
+                    fleet,
                     "restore",
                     "no member has " + FormerCluster.READ.path()
                             + ", which an earlier version of kha did not write, so kha cannot tell whether the data in "
                             + Names.BEFORE_RESTORE + " matches this cluster",
-                    otherWay(fleet)));
+                    otherWay()));
         }
         var defined = cluster.etcdMembers().stream()
                 .map(host -> EtcdMembership.peer(host, cluster))
@@ -59,20 +62,20 @@ final class UndoObstacles {
         if (!unnamed.isEmpty()) {
             reasons.add(
                     "before the restore, etcd had members that the definition lacks: " + String.join(", ", unnamed),
-                    "add these hosts to the definition, or name dead ones in " + Remedy.LEAVING.in(fleet));
+                    Help.of("add these hosts to the definition, or name dead ones in ", Remedy.LEAVING.on(unnamed.stream().map(url -> url.replaceAll("^\\w+://\\[?|]?:\\d+$", "")).toList())));
         }
         if (having.size() <= peers.size() / 2) {
             reasons.add(
                     (having.isEmpty() ? "no member has" : "only " + having + " of " + peers.size() + " members have")
                             + " the data from before the restore, and etcd needs more than half of its members",
-                    otherWay(fleet));
+                    otherWay());
         }
         if (!undoes) {
             // Wiped masters would start with the backup's version and keys.
             former.filter(any -> Apiservers.existing(fleet).isEmpty())
                     .ifPresent(noted -> changes(noted, fleet, reasons));
             having.forEach(host -> EtcdData.trouble(fleet.seen(host), fleet)
-                    .ifPresent(trouble -> reasons.add("on " + host + " " + trouble.what(), trouble.remedy())));
+                    .ifPresent(trouble -> reasons.add("on " + host + " " + trouble.what(), Reported.help(fleet, trouble))));
         } else {
             changes(former.orElseThrow(), fleet, reasons);
             var later = FormerCluster.nodes(fleet).stream()
@@ -83,18 +86,17 @@ final class UndoObstacles {
             if (!masters.isEmpty() && later.containsAll(masters)) { // without them, no host would have the keys
                 reasons.add(
                         "all masters are new since the restore began, and the data from before the restore does not list them",
-                        otherWay(fleet));
+                        otherWay());
             } else if (!later.isEmpty()) {
                 reasons.addWiping(
                         "these hosts have joined since the restore began, or are masters without the data from before the restore: "
                                 + later,
                         later.stream().anyMatch(cluster.masters()::contains)
-                                ? otherWay(fleet)
-                                : "first reset these hosts with " + Remedy.RESET_HOSTS.in(fleet)
-                                        + "; or switch them off, and take them out of the definition");
+                                ? otherWay()
+                                : Help.of("first reset these hosts with ", Remedy.RESET_HOSTS.on(later)).or(Help.manual("or switch them off, and "), Remedy.FORGET.on(later).as("take them out of the definition")));
             }
         }
-        return reasons.refusal("restore", undoes ? "the restore cannot be undone" : "the restore cannot be abandoned");
+        return reasons.refusal(fleet, "restore", undoes ? "the restore cannot be undone" : "the restore cannot be abandoned");
     }
 
     private static void changes(FormerCluster former, Fleet fleet, RestoreReasons reasons) {
@@ -106,7 +108,7 @@ final class UndoObstacles {
             reasons.add(
                     "the Secrets from before the restore need encryption keys that the definition lacks: "
                             + String.join(", ", missing),
-                    "add the keys that the cluster had before the restore to encryptionKeys");
+                    Help.of("add the keys that the cluster had before the restore to encryptionKeys", Remedy.GIVE_KEYS.as("")));
         }
         var changed = new TreeSet<String>();
         var masters =
@@ -120,19 +122,19 @@ final class UndoObstacles {
             }
         }
         if (!changed.isEmpty()) {
-            reasons.add("these keys have changed since the restore: " + String.join(", ", changed), otherWay(fleet));
+            reasons.add("these keys have changed since the restore: " + String.join(", ", changed), otherWay());
         }
         var version = former.all("kubernetes");
         if (!version.containsAll(FormerCluster.versions(fleet))) {
             reasons.add(
                     "the data from before the restore is for Kubernetes " + String.join("", version)
                             + ", but the masters run " + String.join(" and ", FormerCluster.versions(fleet)),
-                    otherWay(fleet));
+                    otherWay());
         } else if (!version.contains(cluster.kubernetes().toString())) {
             reasons.add(
                     "the data from before the restore is for Kubernetes " + String.join("", version)
                             + ", but the definition has " + cluster.kubernetes(),
-                    "define the former version, and upgrade afterwards");
+                    Help.of("define the former version, and upgrade afterwards", Remedy.SET_VERSION.of(String.join("", version)).as("")));
         }
         if (!former.all("endpoint").contains(cluster.endpoint().hostPort())) {
             reasons.add(
@@ -143,9 +145,7 @@ final class UndoObstacles {
         }
     }
 
-    private static String otherWay(Fleet fleet) {
-        return "continue the restore, or restore another backup or snapshot, with "
-                + Remedy.RESTORE.in(fleet)
-                + ". If etcd had a quorum before the restore, a master kept a snapshot of that time";
+    private static Help otherWay() {
+        return Help.of("continue the restore, or restore another backup or snapshot, with ", Remedy.RESTORE, ". If etcd had a quorum before the restore, a master kept a snapshot of that time");
     }
 }

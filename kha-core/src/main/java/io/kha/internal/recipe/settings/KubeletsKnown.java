@@ -59,6 +59,10 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                                 || ServingCertificate.isUnchecked(master, fleet))) {
             return Decision.satisfied();
         }
+        var all = fleet.cluster().masters();
+        if (2 * fleet.answering(all).size() < all.size()) {
+            return Decision.satisfied(); // the settings are postponed, and these masters may not be able to leave
+        }
         var absent = Where.nodes(fleet.cluster()).stream()
                 .filter(node -> !fleet.answers(node))
                 .map(Host::name)

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.settings;
 
 import io.kha.Host;
+import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Apiservers;
@@ -8,14 +9,17 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.upgrade.DrainingStep;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.step.Agenda;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
@@ -50,8 +54,22 @@ public final class SettingsNoted extends NamedStep implements MaintenanceStep {
                 "settings have changed since the cluster was made",
                 SettingNotes.groups(seen.host(), fleet.cluster()).stream()
                         .flatMap(group -> note(group, seen.host(), fleet).stream()
-                                .flatMap(lines -> SettingNotes.write(group, lines, seen).stream()))
+                                .flatMap(lines -> write(group, lines, seen, fleet).stream()))
                         .toList());
+    }
+
+    /** A master that joins with a backup's ConfigMaps may get earlier settings than its notes say, so the next apply sets them again. */
+    private static List<Op> write(SettingGroup group, Set<String> lines, Seen seen, Fleet fleet) {
+        var note = SettingNotes.write(group, lines, seen);
+        return !note.isEmpty() && !SettingGroup.NODE.contains(group) && isLeft(StepId.SETTINGS_CONTROL_PLANE, fleet)
+                ? Lists.concat(List.of(Unfinished.of(group).begin()), note)
+                : note;
+    }
+
+    /** Whether a restore leaves a step to the next apply. */
+    private static boolean isLeft(StepId step, Fleet fleet) {
+        return fleet.cluster().masters().stream()
+                .anyMatch(master -> PlannedFleet.postpones(fleet, Agenda.on(step.id(), master)));
     }
 
     private boolean isBeforeDrains(Fleet fleet) {
@@ -60,7 +78,7 @@ public final class SettingsNoted extends NamedStep implements MaintenanceStep {
                 && ControlPlane.existing(fleet)
                         .filter(master -> StoredKubeletFields.areDue(fleet.seen(master), fleet))
                         .isPresent()
-                && policies.isDue(Where.nodes(fleet.cluster()), fleet);
+                && (isLeft(StepId.SETTINGS_KUBELET, fleet) || policies.isDue(Where.nodes(fleet.cluster()), fleet));
     }
 
     private Optional<Set<String>> note(SettingGroup group, Host host, Fleet fleet) {

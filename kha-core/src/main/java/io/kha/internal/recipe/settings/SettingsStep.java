@@ -152,6 +152,17 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                         reason, Lists.concat(before(due, seen, fleet), framed.apply(ops(due, seen, fleet)))));
     }
 
+    /** Whether a node has other settings than the definition, or may have after an interrupted change. */
+    public final boolean isEdited(Seen seen, Fleet fleet) {
+        return groups.stream()
+                .anyMatch(group -> unnoted(group, seen, fleet).isPresent()
+                        || SettingNotes.inForce(group, seen, fleet)
+                                .map(was -> !SettingLines.changed(was, SettingNotes.wanted(group, seen.host(), fleet))
+                                        .isEmpty())
+                                .orElseGet(() ->
+                                        seen.get(Unfinished.of(group).read()).exists()));
+    }
+
     /** Why a group is due on a node; empty if it is not. */
     final Optional<String> reason(SettingGroup group, Seen seen, Fleet fleet, Map<SettingGroup, String> found) {
         var changed = SettingNotes.inForce(group, seen, fleet)
