@@ -162,7 +162,8 @@ final class ResultLayout {
     private static Diagnostic brief(Diagnostic it, Symptom symptom, List<Fix> said) {
         boolean repeats =
                 !said.isEmpty() && (isUnreachable(symptom) || said.containsAll(it.remedies()));
-        var shorter = it.withText(symptom.brief().detail(), List.of());
+        var found = symptom.brief().found();
+        var shorter = it.withText(found.headline(), found.details());
         return repeats ? shorter.withRemedies("", List.of()) : shorter;
     }
 }

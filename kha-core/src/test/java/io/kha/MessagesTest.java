@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Symptom;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -97,6 +98,14 @@ class MessagesTest {
                 .error(ErrorCode.DRIFT, Wording.COMMAND, "", "differs")
                 .redacted(text -> text.replaceAll("token=\\w+", "token=***"));
         assertEquals("edit set {path=flag}", masked.remedies().get(0).actions().get(0).toString());
+    }
+
+    @Test
+    void aFindingKeepsItsDetailsThroughMasking() {
+        var found = new Symptom(new Finding(Finding.Severity.ERROR, "etcd/healthy", "", "", ""))
+                .with(Help.NONE.error(ErrorCode.ETCD_QUORUM, Wording.JAVA, "", "no quorum", "a is off", "b says x"))
+                .redacted(text -> text.replace("x", "***"));
+        assertEquals(List.of("a is off", "b says ***"), found.diagnostic().details());
     }
 
     @Test

@@ -83,8 +83,8 @@ final class Clauses {
         for (var it : units(sentence)) {
             var before = sentence.substring(at, it.start);
             var unit = sentence.substring(it.start, it.end);
-            // Without backticks, only the words before it tell a key from the last word of a sentence.
-            boolean marked = unit.startsWith("`") || unit.startsWith("--") || before.endsWith(" as ") || before.endsWith(" or ");
+            // Before a bare bracket, only the words before it tell a key from the last word of a sentence.
+            boolean marked = !(unit.endsWith("}") || unit.endsWith("]")) || before.endsWith(" as ") || before.endsWith(" or ");
             boolean typed = it.end == sentence.length() && marked
                     ? before.endsWith(" ")
                     : INSTRUCTION.matcher(before).find() && !unit.matches("`\\w+ [\\w-]+`");

@@ -109,7 +109,7 @@ public final class Restores implements AutoCloseable {
             throw ErrorCode.INVALID_FILE.exception(
                     BackupFile.name(backup) + " cannot be restored ("
                             + BackupFile.cause(e)
-                            + "): " + BackupFile.remedy(e),
+                            + ")", BackupFile.remedy(e),
                     e);
         }
     }

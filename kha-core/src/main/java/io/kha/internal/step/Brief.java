@@ -1,9 +1,10 @@
 package io.kha.internal.step;
 
+import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Finding;
 import io.kha.Fix;
-import io.kha.internal.util.Diagnostics;
+import io.kha.Problem;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -14,10 +15,10 @@ import java.util.function.UnaryOperator;
  * @param cause the cause in one short line
  * @param next what to do first, in one short line
  * @param fixes {@code next} as data; empty if it is the finding's remedy, or only words
- * @param detail what was found, without the consequences
+ * @param found the headline and details, without the consequences
  * @param consequences how many findings and failed checks it explains
  */
-public record Brief(Rank rank, List<String> hosts, String cause, String next, List<Fix> fixes, String detail, int consequences) {
+public record Brief(Rank rank, List<String> hosts, String cause, String next, List<Fix> fixes, Diagnostic found, int consequences) {
     /** The kinds of root cause, in the order in which to deal with them. */
     public enum Rank {
         /** An unfinished operation, which has stopped things on purpose. */
@@ -38,15 +39,24 @@ public record Brief(Rank rank, List<String> hosts, String cause, String next, Li
 
     static Brief of(Finding finding) {
         var hosts = finding.host().isEmpty() ? List.<String>of() : List.of(finding.host());
-        return new Brief(Rank.NONE, hosts, finding.what(), finding.remedy(), List.of(), finding.what(), 0);
+        return new Brief(Rank.NONE, hosts, finding.what(), finding.remedy(), List.of(), Diagnostic.of(ErrorCode.UNKNOWN, Problem.error("", finding.what(), "")), 0);
+    }
+
+    public String detail() {
+        return found.what();
+    }
+
+    /** Takes the headline and details of a diagnostic that has any. */
+    Brief detailed(Diagnostic it) {
+        return it.details().isEmpty() ? this : new Brief(rank, hosts, cause, next, fixes, found.withText(it.headline(), it.details()), consequences);
     }
 
     Brief redacted(UnaryOperator<String> mask) {
-        var help = Diagnostics.error(ErrorCode.UNKNOWN, "", "", "").withRemedies(next, fixes).redacted(mask);
-        return new Brief(rank, hosts, mask.apply(cause), help.remedy(), help.remedies(), mask.apply(detail), consequences);
+        var help = found.withRemedies(next, fixes).redacted(mask);
+        return new Brief(rank, hosts, mask.apply(cause), help.remedy(), help.remedies(), found.redacted(mask), consequences);
     }
 
     Brief explaining(int more) {
-        return new Brief(rank, hosts, cause, next, fixes, detail, consequences + more);
+        return new Brief(rank, hosts, cause, next, fixes, found, consequences + more);
     }
 }

@@ -114,8 +114,7 @@ public final class ErrorCodes {
         boolean some = cluster.masters().stream().anyMatch(fleet::answers);
         var help = some ? Remedy.APPLY.as("apply a plan first").orAfter(", ", "or check the masters") : Help.of("make one reachable, then try again");
         var what = "no master of " + cluster.name() + (some ? " that answers has " + thing : " answers");
-        var error = help.exception(ErrorCode.NOT_BUILT, cluster.wording(), what);
-        return cluster.masters().stream().allMatch(fleet::answers) ? error : lacking(fleet, cluster.masters(), error.code(), String.valueOf(error.getMessage()));
+        return lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, what, help);
     }
 
     public static KhaException causedBy(List<? extends KhaException> causes, String message) {

@@ -20,6 +20,7 @@ import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
@@ -158,11 +159,9 @@ public record BackupContents(
                     cluster.masters(),
                     ErrorCode.NOT_BUILT,
                     "no backup was made, because no master of " + cluster.name()
-                            + " that answers has the cluster's keys and kube-apiserver settings. Check the masters, or apply a plan first"
-                            + (ControlPlane.allAnswer(fleet)
-                                    ? ". If the cluster was never built completely, or its reset was interrupted, restore a backup or finish with "
-                                            + Remedy.RESET.in(fleet)
-                                    : ""));
+                            + " that answers has the cluster's keys and kube-apiserver settings",
+                    Help.of("check the masters").orAfter(", ", Remedy.APPLY.as("or apply a plan first"))
+                            .orAfter(". ", Help.of("If the cluster was never built completely, or its reset was interrupted, restore a backup or finish with ", Remedy.RESET).when(ControlPlane.allAnswer(fleet))));
         }
         var first = masters.get(0);
         if (new RunningSettings(first, cluster).binaries() != cluster.binaries().isPresent()) {

@@ -18,6 +18,7 @@ import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +30,10 @@ import java.util.Map;
  */
 record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealthy) {
     Symptom symptom(String margin) {
-        var finding = Reported.finding(fleet, Finding.Severity.ERROR, EtcdCheck.ID, "", what(margin), help());
-        var lost = new Symptom(finding, Sign.NO_QUORUM);
         var unread = SurvivingMembers.readFirst(fleet);
+        var headline = unread.isPresent() ? "no etcd member that kha could read has a quorum" : "the API is down because etcd has no quorum";
+        var finding = new Finding(Finding.Severity.ERROR, EtcdCheck.ID, "", "", "");
+        var lost = new Symptom(finding, Sign.NO_QUORUM).with(help().error(ErrorCode.ETCD_QUORUM, fleet.cluster().wording(), "", headline, details(margin)));
         if (unread.isPresent() && fleet.answering(fleet.cluster().etcdMembers()).isEmpty()) {
             var what = "etcd's state is unknown, because no etcd host could be read";
             return new Symptom(Reported.finding(fleet, finding.severity(), finding.check(), "", what, unread.get()), Sign.NO_QUORUM)
@@ -87,24 +89,20 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
                         Remedy.REACH.of(enough + String.join(", ", silent)).on(silent).or("if lost for good, begin with ", Remedy.BACKUP_FROM.of(survivors.get(0))), cluster.wording());
     }
 
-    /** Adds the state of each member to the finding that none is healthy. */
-    private String what(String margin) {
+    /** The state of each member. */
+    private String[] details(String margin) {
         var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
-        var what = new StringBuilder(
-                SurvivingMembers.readFirst(fleet).isPresent()
-                        ? "no etcd member that kha could read has a quorum: " + margin
-                        : "the API is down because etcd has no quorum: " + margin);
+        var details = new ArrayList<>(List.of(margin));
         dataless.stream()
                 .collect(groupingBy(Finding::what, LinkedHashMap::new, mapping(Finding::host, joining(", "))))
-                .forEach((cause, hosts) -> what.append("; on " + hosts + " " + cause));
+                .forEach((cause, hosts) -> details.add("on " + hosts + " " + cause));
         if (!silent.isEmpty()) {
-            what.append("; no answer from ")
-                    .append(silent.stream().map(Host::name).collect(joining(", ")));
+            details.add("no answer from " + silent.stream().map(Host::name).collect(joining(", ")));
         }
         unhealthy.keySet().stream()
                 .collect(groupingBy(unhealthy::get, LinkedHashMap::new, joining(", ")))
-                .forEach((cause, hosts) -> what.append("; not healthy on " + hosts + " (" + cause + ")"));
-        return what.toString();
+                .forEach((cause, hosts) -> details.add("not healthy on " + hosts + " (" + cause + ")"));
+        return details.toArray(String[]::new);
     }
 
     private Help help() {

@@ -229,10 +229,9 @@ public final class SurvivingMembers {
                             + (fleet.answers(named)
                                     ? " has no WAL of this cluster's etcd in " + EtcdFolder.path(cluster)
                                     : " does not answer")
-                            + ": "
-                            + best.map(other -> "back up from the surviving member " + other.getKey() + ", with "
-                                            + Remedy.BACKUP_FROM.in(fleet, other.getKey()))
-                                    .orElse("bring back a member with its data, or restore a backup"));
+                            ,
+                    best.map(other -> Help.of("back up from the surviving member " + other.getKey() + ", with ", Remedy.BACKUP_FROM.of(other.getKey())))
+                            .orElse(Help.of("bring back a member with its data").orAfter(", ", Remedy.RESTORE.as("or restore a backup"))));
         }
         if (EtcdLog.NEWER.compare(best.get().getValue(), own) > 0) {
             var newer = best.get().getKey();
