@@ -151,6 +151,14 @@ class LeftWorkTest {
     }
 
     @Test
+    void aRestoreIsNotUndoneToDataWhoseQuorumIsLost() {
+        var backup = backUp();
+        loseQuorum();
+        kha.apply(kha.restore(define(c -> c.masters(hosts("m3"))), backup)).orThrow();
+        says(kha.undoRestore(cluster).errors(), "only [m3] of 3 members");
+    }
+
+    @Test
     void aRenewalThatSkipsAMasterIsPostponed_onceItsCertificatesAreDue() {
         fleet.host("m3").delete("/etc/kubernetes/scheduler.conf");
         fleet.host("w1").delete("/var/lib/kubelet/config.yaml");

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcd.EtcdJoined;
 import io.kha.internal.recipe.etcd.EtcdServersCheck;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
+import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -17,6 +18,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -62,7 +64,7 @@ record FormerCluster(String text) {
                 + versions(fleet).stream()
                         .findFirst()
                         .orElse(cluster.kubernetes().toString()));
-        peers(fleet).forEach(url -> lines.add("member " + url));
+        peers(restore, fleet).forEach(url -> lines.add("member " + url));
         nodes(fleet).forEach(host -> lines.add("node " + host.name()));
         ControlPlane.existing(fleet).map(fleet::seen).ifPresent(master -> {
             EncryptionFile.names(master, cluster).forEach(name -> lines.add("encryption " + name));
@@ -79,8 +81,8 @@ record FormerCluster(String text) {
         return new FormerCluster(String.join("\n", lines) + "\n");
     }
 
-    /** etcd's members, which the definition of a restore need not name. Without a quorum etcd does not tell, but the apiservers know them too. */
-    private static Set<String> peers(Fleet fleet) {
+    /** etcd's members, which the definition of a restore need not name. Without a quorum etcd does not tell, but the apiservers or the history know them too. */
+    private static Set<String> peers(Restore restore, Fleet fleet) {
         var cluster = fleet.cluster();
         var list = EtcdJoined.membership(fleet.answering(cluster.etcdMembers()), fleet);
         var peers = new TreeSet<>(list.peers().keySet());
@@ -90,6 +92,14 @@ record FormerCluster(String text) {
                     .filter(seen -> progress.has(seen, "member")
                             || seen.file(Notes.ETCD_FORMED).exists())
                     .forEach(seen -> peers.add(EtcdMembership.peer(seen.host(), cluster)));
+            if (cluster.etcd().isStacked() && !peers.isEmpty()) {
+                var own = History.of(PlannedFleet.advisory(fleet));
+                var names = cluster.masters().stream().map(Host::name).toList();
+                // Masters without a history get the backup's when the run begins.
+                Restore.masters(own.newest().isPresent() ? own : restore.history().orElse(own))
+                        .filter(master -> !names.contains(master.name()))
+                        .forEach(master -> peers.add(EtcdMembership.peer(master, cluster)));
+            }
             if (!cluster.etcd().isStacked()
                     && !cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey("etcd-servers")) {
                 Apiservers.existing(fleet).forEach(master -> EtcdServersCheck.servers(fleet.seen(master))

@@ -62,13 +62,7 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
 
     /** The backup's nodes that were kha's. Lost masters may have been deleted from the definition before a survivor's backup was made. */
     List<String> ownNodes() {
-        var masters = history().flatMap(History::applied).stream()
-                .flatMap(last -> YamlTrees.ifReadable(last.form().yaml()).stream())
-                .flatMap(definition -> Lists.stream(definition.path("masters")))
-                .map(host -> host.has("name")
-                        ? host.path("name").asText()
-                        : Host.of(host.path("address").asText(host.asText())).name())
-                .toList();
+        var masters = masters(history().orElse(History.NONE)).map(Host::name).toList();
         return backup.stream()
                 .map(Unpacked::contents)
                 .flatMap(it -> Stream.concat(
@@ -77,15 +71,31 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
                 .toList();
     }
 
+    /** The masters of the last definition that was applied. */
+    static Stream<Host> masters(History history) {
+        return history.applied().stream()
+                .flatMap(last -> YamlTrees.ifReadable(last.form().yaml()).stream())
+                .flatMap(definition -> Lists.stream(definition.path("masters")))
+                .map(host -> host.has("name")
+                        ? Host.of(host.path("name").asText(), host.path("address").asText())
+                        : Host.of(host.path("address").asText(host.asText())));
+    }
+
     /** How to go on without a lost host. The data from before a restore still lists its member, and needs a quorum. */
     public Help without(Host host, List<Host> lostMembers, Cluster cluster, boolean quorum) {
         var forget = Help.of(Remedy.FORGET.of("it").on(host), " or put a clean host in its place");
         if (kind() == Kind.RESTORE || !cluster.etcdMembers().contains(host)) {
             return forget;
         }
+        // Once the undo has swapped, a survivor has the data that the user wants.
+        var saved = cluster.etcdMembers().stream()
+                .filter(member -> !swaps && !lostMembers.contains(member))
+                .findFirst()
+                .map(member -> Help.of("save the surviving data with ", Remedy.BACKUP_FROM.of(member), ", "))
+                .orElse(Help.NONE);
         return quorum
                 ? Help.of("move it to ", Remedy.LEAVING.on(host))
-                : Help.of(Remedy.FORGET.of(lostMembers), " or put clean hosts in their place")
+                : Help.of(saved, Remedy.FORGET.of(lostMembers), " or put clean hosts in their place")
                         .and(", then ", Remedy.RESTORE.run(), ", as too few members are left to undo the restore");
     }
 
