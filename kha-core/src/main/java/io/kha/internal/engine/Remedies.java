@@ -72,6 +72,10 @@ public final class Remedies {
     static boolean canLeave(Host host, Cluster cluster, Facts facts) {
         // Only a job for a cluster that exists, such as a renewal, does without that file.
         boolean unasked = cluster.masters().stream().allMatch(master -> facts.find(master, Survey.ADMIN) == null);
+        // A dead leaving host may still be a member, and then counts towards the quorum.
+        long dead = cluster.leaving().stream()
+                .filter(it -> facts.silence(it) != null && facts.isOutOfReach(Fleet.API))
+                .count();
         return cluster.hosts().contains(host)
                 && !facts.refuses(host)
                 && (unasked || !Survey.mastersWithKubeconfig(cluster, facts).isEmpty())
@@ -81,7 +85,7 @@ public final class Remedies {
                                         * hosts.stream()
                                                 .filter(it -> facts.silence(it) == null)
                                                 .count()
-                                > hosts.size());
+                                > hosts.size() + dead);
     }
 
     /** Work for a person, after which the same call can succeed. */
@@ -129,7 +133,7 @@ public final class Remedies {
         if (said.contains(PDB_REFUSES)) {
             return Remedy.ALLOW_EVICTION.of();
         }
-        var known = KnownFailure.of(op, result).map(KnownFailure::help);
+        var known = KnownFailure.of(op, result).map(it -> it.help().on(host));
         if (op instanceof Op.Install) {
             return PackageRemedies.of(host, said).or(() -> known).orElse(PackageRemedies.USUAL);
         }

@@ -2,6 +2,7 @@ package io.kha.internal.step;
 
 import io.kha.ErrorCode;
 import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import java.util.Optional;
@@ -78,6 +79,6 @@ public enum KnownFailure {
     }
 
     public Help help() {
-        return Help.manual(remedy);
+        return this == READ_ONLY ? Remedy.REPAIR_DISK.as(remedy) : Help.manual(remedy);
     }
 }

@@ -62,7 +62,9 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
         if (gone.isEmpty()) {
             return Decision.satisfied();
         }
-        var list = member.membership(seen);
+        var own = member.membership(seen);
+        // This host's member may be one that an earlier step repairs.
+        var list = own.known() ? own : EtcdJoined.membership(voters, fleet);
         if (!list.known()) {
             return Reported.refused(
                     fleet,

@@ -58,7 +58,7 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
         return cure == Cure.APPLY ? Remedy.APPLY.run() : byHand(hosts);
     }
 
-    /** The way out for these hosts. That for certificates is an apply, whose hosts are the absent ones. */
+    /** The way out for these hosts. That for certificates is a renewal, whose hosts are the absent ones. */
     public Help byHand(Object hosts) {
         return rank == Rank.CERTIFICATE ? byHand : byHand.on(hosts);
     }
@@ -151,6 +151,7 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
                 ? Optional.empty()
                 : Known.orEmpty(() -> ofDisk(seen, cluster))
                         .or(() -> ofCertificate(seen, fleet))
+                        .or(() -> Known.orEmpty(() -> ofKubeletCertificate(seen, fleet)))
                         .or(() -> ofStarter(seen, cluster))
                         .or(() -> ofLogs(seen, cluster)));
     }
@@ -165,15 +166,25 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
                         .map(disk -> new StartFault(Rank.DISK, disk.what(), disk.help(), Cure.BY_HAND));
     }
 
+    /** Unlike an apply, a renewal works whatever else the definition has pending. */
     static Help renewal(Fleet fleet) {
-        return Help.of(
-                "apply the unchanged definition, which renews them; name dead hosts as absent: ",
-                Remedy.PLAN_ABSENT.of().on(Repairs.away(fleet.cluster().hosts(), fleet)));
+        var away = Repairs.away(fleet.cluster().hosts(), fleet);
+        return away.isEmpty() ? Remedy.RENEW.run() : Remedy.RENEW_WITHOUT.run(away);
     }
 
     private static Optional<StartFault> ofCertificate(Seen seen, Fleet fleet) {
         return Expiry.passed(Stream.of(SurvivingMembers.CERTIFICATE), seen, fleet)
                 .map(end -> new StartFault(Rank.CERTIFICATE, "etcd's certificates have expired", renewal(fleet), Cure.APPLY));
+    }
+
+    private static Optional<StartFault> ofKubeletCertificate(Seen seen, Fleet fleet) {
+        return Expiry.passed(Stream.of(new Read.Certificates("/var/lib/kubelet/pki/kubelet-client-current.pem")), seen, fleet)
+                .filter(end -> fleet.cluster().etcd().isStacked())
+                .map(end -> new StartFault(
+                        Rank.CERTIFICATE,
+                        "the kubelet's certificate has expired",
+                        renewal(fleet),
+                        Cure.APPLY));
     }
 
     private static Optional<StartFault> ofStarter(Seen seen, Cluster cluster) {

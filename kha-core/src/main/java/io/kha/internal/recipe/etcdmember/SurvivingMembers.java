@@ -8,8 +8,10 @@ import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
@@ -51,7 +53,7 @@ public final class SurvivingMembers {
         if (ControlPlane.existingCluster(fleet).isEmpty()) {
             return Repairs.backOrForgotten(members, fleet);
         }
-        var lost = 2 * fleet.answering(members).size() <= members.size()
+        var lost = 2 * fleet.answering(members).size() <= members.size() + fleet.cluster().leaving().size()
                 && of(fleet).stream()
                         .noneMatch(host -> EtcdMember.of(host, fleet).mayServe(fleet.seen(host)));
         return lost ? remedy(fleet) : Repairs.wayBackAmong(members, fleet);
@@ -144,17 +146,32 @@ public final class SurvivingMembers {
         var survivors = of(fleet);
         var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
         var back = Remedy.REACH.on(silent).when(!silent.isEmpty());
+        if (Known.orElse(() -> isUnbuilt(PlannedFleet.advisory(fleet)), false)) {
+            return silent.isEmpty()
+                    ? Help.of("finish the first build: ", Remedy.APPLY.run())
+                    : Repairs.backOrForgotten(silent, fleet);
+        }
         if (survivors.isEmpty()) {
             return back.as("bring more than half of etcd's members back with their data")
                     .or(Remedy.RESTORE.as("or restore a backup, or a snapshot that "), Remedy.SNAPSHOTS.mention(), " lists");
         }
         var expired = survivors.stream().anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
                 .isPresent());
-        var first = expired
+        var first = expired && (silent.isEmpty() || Known.orElse(() -> areEnough(fleet), true))
                 ? Help.of(
                         "etcd's certificates have expired. If more than half of its members have their data, first ",
                         StartFault.renewal(fleet))
                 : back.as("if more than half of etcd's members can come back with their data, start them");
+        if (Known.orElse(() -> lackSettings(PlannedFleet.advisory(fleet)), false)) {
+            return first.orAfter(
+                            ". ",
+                            Help.manual("If not, put a master's kube-apiserver manifest back, because saving the surviving data needs it, and "),
+                            Remedy.RETRY)
+                    .or(
+                            "or go back to an earlier backup: ",
+                            Help.of(Remedy.FORGET.of(silent), ", then ").when(!silent.isEmpty()),
+                            Remedy.RESTORE.run());
+        }
         return first.orAfter(
                 ". ",
                 "If not, save the data of the surviving member " + survivors.get(0) + " with ",
@@ -171,6 +188,19 @@ public final class SurvivingMembers {
                 Remedy.RESTORE.run(),
                 ". Keep lost hosts switched off",
                 silent.isEmpty() ? "" : ": " + Lists.few(silent.stream().map(Host::name).toList()));
+    }
+
+    /** Whether no host that answers shows that there ever was a cluster. */
+    private static boolean isUnbuilt(Fleet fleet) {
+        return ControlPlane.existingCluster(fleet).isEmpty()
+                && fleet.answering(fleet.cluster().hosts()).stream()
+                        .noneMatch(host -> fleet.seen(host).get(Roles.KUBELET).exists());
+    }
+
+    private static boolean lackSettings(Fleet fleet) {
+        var masters = Apiservers.existing(fleet);
+        return !masters.isEmpty()
+                && masters.stream().noneMatch(it -> new RunningSettings(fleet.seen(it), fleet.cluster()).known());
     }
 
     /** That backup gets the version and the endpoint that a master runs with, and its restore needs them in the definition. */

@@ -93,9 +93,14 @@ public final class Repairs {
         var cluster = fleet.cluster();
         var survivors = having(Roles::isMaster, cluster.leaving(), fleet);
         var edit = survivors.isEmpty() ? Remedy.FORGET.of(away) : Remedy.KEEP_MASTERS.of(survivors);
+        // A definition with two members of an external etcd is invalid, so the new master comes first.
+        var leavesTwo = !cluster.etcd().isStacked()
+                && cluster.etcdMembers().equals(cluster.masters())
+                && cluster.masters().size() - away.size() == 2;
+        var add = Remedy.ADD_MASTER.of().when(survivors.isEmpty() && leavesTwo);
         var exists = !having(Roles::isNode, Where.withLeaving(cluster), fleet).isEmpty();
         return back(away, cluster)
-                .or("if that cannot be done, ", edit)
+                .or("if that cannot be done, ", add.as(""), edit, add.isEmpty() ? "" : " and add a master")
                 .and(Help.of(", and ", Remedy.PLAN, " shows how to continue").when(exists));
     }
 

@@ -53,10 +53,11 @@ public final class DockerProxyChanged extends DrainingStep {
                 : keepingQuorum(seen, fleet, RuntimeAccess.of(fleet.cluster()).ops(seen));
     }
 
-    /** The member of etcd that a restart of the host's runtime stops. */
+    /** The member of etcd that a restart of the host's runtime stops. Containers outlive a restart of containerd. */
     private static Optional<EtcdMember> member(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        return (cluster.etcd().containers(cluster.runtime()) || cluster.etcd().isStacked())
+        return cluster.runtime().engine() == Engine.DOCKER
+                        && (cluster.etcd().containers(cluster.runtime()) || cluster.etcd().isStacked())
                         && cluster.etcdMembers().contains(seen.host())
                         && seen.file(Notes.ETCD_FORMED).exists()
                 ? Optional.of(new EtcdMember(cluster, seen.host(), fleet.inventory()))
