@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
@@ -14,14 +15,17 @@ import io.kha.transport.FileState;
 import io.kha.transport.Read;
 import io.kha.transport.TransportException;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The hosts' answers to reads. Used only on the thread that runs the plan. */
@@ -255,5 +259,14 @@ final class Facts {
     /** Every read that was ever sent to the host, in order. */
     Set<Read<?>> asked(Host host) {
         return Collections.unmodifiableSet(of(host).answers.keySet());
+    }
+
+    /** A plan's problems with their data, and without secrets. Those that got no code are about the recipe itself. */
+    List<Diagnostic> diagnostics(List<Problem> problems, Collection<Host> hosts) {
+        var names = hosts.stream().filter(it -> !it.equals(Fleet.API)).map(Host::name).collect(Collectors.toSet());
+        return problems.stream()
+                .map(it -> reports.of(it, ErrorCode.INVALID_RECIPE).redacted(redactor()::clean))
+                .map(it -> it.hosts().isEmpty() && names.contains(it.where()) ? it.withHosts(List.of(it.where())) : it)
+                .toList();
     }
 }

@@ -36,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -116,14 +115,7 @@ final class Planner {
 
     private void nameLosses() throws InterruptedException {
         var named = new LossSurvey(job, graph, facts, survey, view(null))
-                .of(
-                        steps,
-                        (node, u) -> add(
-                                u.code(),
-                                Problem.error(
-                                        where(node),
-                                        "kha cannot tell what the step destroys: " + u.getMessage(),
-                                        Remedies.of(u) + ", then plan again")));
+                .of(steps, (node, u) -> add(u.code(), unread(node, "kha cannot tell what the step destroys: ", u)));
         steps.clear();
         for (var step : named) {
             var more = unexplained(step);
@@ -165,13 +157,12 @@ final class Planner {
         problems.add(facts.coded(code, problem));
     }
 
-    /** Problems that got no code are about the recipe itself. */
+    private static Problem unread(Graph.Node node, String intro, UnknownRead u) {
+        return Problem.error(where(node), intro + u.getMessage(), Remedies.of(u) + ", then plan again");
+    }
+
     private List<Diagnostic> diagnostics() {
-        var names = graph.hosts().stream().filter(it -> !it.equals(Fleet.API)).map(Host::name).collect(Collectors.toSet());
-        return absent.advised(unfit.advised(problems)).stream()
-                .map(it -> facts.reports.of(it, ErrorCode.INVALID_RECIPE).redacted(facts.redactor()::clean))
-                .map(it -> it.hosts().isEmpty() && names.contains(it.where()) ? it.withHosts(List.of(it.where())) : it)
-                .toList();
+        return facts.diagnostics(absent.advised(unfit.advised(problems)), graph.hosts());
     }
 
     private FleetView view(@Nullable Overlay overlay) {
@@ -237,14 +228,7 @@ final class Planner {
             if (u.why() == UnknownRead.Why.UNASKED) {
                 ask(node, u);
             } else if (u.why() == UnknownRead.Why.TOO_LARGE) { // what nobody has read whole is not written either
-                add(
-                        u.code(),
-                        unfit.about(
-                                u.host(),
-                                Problem.error(
-                                        where(node),
-                                        String.valueOf(u.getMessage()),
-                                        Remedies.of(u) + ", then plan again")));
+                add(u.code(), unfit.about(u.host(), unread(node, "", u)));
             } else {
                 bound(node, fleet, u, overlay);
             }
