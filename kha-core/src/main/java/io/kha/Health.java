@@ -10,7 +10,7 @@ public final class Health implements JsonDocument {
         DOWN,
         /** kha cannot tell whether the API serves, for example because no master answers. */
         UNKNOWN,
-        /** The API serves, but something has failed, or etcd has two members, which is less available than one. */
+        /** The API serves, but something has failed or could not be read, or etcd has two members, which is less available than one. */
         DEGRADED,
         /** The cluster works, but differs from its definition, for example before an upgrade. */
         DIFFERS,

@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.engine.Engine;
 import io.kha.internal.operations.RecordedAddresses;
+import io.kha.internal.progress.Waiting;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
@@ -9,9 +10,11 @@ import io.kha.transport.Connection;
 import io.kha.transport.ForwardingTransport;
 import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -51,18 +54,22 @@ final class HostLookup extends ForwardingTransport {
     }
 
     /** An apply keeps its plan's addresses, but those of the hosts that the plan did without may be from records. */
-    void beforeApply(Plan plan) {
+    void beforeApply(Plan plan, Consumer<Event> listener) {
         var cluster = plan.cluster();
         var optional = new HashSet<>(plan.absent());
         cluster.leaving().forEach(host -> optional.add(host.name()));
         plan.steps().forEach(step -> optional.remove(step.host()));
-        unresolved = host -> optional.contains(host.name())
-                && cluster.dnsName(host).filter(name -> !leadsTo(name, host)).isPresent();
-    }
-
-    /** A program's resolver need not be thread-safe. */
-    private synchronized boolean leadsTo(String name, Host host) {
-        return resolver.apply(name).stream().map(Ip::canonical).anyMatch(host.address()::equals);
+        var lost = new HashSet<String>();
+        for (var host : Where.withLeaving(cluster)) {
+            cluster.dnsName(host).filter(any -> optional.contains(host.name())).ifPresent(name -> {
+                // Without a DNS server, each lookup takes many seconds.
+                listener.accept(new Waiting(host.name(), "", "a DNS lookup", Duration.ZERO, List.of()));
+                if (resolver.apply(name).stream().map(Ip::canonical).noneMatch(host.address()::equals)) {
+                    lost.add(host.name());
+                }
+            });
+        }
+        unresolved = host -> lost.contains(host.name());
     }
 
     private static boolean lacksAddress(Host host) {

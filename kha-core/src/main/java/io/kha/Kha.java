@@ -570,8 +570,6 @@ public final class Kha implements AutoCloseable {
      * Returns the snapshots that kha has kept before upgrades, rotations and restores, and those of a {@link SnapshotTimer}, the newest first.
      * The {@link Builder#listener listeners} get an {@link Event.Warned} for each host that does not answer. A reset deletes a host's
      * snapshots, so {@link #copy} one first.
-     *
-     * @throws KhaException if no snapshot is found, and a master or member that may have one is unreachable
      */
     public List<KeptSnapshot> snapshots(Cluster cluster) {
         return calls.read("snapshots", cluster, it -> it.snapshots(cluster));

@@ -4,6 +4,7 @@ import io.kha.Health.State;
 import io.kha.internal.model.Verdict;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.step.HealthPart;
+import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -82,15 +84,18 @@ final class Redundancy {
         int least = Math.max(0, groups.get(0).leastSpare());
         boolean uncounted = !usesEndpoint() && least > 0;
         boolean known = !uncounted && groups.stream().anyMatch(group -> group.mostSpare() <= least);
-        var trouble = groups.stream()
+        var failed = groups.stream()
                 .filter(group -> group.failed() > 0 || (group.equals(etcd) && etcd.all() == 2))
-                .map(Group::words)
-                .findFirst()
+                .map(Group::words);
+        var trouble = hosts(host -> told(HealthPart.BAD_DISK).containsKey(host.name()))
+                .map(names -> names + " cannot write to a disk")
+                .or(failed::findFirst)
                 .or(this::otherTrouble);
         if (trouble.isEmpty()
                 && status.hosts().stream().allMatch(host -> host.ready().isEmpty())) {
             return unknown();
         }
+        trouble = trouble.or(() -> unread(groups));
         var limit = Optional.of(
                         uncounted
                                 ? "the endpoint in use may have no spare"
@@ -101,6 +106,23 @@ final class Redundancy {
                 known ? OptionalInt.of(least) : OptionalInt.empty(),
                 Stream.concat(limit.stream(), trouble.stream()).distinct().collect(Collectors.joining("; ")),
                 differs());
+    }
+
+    /** Some faults show only on the host, so a cluster with an unread part is not known to be healthy. */
+    private Optional<String> unread(List<Group> groups) {
+        var unknown = groups.stream().filter(group -> group.working() < group.all());
+        return hosts(host -> !host.reachable() || told(HealthPart.UNREAD).containsKey(host.name()))
+                .map(names -> "kha could not check " + names)
+                .or(() -> unknown.map(Group::words).findFirst());
+    }
+
+    /** Names those of the hosts in service that meet a condition. */
+    private Optional<String> hosts(Predicate<HostStatus> condition) {
+        var names = status.hosts().stream()
+                .filter(host -> !host.outForRepair() && !unjoined.contains(host.name()) && condition.test(host))
+                .map(HostStatus::name)
+                .toList();
+        return names.isEmpty() ? Optional.empty() : Optional.of(Lists.few(names));
     }
 
     /** Silence alone proves nothing, because the fault may be in kha's own network. */
@@ -151,6 +173,10 @@ final class Redundancy {
     private Group onMasters(String component, String noun) {
         var told = new HashMap<>(told(component));
         told.putAll(told(HealthPart.rejected(component)));
+        // Nothing can restart on a bad disk, so such a master is no spare. Its apiserver still shows that the API is up.
+        if (!component.equals(HealthPart.APISERVER)) {
+            told.putAll(told(HealthPart.BAD_DISK));
+        }
         var all = cluster.masters().stream()
                 .map(Host::name)
                 .filter(name -> !unjoined.contains(name))
@@ -180,8 +206,7 @@ final class Redundancy {
                 .filter(host -> host.node().isPresent() && !host.outForRepair())
                 .filter(host -> !host.ready().orElse(true))
                 .toList();
-        var disks = told(HealthPart.BAD_DISK).keySet().stream().map(host -> host + " cannot write to a disk");
-        return Stream.of(alarms, leaders, disks).flatMap(it -> it).findFirst().or(() -> nodes.stream()
+        return Stream.concat(alarms, leaders).findFirst().or(() -> nodes.stream()
                 .findFirst()
                 .map(first -> (nodes.size() == 1 ? first.name() + " is" : nodes.size() + " nodes are") + " not Ready"));
     }

@@ -14,6 +14,7 @@ import io.kha.Fix;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
+import io.kha.PlannedStep;
 import io.kha.Report;
 import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.FleetParts;
@@ -21,8 +22,11 @@ import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Restarts;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.CommandAnswer;
+import io.kha.transport.Connection;
+import io.kha.transport.ForwardingTransport;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import io.kha.transport.TransportException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +34,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hosts that are neither fine nor dead: what verify, status and plans say of them. */
 class DamagedHostsTest {
@@ -47,6 +54,64 @@ class DamagedHostsTest {
     @AfterEach
     void close() {
         kha.close();
+    }
+
+    @Test
+    void mastersThatCannotWriteAreNoSpares() {
+        Disks.makeReadOnly(fleet.host("h2"), "/var/lib/kubelet");
+        verified(CLUSTER, "DEGRADED, can take 1 failure: h2 cannot write", "cause: h2: the file system");
+        Stream.of("h1", "h3").forEach(it -> Disks.makeReadOnly(fleet.host(it), "/var/lib/kubelet"));
+        verified(CLUSTER, "DEGRADED, can take no failure");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/var/lib/kubelet", "/var/lib/etcd"})
+    void aRenewalSkipsOnlyTheMasterThatCannotWrite(String directory) {
+        Disks.makeReadOnly(fleet.host("h3"), directory);
+        assertEquals(List.of(), kha.renew(CLUSTER).postponed());
+        fleet.advance(Duration.ofDays(364));
+        var plan = kha.renew(CLUSTER);
+        says(plan.postponed(), "the certificates of h3 are not renewed");
+        assertEquals(List.of("h1", "h2"), assertInstanceOf(Outcome.Cancelled.class, kha.apply(plan)).changedHosts());
+        run("h3", "mount -o remount,rw " + directory);
+        assertEquals(List.of("h3"), kha.renew(CLUSTER).steps().stream().map(PlannedStep::host).distinct().toList());
+    }
+
+    @Test
+    void aHungVolumeIsOnlyAWarning() {
+        answer("h4", "disk-faults", new CommandAnswer(0, "blocked\tetcd\nblocked\tkubelet\n", ""));
+        assertTrue(verified(CLUSTER, "I/O hangs in kubelet").healthy());
+        lacks(kha.plan(WITH_FLAG).problems(), "stalled");
+        answer("h4", "disk-faults", new CommandAnswer(0, "blocked\tkubelet\nstalled\t/var/lib/kubelet\n", ""));
+        verified(CLUSTER, "cause: h4: the disk is stalled");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"disk-faults, 137", "disk-faults, 127", "stale-processes, 137"})
+    void aProbeThatFailsIsNotHealthy(String probe, int exit) {
+        answer("h2", probe, new CommandAnswer(exit, "", ""));
+        lacks(verified(CLUSTER, "NOT healthy", "cannot read", probe), "/proc");
+        var status = kha.status(CLUSTER);
+        says(status.health(), "DEGRADED, can take 1 failure: kha could not check h2");
+        says(status.unknown(), probe);
+    }
+
+    @Test
+    void aChangedHostKeyIsNoWrongLogin() {
+        Stream.of("h1", "h2").forEach(it -> fleet.crash(fleet.host(it)));
+        kha.close();
+        kha = Kha.over(new ForwardingTransport(fleet) {
+            @Override
+            public Connection connect(Host host, Cluster of) throws InterruptedException {
+                if (hosts(1, 2).contains(host)) {
+                    throw new TransportException(TransportException.Kind.HOST_KEY, host.name(), "another host key");
+                }
+                return super.connect(host, of);
+            }
+        });
+        var findings = verified(CLUSTER).findings();
+        says(findings, "which machine answers as h1", "reinstallation");
+        lacks(findings, "SSH login");
     }
 
     @Test
@@ -132,13 +197,13 @@ class DamagedHostsTest {
     }
 
     @Test
-    void aRefusedLoginIsNoFailure() {
+    void aRefusedLoginKeepsTheTolerance_butIsNotHealthy() {
         for (var host : List.of("h1", "h2")) {
             refuseLogin(host);
-            var report = verified(CLUSTER, "NOT healthy", "can take 1 failure", "cause: h1");
-            lacks(report + " " + report.findings(), "DEGRADED", "etcd members");
+            var report = verified(CLUSTER, "NOT healthy", "DEGRADED, can take 1 failure", "cause: h1");
+            lacks(report + " " + report.findings(), "etcd members");
             assertEquals("fix-login", firstAction(report).id());
-            assertEquals("can take 1 failure", kha.status(CLUSTER).health().toString());
+            says(kha.status(CLUSTER).health(), "DEGRADED, can take 1 failure: kha could not check h1");
         }
         fleet.host("h3").stop("kubelet.service");
         lacks(verified(CLUSTER, "cause: h1, h2"), "DOWN", "is down");
@@ -181,6 +246,11 @@ class DamagedHostsTest {
         CLUSTER.hosts().forEach(host -> fleet.crash(fleet.host(host.name())));
         verified(other, "cause: the cluster has not been built");
         says(kha.status(other).health(), "has not been built");
+    }
+
+    private void answer(String name, String probe, CommandAnswer given) {
+        kha.close();
+        kha = AlteredAnswers.kha(fleet, (host, read, answer) -> host.equals(name) && read instanceof Read.Command it && it.argv().contains(probe) ? given : answer);
     }
 
     private void refuseLogin(String host) {

@@ -159,6 +159,7 @@ class KeptSnapshotTest extends WithSnapshots {
         fleet.failAt(point -> point.op() != null && point.op().describe().contains("kubeadm upgrade"), Fault.powerCut());
         var plan = kha.plan(newer());
         assertFalse(plan.summary().contains("reuses"), plan::summary);
+        assertFalse(plan.problems().toString().contains("keeps a snapshot"), plan::summary);
         assertInstanceOf(Outcome.Failed.class, kha.apply(plan));
         var events = new ArrayList<Event>();
         try (var other = Kha.over(fleet, o -> o.listener(told -> events.add(told.event())))) {
@@ -168,7 +169,7 @@ class KeptSnapshotTest extends WithSnapshots {
             assertTrue(other.copy(cluster, left.get(0), newFile()) > 0);
         }
         fleet.crash(host(1));
-        says("ip-10-0-0-2", refusal(() -> kha.snapshots(cluster)));
+        assertEquals(List.of(), kha.snapshots(cluster));
     }
 
     @Test
@@ -229,6 +230,7 @@ class KeptSnapshotTest extends WithSnapshots {
                 "needs 512 MiB in /var/lib/kha, but the disks are too full: ip-10-0-0-1 has 400 MiB free",
                 kha.plan(newer()).errors());
         full.remove(host(1));
+        says("only ip-10-0-0-2 keeps a snapshot", kha.plan(newer()).problems());
         apply(kha.plan(newer()));
         assertEquals(
                 List.of(hosts.get(1)),

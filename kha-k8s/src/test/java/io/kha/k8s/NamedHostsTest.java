@@ -16,6 +16,7 @@ import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Rotation;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -62,6 +63,26 @@ class NamedHostsTest {
             var own = fleet.host(MASTER).address();
             fleet.host(MASTER).moveTo("198.18.0.98");
             says(kha.plan(cluster).errors(), own, "198.18.0.98");
+        }
+    }
+
+    @Test
+    void anApplyCallsTheResolverOnItsOwnThread() {
+        var cluster = cluster(Layout.EXTERNAL);
+        var fleet = Built.fleet(cluster);
+        fleet.host(MASTER).write("/etc/hosts", "");
+        fleet.crash(fleet.host(WORKER));
+        var threads = new ArrayList<Thread>();
+        try (var kha = Kha.over(fleet, o -> o.resolver(name -> {
+            threads.add(Thread.currentThread());
+            return List.of(fleet.host(name).address());
+        }))) {
+            var plan = kha.plan(cluster, WORKER);
+            threads.clear();
+            var events = new ArrayList<Object>();
+            kha.apply(plan, events::add).orThrow();
+            assertEquals(List.of(Thread.currentThread()), threads);
+            says(events, "a DNS lookup");
         }
     }
 

@@ -135,7 +135,9 @@ public final class Remedies {
         }
         var known = KnownFailure.of(op, result).map(it -> it.help().on(host));
         if (op instanceof Op.Install) {
-            return PackageRemedies.of(host, said).or(() -> known).orElse(PackageRemedies.USUAL);
+            // The repository that failed may not be the package's.
+            var misspelt = Help.manual("or correct the package's name").when(said.contains("Unable to locate package"));
+            return PackageRemedies.of(host, said).or(() -> known.map(it -> it.or(misspelt))).orElse(PackageRemedies.USUAL);
         }
         if (cause.sure() || known.isPresent()) {
             return known.orElseGet(() -> logged(cause.text()));

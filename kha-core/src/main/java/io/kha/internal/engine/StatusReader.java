@@ -30,6 +30,7 @@ final class StatusReader {
     private final List<StatusPart> parts;
     private final List<Placed> placed = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
+    private final List<UnknownRead> unanswered = new ArrayList<>();
     private Optional<OtherEndpoint> otherEndpoint = Optional.empty();
 
     /** A part whose reads are known, with its hosts. */
@@ -135,10 +136,19 @@ final class StatusReader {
         return otherEndpoint;
     }
 
-    private static void add(StatusPart part, Host host, Fleet fleet, ClusterStatus.Builder status) {
+    /** The failed reads of hosts that the health depends on. Known after {@link #status}. */
+    List<UnknownRead> unanswered() {
+        return unanswered;
+    }
+
+    private void add(StatusPart part, Host host, Fleet fleet, ClusterStatus.Builder status) {
         try {
             part.add(fleet.seen(host), fleet, status);
         } catch (UnknownRead u) {
+            if (part instanceof HealthPart && u.why() == UnknownRead.Why.UNANSWERED && !host.equals(Fleet.API)) {
+                unanswered.add(u);
+                status.instance(HealthPart.UNREAD, host.name(), false);
+            }
             status.unknown(u.host() + ": " + Shown.plain(ReadName.of(u.read())) + " is unknown: "
                     + (u.words().isEmpty() ? ReadName.reason(u.why()) : u.words()));
         } catch (RuntimeException e) {

@@ -85,6 +85,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
             ask(check, fleet, findings);
         }
         var live = status.status(fleet, facts);
+        status.unanswered().forEach(read -> unread(ANSWERS, read, findings));
         // Others may still name a leader that has just died.
         var leaders = StatusText.line(live.leaders().stream()
                 .filter(leader -> fleet.answering(cluster.hosts()).stream()
@@ -144,9 +145,8 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var cause = api ? SilentApi.cause(cluster, facts, survey).strip().replace("\n  ", " ") : "";
         var what = cause.isEmpty() ? silence : silence + "; " + cause.replace("\n", "; ");
         var help = cause.isEmpty() ? remedy(host) : Help.manual("fix that cause");
-        var sign = !api && facts.refuses(host) ? Sign.NO_LOGIN : Sign.NONE;
         boolean canLeave = Remedies.canLeave(host, cluster, facts);
-        var symptom = new Symptom(new Finding(Finding.Severity.ERROR, ANSWERS, host.name(), what, ""), sign)
+        var symptom = new Symptom(new Finding(Finding.Severity.ERROR, ANSWERS, host.name(), what, ""))
                 .helped(help.and(", then verify again", Remedies.ifLost(host).when(canLeave)), cluster.wording());
         if (api) {
             var next = help.or(Remedy.DIAGNOSE, " collects the logs");
@@ -201,18 +201,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 return;
             } catch (UnknownRead u) {
                 if (u.why() != UnknownRead.Why.UNASKED) {
-                    var host = u.host().name();
-                    var what =
-                            "cannot read " + ReadName.of(u.read()) + (u.words().isEmpty() ? "" : ": " + u.words());
-                    findings.add(
-                            u.why() == UnknownRead.Why.UNREACHABLE ? host : host + " " + what,
-                            u.code(),
-                            new Finding(
-                                    Finding.Severity.ERROR,
-                                    check.id(),
-                                    host,
-                                    what,
-                                    Remedies.of(u) + ", then verify again"));
+                    unread(check.id(), u, findings);
                     return;
                 }
                 try {
@@ -235,6 +224,15 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                         "the Java code of this check still asks for more data from the cluster after " + ROUNDS
                                 + " rounds",
                         "list the files, commands and objects that the check needs in Check.reads, and ask for the same ones on every call"));
+    }
+
+    private static void unread(String check, UnknownRead u, OneCause findings) {
+        var host = u.host().name();
+        var what = "cannot read " + ReadName.of(u.read()) + (u.words().isEmpty() ? "" : ": " + u.words());
+        findings.add(
+                u.why() == UnknownRead.Why.UNREACHABLE ? host : host + " " + what,
+                u.code(),
+                new Finding(Finding.Severity.ERROR, check, host, what, Remedies.of(u) + ", then verify again"));
     }
 
     private void readFurther(Check check, Fleet fleet) throws InterruptedException {

@@ -27,7 +27,7 @@ public record Verdict(Health live, boolean faults, boolean differences, Set<Find
         excused.removeIf(joined);
         status.hosts().stream().filter(HostStatus::outForRepair).forEach(host -> excused.add(host.name()));
         boolean faults = symptoms.stream()
-                .filter(symptom -> !symptom.is(Symptom.Sign.DIFFERS) && !symptom.is(Symptom.Sign.NO_LOGIN))
+                .filter(symptom -> !symptom.is(Symptom.Sign.DIFFERS))
                 .map(Symptom::finding)
                 .anyMatch(found -> found.severity() == Finding.Severity.ERROR && !excused.contains(found.host()));
         boolean differences = symptoms.stream().anyMatch(symptom -> symptom.is(Symptom.Sign.DIFFERS));

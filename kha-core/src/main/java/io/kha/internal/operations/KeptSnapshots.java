@@ -54,9 +54,6 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
                     }
                 }
             }
-            if (all.isEmpty()) {
-                ErrorCodes.requireAnswers(fleet, Where.mastersAndEtcd(cluster), "no host that answers has a snapshot");
-            }
             var skipped = "the host does not answer or is left out, so its snapshots are not listed";
             hosts.stream()
                     .filter(host -> !fleet.answers(host))

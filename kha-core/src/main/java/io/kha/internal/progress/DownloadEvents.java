@@ -5,6 +5,7 @@ import io.kha.Event;
 import io.kha.Wording;
 import io.kha.internal.download.Watcher;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Tells a listener of each download's beginning and end, and of every 20 MB or 15 seconds between them; also of unpacking and of waits. */
 public final class DownloadEvents implements Watcher {
@@ -15,7 +16,8 @@ public final class DownloadEvents implements Watcher {
     private final Cancellation cancellation;
     private final Wording wording;
     private Part last = new Part("", 0, 0);
-    private long told = System.nanoTime();
+    private Part current = last;
+    private @Nullable Long told;
 
     /** The total is -1 if the server does not say. */
     private record Part(String file, long bytes, long total) {
@@ -40,33 +42,41 @@ public final class DownloadEvents implements Watcher {
 
     @Override
     public void progress(String name, long done, long total) {
-        var now = new Part(name, done, total);
-        boolean slow = System.nanoTime() - told >= Waiting.EVERY.toNanos();
-        if (!now.equals(last) && (slow || !name.equals(last.file()) || done == total || done / PART != last.bytes() / PART)) {
-            last = now;
-            told = System.nanoTime();
-            listener.accept(new Downloading(now.toString()));
+        current = new Part(name, done, total);
+        if (!current.equals(last) && (!name.equals(last.file()) || done == total || done / PART != last.bytes() / PART)) {
+            last = current;
+            tell(current.toString());
         }
     }
 
-    @Override
-    public void unpacking(String name, long size) {
-        listener.accept(new Downloading("unpacking " + name + " from the bundle, " + size / MB + " MB"));
-    }
-
-    @Override
-    public void waiting(String name) {
-        listener.accept(
-                new Downloading("waiting for another run of kha, which is putting " + name + " into the cache"));
-    }
-
-    @Override
-    public void notice(String text) {
+    private void tell(String text) {
+        told = System.nanoTime();
         listener.accept(new Downloading(text));
     }
 
     @Override
+    public void unpacking(String name, long size) {
+        tell("unpacking " + name + " from the bundle, " + size / MB + " MB");
+    }
+
+    @Override
+    public void waiting(String name) {
+        tell("waiting for another run of kha, which is putting " + name + " into the cache");
+    }
+
+    @Override
+    public void notice(String text) {
+        tell(text);
+    }
+
+    /** Every wait of a download asks this, also while no byte comes. */
+    @Override
     public boolean isCancelled() {
+        if (told == null) {
+            told = System.nanoTime();
+        } else if (System.nanoTime() - told >= Waiting.EVERY.toNanos()) {
+            tell(current.bytes() == current.total() ? "still waiting for a download" : current.toString());
+        }
         return cancellation.isCancelled();
     }
 }

@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Names the hosts that answer but do not work, and postpones the drains and restarts that would wait for them in vain. */
-record DamagedHosts(Draft plan, Fleet fleet) {
+record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disruptions) {
     static List<Problem> review(Draft plan) {
-        var it = new DamagedHosts(plan, plan.fleet());
+        var it = new DamagedHosts(plan, plan.fleet(), Availability.of(plan));
         var problems = new ArrayList<Problem>();
         for (var host : it.fleet.answering(it.fleet.cluster().hosts())) {
             DiskFault.of(it.fleet.seen(host), it.fleet.cluster()).forEach(disk -> problems.add(it.ofDisk(host, disk)));
@@ -63,12 +63,12 @@ record DamagedHosts(Draft plan, Fleet fleet) {
                 && seen.file(Notes.ETCD_FORMED).exists()
                 && seen.get(member.statusRead()).ok()
                 && !EtcdMember.healthyAmong(fleet.cluster().etcdMembers(), fleet).isEmpty()
-                && Availability.of(plan).stream().anyMatch(it -> it.outage() == Outage.ETCD_RESTART);
+                && disruptions.stream().anyMatch(it -> it.outage() == Outage.ETCD_RESTART);
     }
 
     /** That restart may revert the setting from which the member suffers. */
     private boolean restartsFirst(Host member) {
-        return Availability.of(plan).stream()
+        return disruptions.stream()
                 .filter(it -> it.outage() == Outage.ETCD_RESTART)
                 .limit(1)
                 .anyMatch(it -> it.host().equals(member));
@@ -80,14 +80,16 @@ record DamagedHosts(Draft plan, Fleet fleet) {
                 || !(Trait.JUDGES_HOSTS.isIn(plan.recipe()) || RenewalRecipe.is(plan.recipe()))) {
             return;
         }
-        var disruptions = Availability.of(plan).stream()
+        // A renewal skips only the damaged host, unless the restart of another member would wait for it.
+        var restarts = disruptions.stream()
+                .filter(it -> !RenewalRecipe.is(plan.recipe()) || (stopsEtcd && it.outage() == Outage.ETCD_RESTART))
                 .filter(it -> it.host().equals(host) || (stopsEtcd && isCentral(it.host())))
                 .map(Availability.Disruption::step);
         var waits = plan.steps().stream()
                 .filter(step -> stopsEtcd && (step.host().equals(host.name()) || step.host().equals(Fleet.API.name())))
                 .filter(step -> plan.ops().apply(step).stream().noneMatch(Op::changes))
                 .map(PlannedStep::id);
-        Stream.concat(disruptions, waits).forEach(step -> plan.postpone(step, "on " + host + " " + fault, help));
+        Stream.concat(restarts, waits).forEach(step -> plan.postpone(step, "on " + host + " " + fault, help));
     }
 
     private boolean isCentral(Host host) {

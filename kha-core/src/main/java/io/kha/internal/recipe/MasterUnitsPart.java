@@ -4,8 +4,10 @@ import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.Leader;
+import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.binaries.UnitHealth;
+import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.certificates.StaleProcesses;
 import io.kha.internal.recipe.endpoint.VipCheck;
 import io.kha.internal.recipe.state.Apiservers;
@@ -77,6 +79,9 @@ final class MasterUnitsPart implements HealthPart {
                     && Stream.of("must be logged in", Kubeconfig.ADMIN).noneMatch(answer.err()::contains)) {
                 status.instance(APISERVER, name, answer.ok());
             }
+        }
+        if (KubeadmRenewed.masters(cluster).contains(seen.host()) && !seen.get(StaleProcesses.READ).ok()) {
+            throw CommandOutput.unknown(seen, StaleProcesses.READ);
         }
     }
 }

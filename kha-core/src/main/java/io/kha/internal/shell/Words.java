@@ -31,6 +31,11 @@ public final class Words {
         return values.stream().map(Words::quote).collect(Collectors.joining(" "));
     }
 
+    /** Quotes a path for a command that people read: only if a shell needs it. */
+    public static String path(String path) {
+        return path.matches("/[\\w./~-]*") ? path : quote(path);
+    }
+
     /** The inverse of {@link #quote(List)}. */
     public static List<String> unquote(String quoted) {
         return QUOTED.matcher(quoted)

@@ -21,6 +21,9 @@ public interface HealthPart extends StatusPart {
     /** Has an instance for each host that is up, but on which kha cannot log in. */
     String NO_LOGIN = "no login";
 
+    /** Has an instance for each host on which a probe failed. */
+    String UNREAD = "unread";
+
     /** Has those instances of a component that the API rejects, although their pods are Ready. */
     static String rejected(String component) {
         return "rejected " + component;

@@ -18,7 +18,7 @@ public enum KnownFailure {
             "could not get lock /var|unable to acquire the dpkg|(obtain the|can't create) transaction lock"
                     + "|waiting for process with pid \\d+ to finish\\.\\s*\\z",
             "wait until the other package manager on the host has finished, such as unattended-upgrades or cloud-init"),
-    DNS(ErrorCode.DNS_FAILED, false,
+    DNS(ErrorCode.DNS_FAILED, true,
             "temporary failure (resolving|in name resolution)|could(n't| not) resolve (host|proxy|')"
                     + "|dial tcp: lookup \\S+.*(no such host|server misbehaving|i/o timeout|connection refused)",
             "wait until DNS works again, or check the name shown above and the host's DNS servers"),
@@ -27,14 +27,15 @@ public enum KnownFailure {
                     + "|status( code)?:? (429|5\\d\\d)\\b",
             "wait until the registry or repository has recovered or its rate limit has passed, or use a mirror"),
     SITE_UNREACHABLE(ErrorCode.DOWNLOAD_FAILED, true,
-            "(/v2/|failed to fetch ).*(timeout|timed out|connection refused|connection reset|unreachable|no route to host)",
+            "(/v2/|failed to fetch ).*(timeout|timed out|connection refused|connection reset|unreachable|no route to host)"
+                    + "|curl error \\((7|28)\\)",
             "check that the host can reach the registry or repository shown above"),
     IMAGE_MISSING(ErrorCode.DOWNLOAD_REFUSED, true,
             "manifest unknown|pull access denied|no match(ing manifest| for platform)"
                     + "|failed to resolve (reference|image).*(not found|401 unauthorized|403 forbidden)",
             "check the image's name and tag, that the registry has it, and the credentials for that registry");
 
-    private static final Pattern DOWNLOAD = Pattern.compile("(?i)pull|failed to (fetch|download)");
+    private static final Pattern DOWNLOAD = Pattern.compile("(?i)pull|failed to (fetch|download)|failure resolving '|curl error|curl: \\(6\\)|chart repository");
 
     /** kubeadm and apt go on after these, for example if a node's name is not in DNS. */
     private static final Pattern WARNING = Pattern.compile("(?m)^[ \\t]*(\\[WARNING |W\\d{4} |Waiting for cache lock).*");
@@ -55,6 +56,9 @@ public enum KnownFailure {
 
     public static Optional<KnownFailure> of(Op op, OpResult result) {
         var said = WARNING.matcher(result.err() + "\n" + result.out()).replaceAll("");
+        if (said.contains("E: Sub-process")) { // dpkg ran, so apt had its locks and its packages
+            return Stream.of(DISK_FULL, READ_ONLY).filter(it -> it.isIn(said, false)).findFirst();
+        }
         if (!op.changes() || op instanceof Op.Api) {
             return inLog(said);
         }

@@ -40,8 +40,6 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
         DIFFERS,
         /** A kind of {@link #DIFFERS}: something uses another endpoint than the definition's. */
         OTHER_ENDPOINT,
-        /** kha cannot log in to the host, which says nothing of how well it works. */
-        NO_LOGIN,
         /** The host has no Node. If it has yet to join, nothing else that fails to run there is news. */
         NO_NODE,
         /** The hosts have no cluster yet. */

@@ -96,15 +96,16 @@ repaired() {
 fetched() { aptget install "$@" || { aptget update; aptget install "$@"; }; }
 
 # apt waits for the lock on dpkg's state by itself, and not for those on its lists and on what it fetches: a host that has just booted
-# often holds them (apt-daily, cloud-init). The wait ends before the operation's limit, so that the failure names the lock.
+# often holds them (apt-daily, cloud-init). All waits end five minutes before the operation's limit, which leaves the time to install,
+# or to fail with the name of the lock.
 aptget() {
-    waited=0
     while :; do
-        proxied apt-get -y -qq -o DPkg::Lock::Timeout=600 -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \
+        clock
+        patience=$((end - now > 300 ? end - now - 300 : 0))
+        proxied apt-get -y -qq -o DPkg::Lock::Timeout="$patience" -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \
             -o APT::Install-Recommends=false --allow-downgrades --allow-change-held-packages "$@" </dev/null 2>"$W/apt"
         r=$?
-        if [ "$r" != 0 ] && grep -q -e /lists/lock -e /archives/lock "$W/apt" && [ "$waited" -lt 600 ] && tool sleep 1; then
-            waited=$((waited + 1))
+        if [ "$r" != 0 ] && grep -q -e /lists/lock -e /archives/lock "$W/apt" && [ "$patience" != 0 ] && tool sleep 1; then
             continue
         fi
         cat "$W/apt" >&2

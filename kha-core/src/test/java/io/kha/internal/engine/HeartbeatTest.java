@@ -2,12 +2,20 @@ package io.kha.internal.engine;
 
 import static io.kha.internal.engine.Bench.*;
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.kha.Cancellation;
 import io.kha.Event;
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.Progress;
+import io.kha.internal.download.DownloadCache;
+import io.kha.internal.download.Network;
+import io.kha.internal.download.Wanted;
+import io.kha.internal.download.Watcher;
+import io.kha.internal.progress.DownloadEvents;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;
 import io.kha.transport.ForwardingConnection;
@@ -18,8 +26,13 @@ import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,23 +41,39 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class HeartbeatTest {
     /** The cases run side by side, because each takes one real interval. */
     @Tag("slow")
     @Test
-    void anApplyNamesTheHostThatItWaitsFor() throws Exception {
+    void anApplyNamesTheHostThatItWaitsFor(@TempDir Path cache) throws Exception {
         var cases = new HashMap<String, FutureTask<String>>();
         Map.of(
                         "lock", "m2: still waiting for the lock (",
                         "read", "m2: still waiting for an answer (",
                         "write", "m2: file/opt/a: still running: write /opt/a")
                 .forEach((where, line) -> cases.put(line, new FutureTask<>(() -> outputWhenStalledAt(where))));
+        cases.put("still waiting for a download", new FutureTask<>(() -> outputOfStalledDownload(cache)));
         cases.values().forEach(task -> new Thread(task).start());
         for (var each : cases.entrySet()) {
             var output = each.getValue().get();
             assertTrue(output.contains(each.getKey()), output);
         }
+    }
+
+    private static String outputOfStalledDownload(Path folder) throws IOException {
+        var out = new StringBuilder();
+        var cancellation = Cancellation.create();
+        var events = new DownloadEvents(event -> {
+            out.append(event);
+            cancellation.cancel();
+        }, cancellation, Watcher.NONE.wording());
+        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var file = Wanted.pinned(URI.create("http://localhost:" + silent.getLocalPort() + "/a"), "0".repeat(64));
+            assertThrows(KhaException.class, () -> new DownloadCache(folder, Network.direct(), events).fetch(file));
+        }
+        return out.toString();
     }
 
     private static String outputWhenStalledAt(String where) {

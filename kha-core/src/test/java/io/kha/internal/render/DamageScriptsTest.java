@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,15 +31,21 @@ class DamageScriptsTest {
     @Test
     void onlyAThreadThatNeverWakesIsStalled() throws Exception {
         var threads = """
+            mkdir -p proc/self/ns sys/dev/block/{dead,busy,idle} && : >proc/self/ns/net
             thread() {
-              [ -d proc/$1 ] || mkdir -p proc/$1/task/9
+              [ -d proc/$1 ] || { mkdir -p proc/$1/task/9 && ln -s ../self/ns proc/$1/ns; }
               echo $2 >proc/$1/comm
               printf 'State:\\t%s\\nvoluntary_ctxt_switches:\\t%s\\n' $3 $4 >proc/$1/task/9/status
             }
             thread 1 etcd D 5; thread 2 kubelet S 5; thread 3 containerd D 5; thread 4 rsync D 5
-            sleep() { thread 3 containerd D 6; }
+            thread 5 kubelet D 5; rm proc/5/ns
+            device() { echo 0 0 0 0 $2 0 0 0 $3 0 >sys/dev/block/$1/stat; }
+            device dead 7 1; device busy 7 1; device idle 7 0
+            set -- dead busy idle
+            findmnt() { echo $4; }
+            sleep() { thread 3 containerd D 6; device busy $((++completed)) 1; }
             """;
-        assertEquals("stalled\tetcd\n", run("disk-faults", threads));
+        assertEquals("blocked\tetcd\nstalled\tdead\n", run("disk-faults", threads));
     }
 
     @Test
@@ -46,13 +53,13 @@ class DamageScriptsTest {
         var minuteOld = """
             process() {
               pod=$(printf %032d $3)
-              mkdir -p proc/$1 etc/kubernetes var/log/pods/kube-system_$2_$pod/$2
+              mkdir -p proc/$1/root/dev etc/kubernetes var/log/pods/kube-system_$2_$pod/$2
               echo $2 >proc/$1/comm
-              echo 1 "($2)" {3..21} $3 0 >proc/$1/stat
+              touch -d -1min proc/$1/root/dev
               echo "1 1 /kubelet/pods/$pod/etc-hosts" >proc/$1/mountinfo
               log=var/log/pods/kube-system_$2_$pod/$2/0.log
             }
-            process self cut 9000; process 1 kube-controller 3001; process 2 kube-scheduler 3000
+            process 1 kube-controller 3001; process 2 kube-scheduler 3000
             written() { touch -d "$2" etc/kubernetes/$1.conf; }
             """;
         assertEquals("", run("stale-processes", minuteOld + "written scheduler -2min; written controller-manager 1hour"));
@@ -61,10 +68,15 @@ class DamageScriptsTest {
         assertEquals(
                 "stale kube-controller-manager\nstale kube-scheduler\n",
                 run("stale-processes", renewed + "; touch -d -5min $log"));
+        var dates = "openssl() { for at in ${life[@]}; do LC_ALL=C date -ud $at '+date=%b %e %T %Y GMT'; done; }";
+        for (var life : List.of("-9days 356days", "-9days 365days", "-5min 30days")) {
+            var said = run("stale-processes", renewed + "; life=(" + life + ")\n" + dates);
+            assertEquals(!life.endsWith("356days"), said.contains("stale kube-controller-manager"), life);
+        }
     }
 
     private String run(String script, String setup) throws Exception {
-        var text = Templates.text(script).replaceAll("/(proc|etc|var)/", "$1/");
+        var text = Templates.text(script).replaceAll("/(proc|etc|var|sys)/", "$1/");
         var process = new ProcessBuilder("bash", "-c", setup + "\n" + text)
                 .directory(root.toFile())
                 .redirectErrorStream(true)

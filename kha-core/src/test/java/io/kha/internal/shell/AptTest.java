@@ -10,6 +10,8 @@ class AptTest {
     private static final String APT = """
             W=$(mktemp -d)
             trap 'rm -rf "$W"' EXIT
+            end=900
+            clock() { now=0; }
             tool() { x "$@"; }
             x() {
                 case "$1" in
@@ -29,6 +31,25 @@ class AptTest {
         return Functions.said(apt + script).stream()
                 .filter(line -> !line.startsWith("apt-get"))
                 .toList();
+    }
+
+    @Test
+    void allCallsShareOneWait() throws Exception {
+        var held = """
+                echo 0 >"$W/now"
+                clock() { read -r now <"$W/now"; }
+                x() {
+                    [[ $* =~ Timeout=([0-9]+) ]] || return 0
+                    echo "E: Could not get lock $lock" >&2
+                    [[ $lock = /dpkg/* ]] && took=${BASH_REMATCH[1]} || took=50
+                    echo $((now + took)) >"$W/now"
+                    return 100
+                }
+                fetched x 2>/dev/null
+                cat "$W/now"
+                """;
+        assertEquals(List.of("600", "status 0"), said(0, 0, "", "lock=/dpkg/lock\n" + held));
+        assertEquals(List.of("750", "status 0"), said(0, 0, "", "lock=/archives/lock\n" + held));
     }
 
     @Test

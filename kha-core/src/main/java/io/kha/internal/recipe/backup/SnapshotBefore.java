@@ -3,6 +3,7 @@ package io.kha.internal.recipe.backup;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Host;
+import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostScript;
@@ -52,7 +53,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -195,25 +195,32 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
     @Override
     public Review review() {
         return new Review(Topic.UPGRADE, ErrorCode.BACKUP_PROBLEM, plan -> {
-            boolean takesNone = !plan.steps().isEmpty()
-                    && !occasion.step().isAmong(plan.steps())
+            boolean applies = !plan.steps().isEmpty()
                     && plan.recipe().placements().stream().anyMatch(it -> equals(it.step()));
-            return takesNone ? Known.orEmpty(() -> reused(plan.fleet())).stream().toList() : List.of();
+            var takers = plan.steps().stream().filter(occasion.step()::is).map(PlannedStep::host).toList();
+            return applies ? Known.orEmpty(() -> warning(takers, plan.fleet())).stream().toList() : List.of();
         });
     }
 
-    private Optional<Problem> reused(Fleet fleet) {
+    private Optional<Problem> warning(List<String> takers, Fleet fleet) {
         var names = occasion.due(fleet).stream()
                 .flatMap(which -> BackupContents.masters(fleet).stream()
                         .flatMap(master -> SnapshotName.on(fleet.seen(master)).stream()
                                 .filter(name -> isFresh(name, fleet) && name.operation().equals(occasion.kind() + "-" + which))
                                 .map(name -> master + ":" + name)))
                 .toList();
+        if (takers.size() == 1 && names.isEmpty() && occasion.copies() > 1 && BackupContents.masters(fleet).size() > 1) {
+            return Optional.of(Problem.warning(
+                    "snapshot",
+                    "only " + takers.get(0) + " keeps a snapshot before the " + occasion.kind()
+                            + ": the other masters lack disk space, keys or a working etcd member",
+                    "to be able to roll back if that master fails, make a backup first"));
+        }
         return Optional.of(Problem.warning(
                         "snapshot",
                         "the " + occasion.kind() + " reuses the snapshot of an earlier attempt: " + String.join(", ", names),
                         "to be able to roll back to what was written since, make a backup first"))
-                .filter(any -> !names.isEmpty());
+                .filter(any -> takers.isEmpty() && !names.isEmpty());
     }
 
     private static boolean isFresh(SnapshotName name, Fleet fleet) {
@@ -222,12 +229,11 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
 
     /** Whether a master has a fresh snapshot for the operation, or gets one in this plan, or has just tried in vain. */
     private boolean has(String operation, Seen master, Fleet fleet) {
-        Predicate<SnapshotName> fresh = name -> isFresh(name, fleet);
         return Settled.unlessPending(
-                        () -> SnapshotName.on(master).stream().filter(fresh).anyMatch(name -> name.operation()
+                        () -> SnapshotName.on(master).stream().filter(name -> isFresh(name, fleet)).anyMatch(name -> name.operation()
                                         .equals(operation))
                                 || SnapshotName.failedOn(master).stream()
-                                        .filter(fresh)
+                                        .filter(name -> isFresh(name, fleet))
                                         .anyMatch(name -> isAttempt(name, operation)))
                 .orElse(true);
     }

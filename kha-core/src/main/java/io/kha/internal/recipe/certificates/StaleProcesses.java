@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param rejected those of them that the API no longer accepts
  */
 public record StaleProcesses(List<String> all, List<String> rejected) {
-    private static final Read.Command READ =
+    public static final Read.Command READ =
             Read.passing("bash", "-c", Templates.text("stale-processes"), "stale-processes");
 
     public static List<Read<?>> reads(Scope scope) {

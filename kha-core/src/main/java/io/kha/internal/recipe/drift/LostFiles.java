@@ -117,7 +117,7 @@ final class LostFiles implements Comparison {
     }
 
     private static String move(String from, String to) {
-        return "mv " + (from.matches("[\\w./~-]+") ? from : Words.quote(List.of(from))) + " " + to;
+        return "mv " + Words.path(from) + " " + to;
     }
 
     static List<Drift> shadows(String pod, Seen seen) {

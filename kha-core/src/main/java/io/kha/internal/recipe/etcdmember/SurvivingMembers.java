@@ -21,6 +21,7 @@ import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
+import io.kha.transport.TransportException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +128,16 @@ public final class SurvivingMembers {
     public static Optional<Help> readFirst(Fleet fleet) {
         var members = fleet.cluster().etcdMembers();
         var refusing = members.stream().filter(host -> PlannedFleet.refuses(fleet, host)).toList();
+        var other = refusing.stream()
+                .flatMap(host -> ((PlannedFleet) fleet).trouble(host).stream())
+                .filter(it -> it.kind() != TransportException.Kind.AUTHENTICATION)
+                .findFirst();
+        if (other.isPresent()) {
+            var host = other.get().host();
+            return Optional.of(Help.manual(other.get().kind() == TransportException.Kind.HOST_KEY
+                    ? "first find out which machine answers as " + host + ". If it is yours, for example after a reinstallation, trust its host key, so that kha can look for etcd's data"
+                    : "first fix the error of " + host + ", where etcd's state is unknown"));
+        }
         if (fleet.answering(members).isEmpty()) {
             return Optional.of((refusing.isEmpty() ? Remedy.REACH.on(members) : Remedy.FIX_LOGIN.on(refusing))
                     .as("check that these hosts are running, and that this machine can log in to them"));
@@ -153,7 +164,7 @@ public final class SurvivingMembers {
         }
         if (survivors.isEmpty()) {
             return back.as("bring more than half of etcd's members back with their data")
-                    .or(Remedy.RESTORE.as("or restore a backup, or a snapshot that "), Remedy.SNAPSHOTS.mention(), " lists");
+                    .or(Remedy.RESTORE.as("or restore a backup, or a snapshot that "), Remedy.SNAPSHOTS.mention(), " lists", silent.isEmpty() ? "" : ", but only if the disks of the unreachable members are lost");
         }
         var expired = survivors.stream().anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
                 .isPresent());

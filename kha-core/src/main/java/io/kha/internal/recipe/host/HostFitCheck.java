@@ -37,7 +37,13 @@ public final class HostFitCheck extends NamedCheck {
         var found = new ArrayList<Symptom>();
         for (var host : hosts) {
             var seen = fleet.seen(host);
-            for (var disk : DiskFault.of(seen, fleet.cluster())) {
+            var disks = DiskFault.of(seen, fleet.cluster());
+            var blocked = DiskFault.blocked(seen, fleet.cluster());
+            if (!blocked.isEmpty() && disks.stream().noneMatch(DiskFault::hangs)) {
+                var what = "I/O hangs in " + String.join(", ", blocked);
+                found.add(new Symptom(warning(host.name(), what, "if this lasts, check the host's disks and network volumes")));
+            }
+            for (var disk : disks) {
                 found.add(new Symptom(error(fleet, host.name(), disk.what(), disk.help().on(host))).root(Rank.DISK));
             }
             HostFacts.clock(seen).ifPresent(clock -> found.add(symptom(clock, REFUSED)));

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.host;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
+import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.step.HealthPart;
@@ -10,14 +11,13 @@ import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.StatusPart;
 import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 
 /** Reads each host's operating system, and whether its disks take writes. */
-public final class OsPart implements StatusPart {
+public final class OsPart implements HealthPart {
     private static final Pattern NAME = Pattern.compile("(?m)^PRETTY_NAME=[\"']?([^\"'\\n]*)");
 
     @Override
@@ -32,12 +32,15 @@ public final class OsPart implements StatusPart {
 
     @Override
     public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
-        if (!DiskFault.of(seen, fleet.cluster()).isEmpty()) {
-            status.instance(HealthPart.BAD_DISK, seen.host().name(), false);
-        }
         var name = NAME.matcher(OsRelease.of(seen));
         if (name.find()) {
             status.host(seen.host().name()).os(name.group(1));
+        }
+        var probe = DiskFault.read(seen.host(), fleet.cluster());
+        if (!DiskFault.of(seen, fleet.cluster()).isEmpty()) {
+            status.instance(BAD_DISK, seen.host().name(), false);
+        } else if (!seen.get(probe).ok()) {
+            throw CommandOutput.unknown(seen, probe);
         }
     }
 }

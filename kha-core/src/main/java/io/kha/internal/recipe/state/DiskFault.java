@@ -16,6 +16,7 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A disk of the runtime, the kubelet or etcd that takes no writes.
@@ -49,20 +50,30 @@ public record DiskFault(String what, Help help, boolean hangs, boolean stopsEtcd
                 .toArray(String[]::new));
     }
 
-    /** None if the disks were not read. */
+    private static Stream<String> lines(String kind, Seen seen, Cluster cluster) {
+        return Known.orElse(() -> seen.get(read(seen.host(), cluster)).out(), "")
+                .lines()
+                .filter(line -> line.startsWith(kind + "\t"))
+                .map(line -> line.substring(kind.length() + 1));
+    }
+
+    /** The node's services in which I/O hangs. But for etcd, the cause may be a pod's volume. */
+    public static List<String> blocked(Seen seen, Cluster cluster) {
+        return lines("blocked", seen, cluster)
+                .filter(it -> !it.equals("etcd") || cluster.etcdMembers().contains(seen.host()))
+                .toList();
+    }
+
+    /** The faults that were seen, also by a probe that did not end. */
     public static List<DiskFault> of(Seen seen, Cluster cluster) {
-        var stalled = new ArrayList<String>();
+        var stalled = blocked(seen, cluster);
         var readOnly = new LinkedHashMap<String, List<String>>();
-        Known.orElse(() -> seen.get(read(seen.host(), cluster)).out(), "").lines().forEach(line -> {
-            var words = line.split("\t", -1);
-            if (words.length == 2 && words[0].equals("stalled")) {
-                stalled.add(words[1]);
-            } else if (words.length == 3 && words[0].equals("read-only")) {
-                readOnly.computeIfAbsent(words[2], any -> new ArrayList<>()).add(words[1]);
-            }
-        });
+        lines("read-only", seen, cluster)
+                .map(line -> line.split("\t", -1))
+                .filter(words -> words.length == 2)
+                .forEach(words -> readOnly.computeIfAbsent(words[1], any -> new ArrayList<>()).add(words[0]));
         var faults = new ArrayList<DiskFault>();
-        if (!stalled.isEmpty()) {
+        if (stalled.contains("etcd") || (!stalled.isEmpty() && lines("stalled", seen, cluster).findAny().isPresent())) {
             faults.add(new DiskFault(
                     "the disk is stalled: I/O hangs in " + String.join(", ", stalled),
                     Help.of(Remedy.REPAIR_DISK, ". `dmesg` shows the kernel's errors"),
@@ -78,7 +89,6 @@ public record DiskFault(String what, Help help, boolean hangs, boolean stopsEtcd
     }
 
     private static Help remount(String mount) {
-        var word = mount.matches("[\\w/.-]+") ? mount : Words.quote(List.of(mount));
-        return Help.command(List.of(), "mount -o remount,rw " + word);
+        return Help.command(List.of(), "mount -o remount,rw " + Words.path(mount));
     }
 }

@@ -53,8 +53,9 @@ public final class Disks {
                         .map(mount -> "read-only\t" + directory + "\t" + mount + "\n"));
         var stalled = Stream.of("etcd", "kubelet")
                 .filter(program -> isStalled(host) && Processes.runs(host, program))
-                .map(program -> "stalled\t" + program + "\n");
-        return Stream.concat(readOnly, stalled).collect(Collectors.joining());
+                .map(program -> "blocked\t" + program + "\n");
+        var devices = directories.stream().filter(any -> isStalled(host)).map(it -> "stalled\t" + it + "\n");
+        return Stream.of(stalled, readOnly, devices).flatMap(it -> it).collect(Collectors.joining());
     }
 
     /** The read-only mount that a path is on. */

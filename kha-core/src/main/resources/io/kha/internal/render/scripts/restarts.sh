@@ -128,7 +128,8 @@ back() {
   systemctl restart kubelet
   drop_copy
   echo 'The settings of the host were rolled back.' >&2
+  local deadline=$((SECONDS + 240))
   for each in ${restored[@]+"${restored[@]}"}; do
-    within 240 "${each%:*} does not work yet with its earlier manifest" replaced "${each%:*}" "${each#*:}"
+    (within $((deadline - SECONDS)) "${each%:*} does not work yet with its earlier manifest" replaced "${each%:*}" "${each#*:}") || true
   done
 }
