@@ -21,6 +21,7 @@ import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Restarts;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.ApiAnswer;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Connection;
 import io.kha.transport.ForwardingTransport;
@@ -54,6 +55,20 @@ class DamagedHostsTest {
     @AfterEach
     void close() {
         kha.close();
+    }
+
+    @Test
+    void anApiserverOfUnknownStateIsNotHealthy() {
+        try (var other = AlteredAnswers.kha(fleet, (host, read, answer) -> read instanceof Read.Api it && it.path().startsWith("https://10.0.0.3:") ? new ApiAnswer(401, "") : answer)) {
+            says(other.status(CLUSTER).health(), "DEGRADED", "2 of 3 apiservers are known to work");
+        }
+    }
+
+    @Test
+    void unreachableMembersMayStillHaveTheData() {
+        Stream.of("h1", "h2", "h3").forEach(it -> fleet.crash(fleet.host(it)));
+        var replaced = CLUSTER.with(c -> c.masters(hosts(1, 2, 5)));
+        says(kha.verify(replaced).findings() + " " + kha.plan(replaced).problems(), "only if the disks of the unreachable members are lost");
     }
 
     @Test

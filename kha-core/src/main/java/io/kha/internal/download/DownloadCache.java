@@ -115,7 +115,7 @@ public final class DownloadCache {
         try {
             try (var out = Files.newOutputStream(part)) {
                 Disk.requireRoom(part, size);
-                if (!origin.copy(out)) {
+                if (!origin.copy(Stop.watched(out, watcher))) {
                     return false;
                 }
             }

@@ -1,6 +1,10 @@
 package io.kha.internal.download;
 
 import io.kha.ErrorCode;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
 import java.time.Duration;
 
 /** Ends a download that was cancelled, or whose thread was interrupted. */
@@ -21,6 +25,19 @@ final class Stop {
         if (watcher.isCancelled()) {
             throw ErrorCode.CANCELLED.exception("the download was cancelled", "run the same call again to continue it");
         }
+    }
+
+    /** A stream that asks the watcher at each write, so that a long copy is reported and can be cancelled. */
+    static OutputStream watched(OutputStream target, Watcher watcher) {
+        return new FilterOutputStream(target) {
+            @Override
+            public void write(byte[] bytes, int from, int count) throws IOException {
+                if (isAsked(watcher)) {
+                    throw new InterruptedIOException("stopped");
+                }
+                out.write(bytes, from, count);
+            }
+        };
     }
 
     static void pause(Duration time, Watcher watcher) throws InterruptedException {

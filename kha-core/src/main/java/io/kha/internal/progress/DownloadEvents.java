@@ -75,7 +75,7 @@ public final class DownloadEvents implements Watcher {
         if (told == null) {
             told = System.nanoTime();
         } else if (System.nanoTime() - told >= Waiting.EVERY.toNanos()) {
-            tell(current.bytes() == current.total() ? "still waiting for a download" : current.toString());
+            tell(current.bytes() == current.total() ? "still downloading or unpacking" : current.toString());
         }
         return cancellation.isCancelled();
     }

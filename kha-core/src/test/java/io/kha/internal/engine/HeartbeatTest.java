@@ -2,9 +2,11 @@ package io.kha.internal.engine;
 
 import static io.kha.internal.engine.Bench.*;
 import static org.junit.jupiter.api.Assertions.*;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.kha.Cancellation;
+import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
 import io.kha.Kha;
@@ -54,7 +56,7 @@ class HeartbeatTest {
                         "read", "m2: still waiting for an answer (",
                         "write", "m2: file/opt/a: still running: write /opt/a")
                 .forEach((where, line) -> cases.put(line, new FutureTask<>(() -> outputWhenStalledAt(where))));
-        cases.put("still waiting for a download", new FutureTask<>(() -> outputOfStalledDownload(cache)));
+        cases.put("still downloading or unpacking", new FutureTask<>(() -> outputOfStalledDownload(cache)));
         cases.values().forEach(task -> new Thread(task).start());
         for (var each : cases.entrySet()) {
             var output = each.getValue().get();
@@ -111,6 +113,18 @@ class HeartbeatTest {
             kha.apply(Plan.read(bench.cluster, planner.plan(bench.cluster).toJson()), listener).orThrow();
         }
         return out.toString(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void unpackingAsksItsWatcherAllAlong(@TempDir Path folder) {
+        var cancellation = Cancellation.create();
+        var events = new DownloadEvents(event -> cancellation.cancel(), cancellation, Watcher.NONE.wording());
+        var cache = new DownloadCache(folder, Network.direct(), events);
+        var stopped = assertThrows(KhaException.class, () -> cache.take("a", "0".repeat(64), 1, out -> {
+            out.write(new byte[1]);
+            return true;
+        }));
+        assertEquals(ErrorCode.CANCELLED, stopped.code());
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.kha.internal.simulation.base.ClientCertificates;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.Containerd;
+import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.Files;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
@@ -159,6 +160,7 @@ public final class Kubelet implements Daemon {
         if (due.isPresent()
                 && !isCertifiedByKha(host)
                 && host.reachable()
+                && Disks.canWrite(host, CERTIFICATE)
                 && host.unit("kubelet.service").isActive()) {
             ApiServers.in(host.fleet()).of(host).stream().findFirst().ifPresent(api -> certify(host, api.host()));
         }
