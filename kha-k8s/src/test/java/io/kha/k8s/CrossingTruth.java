@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Diagnostic;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.LoadedCertificates;
@@ -52,8 +53,17 @@ final class CrossingTruth {
             CrossingAdvice.in(problem).stream()
                     .flatMap(List::stream)
                     .forEach(it -> assertFalse(
-                            it.harm(site) > 1, () -> "the data is intact, but kha advises " + it + ": " + problem));
+                            it.harm(site) > 1 || resetsNode(it, site), () -> "the data is intact, but kha advises " + it + ": " + problem));
         }
+    }
+
+    /** No event destroys a host's data, so only a host whose join or reset is unfinished may need a reset. */
+    private static boolean resetsNode(CrossingAdvice advice, CrossingSite site) {
+        return advice.name().equals("reset-hosts")
+                && (advice.hosts().isEmpty()
+                        || advice.hosts().stream()
+                                .map(host -> site.parts(host).files)
+                                .anyMatch(files -> files.isFile(Notes.MASTER) || files.isFile(Notes.WORKER)));
     }
 
     /** After a successful renewal or apply, no master that took part has a certificate that is about to expire. */

@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FollowedRemediesTest {
 
     private static final Map<String, String> EXCEPTIONS = Map.of(
-            "adopt, copy-snapshot, diagnose, kubeconfig, snapshots, status",
+            "adopt, copy-snapshot, diagnose, kubeconfig, plan, snapshots, status",
             "they only read, and leave the problem to the user",
             "set addons.helm, set binaries.signedIn, set dualStack, set etcd.existing, set etcd.programs,"
                     + " set network.cilium, set pki, set pki.clusterCa, set programs.archive, set programs.folder",
@@ -117,7 +117,7 @@ class FollowedRemediesTest {
             three("add-hosts outForRepair", PLAN).after(site -> site.fleet.host("m2").fillDisk()),
             three("add masters, set kubernetes", PLAN).after(site -> site.edit(c -> c.kubernetes("1.35.2"))).losing("m1"),
             three("backup-survivor, remove-hosts, restore", VERIFY).losing("m2 m3"),
-            three("move-hosts masters, plan", PLAN).after(CrossingOperation.REPLACE_MASTER::prepare).losing("m2 m3"),
+            three("move-hosts masters, backup-survivor, restore", PLAN).after(CrossingOperation.REPLACE_MASTER::prepare).losing("m2 m3"),
             three("add maintenance.acceptPdbs", PLAN).after(FollowedRemediesTest::blockDrains),
             built("merge", VERIFY, "").after(site -> new HandEdit("m1", HandEdit.CONFIG, "", "", "\\z", "maxPods: 70\n").make(site.fleet)),
             built("set kubernetes", PLAN, "").defining("kubernetes", "1.33.4"),
@@ -199,12 +199,9 @@ class FollowedRemediesTest {
             assertTrue(
                     after.stream().noneMatch(it -> it.severity() == problem.severity() && it.what().equals(problem.what())),
                     () -> "the problem stays: " + after);
-            // To be sent to a plan is to be sent to its errors.
-            if (!row.names().contains("plan")) {
-                site.blocksDrains = false; // the operator behind an accepted PDB moves its pods
-                site.syncPdb();
-                site.run(CrossingCommand.APPLY);
-            }
+            site.blocksDrains = false; // the operator behind an accepted PDB moves its pods
+            site.syncPdb();
+            site.run(CrossingCommand.APPLY);
         }
     }
 

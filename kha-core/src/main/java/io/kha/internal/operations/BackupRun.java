@@ -31,6 +31,7 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreProgress;
+import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -90,7 +91,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         }
         return made(listener, true, fleet -> {
             BackupAllowed.require(fleet, List.of(named));
-            var master = BackupContents.source(fleet);
+            var master = BackupContents.survivingSource(fleet);
             return BackupSnapshot.isCurrent(named, fleet, inventory)
                     ? new Origin(master, named, BackupSnapshot.Work.TAKE)
                     : new Origin(
@@ -116,6 +117,13 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
                             from.member().name(),
                             StepId.BACKUP_SNAPSHOT.id(),
                             "the backup was made, but " + alarm.what() + ": " + alarm.remedy())));
+            if (!new RunningSettings(from.master(), cluster).known()) {
+                warnings.add(new Event.Warned(
+                        from.master().host().name(),
+                        StepId.BACKUP_SNAPSHOT.id(),
+                        "the backup was made, but the master has lost kube-apiserver's flags, so those of the definition"
+                                + " were assumed: if the cluster used an encryption file that the definition does not name, save it too"));
+            }
             return take(part, fleet, from.master(), from.member(), from.work());
         });
         warnings.forEach(warning -> engine.tell(cluster, listener, warning));

@@ -124,7 +124,7 @@ public record ClusterJob(
                 Help.alternative("; ", "or continue without it: ", Remedy.RENEW_WITHOUT.of(List.of(host)))
                         .when(canLeave)
                         .and(lost);
-            case RESET_CLUSTER -> Help.alternative(", ", "or leave it as it is: ", Remedy.RESET_WITHOUT.of(host));
+            case RESET_CLUSTER -> Help.alternative(", ", "or leave it as it is: ", Remedy.RESET_WITHOUT.of(List.of(host)));
             case RESTORE ->
                 Help.alternative(
                         "; ",

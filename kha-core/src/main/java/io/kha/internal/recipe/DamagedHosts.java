@@ -89,7 +89,9 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
                 .filter(step -> stopsEtcd && (step.host().equals(host.name()) || step.host().equals(Fleet.API.name())))
                 .filter(step -> plan.ops().apply(step).stream().noneMatch(Op::changes))
                 .map(PlannedStep::id);
-        Stream.concat(restarts, waits).forEach(step -> plan.postpone(step, "on " + host + " " + fault, help));
+        // Neither etcd nor kubeadm adds a member beside one that is down.
+        var members = plan.steps().stream().map(PlannedStep::id).filter(id -> stopsEtcd && Trait.CHANGES_MEMBERS.isOf(id));
+        Stream.concat(Stream.concat(members, restarts), waits).forEach(step -> plan.postpone(step, "on " + host + " " + fault, help));
     }
 
     private boolean isCentral(Host host) {

@@ -62,7 +62,7 @@ public enum Remedy {
     RESET_HOSTS("resetHosts", "`kha reset HOST`"),
     RESET("kha.resetCluster(cluster)", "`kha reset --cluster`"),
     RESET_CLUSTER("resetCluster", "`kha reset --cluster`"),
-    RESET_WITHOUT("resetCluster(cluster, \"%s\")", "`kha reset --cluster --absent %s`"),
+    RESET_WITHOUT("resetCluster(cluster, %s)", "`kha reset --cluster --absent %s`"),
     BUNDLE_ARCHITECTURES(".architectures(..)", "`kha bundle --arch`"),
     BUNDLE_IMAGE(".image(..)", "--image"),
     BUNDLE_HELM(".helm(..)", "--helm"),

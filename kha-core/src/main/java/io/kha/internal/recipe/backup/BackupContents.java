@@ -17,6 +17,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.pki.OutsideAuthority;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.state.RunningSettings;
@@ -148,8 +149,19 @@ public record BackupContents(
 
     /** The first master that has all files which a restore needs. */
     public static Seen source(Fleet fleet) {
+        return source(masters(fleet), fleet);
+    }
+
+    /** The same without a quorum. Then no apply can write a lost manifest again, so a master without it has to do. */
+    public static Seen survivingSource(Fleet fleet) {
+        var whole = masters(fleet);
+        var damaged = Apiservers.existing(fleet).stream().filter(master -> Ownership.hasName(master, fleet));
+        return source(whole.isEmpty() ? damaged.toList() : whole, fleet);
+    }
+
+    private static Seen source(List<Host> candidates, Fleet fleet) {
         var cluster = fleet.cluster();
-        var masters = masters(fleet).stream().map(fleet::seen).toList();
+        var masters = candidates.stream().map(fleet::seen).toList();
         if (fleet.answering(cluster.masters()).isEmpty()) {
             throw ErrorCodes.noMasterHas(fleet, "the keys");
         }

@@ -20,6 +20,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
@@ -132,19 +133,17 @@ public final class FilesFirst {
         if (Lists.only(NodeFilesWhole.class, steps).isEmpty() || Trait.ENDS_RESTORE.isIn(plan.recipe())) {
             return problems;
         }
+        boolean repairs = !Lists.only(FilesRewritten.class, steps).isEmpty();
         for (var host : fleet.answering(Where.nodes(fleet.cluster()))) {
-            var lost = LOST.files(host, fleet);
+            var lost = repairs ? LOST.files(host, fleet) : forRotation(host, fleet);
             if (lost.isEmpty()) {
                 continue;
             }
             boolean master = fleet.cluster().masters().contains(host);
             var what = host.name() + " lacks " + Lists.few(lost);
-            if (Lists.only(FilesRewritten.class, steps).isEmpty()) {
-                problems.add(problem(
-                        master,
-                        host,
-                        what,
-                        Help.of("first apply ", Remedy.NEW_PLAN, ", which writes lost files"), fleet));
+            if (!repairs) {
+                var help = Help.of("first apply ", Remedy.NEW_PLAN, ", which writes lost files");
+                problems.add(Reported.error(fleet, host.name(), what, help));
                 continue;
             }
             var stopsApi = Stream.of(Apiservers.MANIFEST.path(), NodeFile.CONFIG, Roles.KUBELET.path())
@@ -170,6 +169,15 @@ public final class FilesFirst {
                             Help.of("then apply ", Remedy.NEW_PLAN)));
         }
         return problems;
+    }
+
+    /** A rotation restarts the components and pods of every node, and waits for them. */
+    private static List<String> forRotation(Host host, Fleet fleet) {
+        var seen = PlannedFleet.advisory(fleet).seen(host);
+        var lost = FOR_RENEWAL.files(host, fleet);
+        return Known.asked(() -> ConfigsRewritten.lacksContainerd(seen, fleet.cluster())).orElse(false)
+                ? Lists.with(lost, ContainerdConfig.PATH)
+                : lost;
     }
 
     /** The files without which a program does not run, except those that come back from the copy of an interrupted kubeadm. */

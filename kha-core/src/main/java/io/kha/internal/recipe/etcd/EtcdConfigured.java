@@ -10,11 +10,8 @@ import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.RaftSnapshot;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
-import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -74,16 +71,8 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
 
     /** Meanwhile a new member runs the new etcd beside the old ones, as in any rolling upgrade. Earlier steps have compared the versions. */
     private static Optional<Decision> afterRemovals(Seen seen, Fleet fleet) {
-        var cluster = fleet.cluster();
         var list = EtcdMember.of(seen.host(), fleet).membership(seen);
-        var leaving = list.strangers().values();
-        if (leaving.isEmpty() || !list.forgotten(cluster).isEmpty() || holdsUpRemovals(list, fleet)) {
-            return Optional.empty();
-        }
-        return Optional.of(Reported.postponed(
-                fleet,
-                "an etcd member cannot restart until these hosts have left: " + leaving,
-                Help.of("then apply ", Remedy.NEW_PLAN)));
+        return list.afterRemovals(fleet).filter(any -> !holdsUpRemovals(list, fleet));
     }
 
     /** An upgrade waits for this step, joins for the upgrade, and removals for joins. Only a new member removes dead ones earlier. */

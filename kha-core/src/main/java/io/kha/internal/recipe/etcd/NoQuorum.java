@@ -86,7 +86,7 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
                         Rank.QUORUM,
                         silent,
                         "no answer, so etcd has no quorum and the API is down",
-                        Remedy.REACH.of(enough + String.join(", ", silent)).on(silent).or("if lost for good, begin with ", Remedy.BACKUP_FROM.of(survivors.get(0))), cluster.wording());
+                        Remedy.REACH.of(enough + String.join(", ", silent)).on(silent).or("if lost for good, ", SurvivingMembers.cannotBeSaved(fleet) ? "see below" : Help.of("begin with ", Remedy.BACKUP_FROM.of(survivors.get(0)))), cluster.wording());
     }
 
     /** The state of each member. */

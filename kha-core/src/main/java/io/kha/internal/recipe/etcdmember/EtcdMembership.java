@@ -195,4 +195,12 @@ public record EtcdMembership(
         var shared = cluster.etcdMembers().stream().anyMatch(m -> m.name().equals(name));
         return name.isEmpty() ? urls : shared ? name + " at " + urls : name;
     }
+
+    /** Postpones a restart until the members of leaving hosts are removed. */
+    public Optional<Decision> afterRemovals(Fleet fleet) {
+        var what = "an etcd member cannot restart until these hosts have left: " + strangers().values();
+        return strangers().isEmpty() || !forgotten(fleet.cluster()).isEmpty()
+                ? Optional.empty()
+                : Optional.of(Reported.postponed(fleet, what, Help.of("then apply ", Remedy.NEW_PLAN)));
+    }
 }

@@ -8,7 +8,6 @@ import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.Ownership;
-import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
@@ -173,15 +172,10 @@ public final class SurvivingMembers {
                         "etcd's certificates have expired. If more than half of its members have their data, first ",
                         StartFault.renewal(fleet))
                 : back.as("if more than half of etcd's members can come back with their data, start them");
-        if (Known.orElse(() -> lackSettings(PlannedFleet.advisory(fleet)), false)) {
-            return first.orAfter(
-                            ". ",
-                            Help.manual("If not, put a master's kube-apiserver manifest back, because saving the surviving data needs it, and "),
-                            Remedy.RETRY)
-                    .or(
-                            "or go back to an earlier backup: ",
-                            Help.of(Remedy.FORGET.of(silent), ", then ").when(!silent.isEmpty()),
-                            Remedy.RESTORE.run());
+        if (cannotBeSaved(fleet)) {
+            var forget = Help.of(Remedy.FORGET.of(silentWithLeaving(fleet)), " or put clean hosts in their place");
+            return first.orAfter(". ", "If not, and you have a backup, ", forget, ", then ", Remedy.RESTORE.run())
+                    .or(Repairs.startOver(silent, forget));
         }
         return first.orAfter(
                 ". ",
@@ -208,10 +202,22 @@ public final class SurvivingMembers {
                         .noneMatch(host -> fleet.seen(host).get(Roles.KUBELET).exists());
     }
 
-    private static boolean lackSettings(Fleet fleet) {
-        var masters = Apiservers.existing(fleet);
-        return !masters.isEmpty()
-                && masters.stream().noneMatch(it -> new RunningSettings(fleet.seen(it), fleet.cluster()).known());
+    private static List<Host> silentWithLeaving(Fleet fleet) {
+        return Repairs.away(Lists.concat(fleet.cluster().etcdMembers(), fleet.cluster().leaving()), fleet);
+    }
+
+    /** Whether no control plane is left beside the lost members, so that no backup can be made. */
+    public static boolean cannotBeSaved(Fleet planned) {
+        var fleet = PlannedFleet.advisory(planned);
+        var cluster = fleet.cluster();
+        var silent = silentWithLeaving(fleet);
+        return !silent.isEmpty()
+                && silent.containsAll(ControlPlane.away(fleet))
+                && Known.orElse(
+                        () -> fleet.answering(Lists.concat(cluster.masters(), cluster.leaving())).stream()
+                                .map(fleet::seen)
+                                .noneMatch(seen -> Roles.isMaster(seen) || new RunningSettings(seen, cluster).known()),
+                        false);
     }
 
     /** That backup gets the version and the endpoint that a master runs with, and its restore needs them in the definition. */

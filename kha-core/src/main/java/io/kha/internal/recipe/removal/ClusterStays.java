@@ -11,6 +11,7 @@ import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -35,6 +36,8 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
                 .toList();
         if (holding.isEmpty()
                 || FoundingAllowed.hasKeysForExistingEtcd(fleet)
+                || (holding.stream().noneMatch(host -> fleet.answers(host) && Roles.isMaster(fleet.seen(host)))
+                        && ControlPlane.canBeStarted(PlannedFleet.advisory(fleet)))
                 || (ControlPlane.existing(fleet).isPresent()
                         && ControlPlane.existingEtcd(fleet).isPresent())) {
             return Decision.satisfied();

@@ -15,6 +15,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.KubeadmExpired;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.components.Components;
+import io.kha.internal.recipe.drift.ConfigsRewritten;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
@@ -72,6 +73,9 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         reads.addAll(List.of(Read.text(Names.INIT_DOCUMENT), Read.text(Names.JOIN_DOCUMENT)));
         if (scope.cluster().etcdMembers().contains(scope.host())) {
             reads.add(EtcdMember.of(scope).membersRead());
+        }
+        if (Where.isNode(scope.cluster(), scope.host())) {
+            reads.addAll(new ConfigsRewritten().reads(scope)); // for the review of lost files
         }
         earlierWork(scope.host(), scope.cluster()).forEach(step -> reads.addAll(step.reads(scope)));
         return scope.host().equals(Fleet.API) ? List.of(ApiLists.NODES) : reads;

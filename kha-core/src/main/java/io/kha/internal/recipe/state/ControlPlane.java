@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -52,6 +53,17 @@ public final class ControlPlane {
         return fleet.answering(fleet.cluster().etcdMembers()).stream()
                 .filter(m -> fleet.seen(m).file(Notes.ETCD_FORMED).exists())
                 .findFirst();
+    }
+
+    /** Whether an external etcd and the keys are there, as in an interrupted build, so that a first control plane loses nothing. */
+    public static boolean canBeStarted(Fleet fleet) {
+        var keys = List.of(PkiFiles.CLUSTER_CA + PkiFiles.CERTIFICATE, PkiFiles.TOKEN_KEY);
+        return !fleet.cluster().etcd().isStacked()
+                && existing(fleet).isEmpty()
+                && existingEtcd(fleet).isPresent()
+                && fleet.answering(fleet.cluster().masters()).stream()
+                        .map(fleet::seen)
+                        .anyMatch(seen -> keys.stream().allMatch(key -> seen.file(key).isFile()));
     }
 
     /** The master that makes the first control plane: the one that has started to, else the first that answers. */

@@ -91,17 +91,38 @@ public final class Repairs {
     public static Help backOrForgotten(List<Host> hosts, Fleet fleet) {
         var away = away(hosts, fleet);
         var cluster = fleet.cluster();
+        var members = cluster.etcdMembers();
         var survivors = having(Roles::isMaster, cluster.leaving(), fleet);
-        var edit = survivors.isEmpty() ? Remedy.FORGET.of(away) : Remedy.KEEP_MASTERS.of(survivors);
+        if (survivors.isEmpty() && Known.orElse(() -> ControlPlane.canBeStarted(PlannedFleet.advisory(fleet)), false)) {
+            // A lost quorum is an error of its own, with its own remedy.
+            return 2 * fleet.answering(members).size() > members.size() ? wayBack(away, cluster) : back(away, cluster);
+        }
+        var onMasters = members.equals(cluster.masters());
         // A definition with two members of an external etcd is invalid, so the new master comes first.
-        var leavesTwo = !cluster.etcd().isStacked()
-                && cluster.etcdMembers().equals(cluster.masters())
-                && cluster.masters().size() - away.size() == 2;
-        var add = Remedy.ADD_MASTER.of().when(survivors.isEmpty() && leavesTwo);
-        var exists = !having(Roles::isNode, Where.withLeaving(cluster), fleet).isEmpty();
-        return back(away, cluster)
-                .or("if that cannot be done, ", add.as(""), edit, add.isEmpty() ? "" : " and add a master")
-                .and(Help.of(", and ", Remedy.PLAN, " shows how to continue").when(exists));
+        var leavesTwo = !cluster.etcd().isStacked() && onMasters && members.size() + survivors.size() - away.size() == 2;
+        var add = Remedy.ADD_MASTER.as("").when(leavesTwo);
+        var added = leavesTwo ? " and add a master" : "";
+        var keep = Help.of(Remedy.KEEP_MASTERS.of(survivors), ", ").when(!survivors.isEmpty());
+        var otherwise = back(away, cluster).or("if that cannot be done, ", keep, add);
+        if (!survivors.isEmpty() && (!onMasters || survivors.size() > away.size())) {
+            return otherwise.and("move " + away + " to ", Remedy.LEAVING.on(away), added);
+        }
+        if (having(Roles::isNode, Where.withLeaving(cluster), fleet).isEmpty()) {
+            return otherwise.and(Remedy.FORGET.of(away), added);
+        }
+        if (away.containsAll(hosts) && survivors.isEmpty() || away.stream().anyMatch(it -> PlannedFleet.refuses(fleet, it))) {
+            // Too little was read to advise a restore.
+            return back(away, cluster).or("if that cannot be done, put clean hosts in their place, and ", Remedy.PLAN.mention(), " shows how to continue");
+        }
+        var forget = Help.of(Remedy.FORGET.of(Lists.concat(away, away(cluster.leaving(), fleet))), added);
+        return survivors.isEmpty()
+                ? otherwise.and(forget, ", then ", Remedy.RESTORE.run()).or(startOver(away, add.and(forget)))
+                : otherwise.and("save the data with ", Remedy.BACKUP_FROM.of(survivors.get(0)), ", ", forget, ", then ", Remedy.RESTORE.run());
+    }
+
+    /** The way out for a cluster that has lost its only control plane or its quorum before it was ever used. */
+    public static Help startOver(List<Host> lost, Help edit) {
+        return Help.of("if the first build never finished, ", lost.isEmpty() ? Remedy.RESET.run() : Remedy.RESET_WITHOUT.run(lost), ", ", edit, ", then ", Remedy.APPLY.run());
     }
 
     private static List<Host> having(Predicate<Seen> role, List<Host> hosts, Fleet fleet) {

@@ -121,8 +121,8 @@ public record RunningSettings(Seen master, Cluster cluster) {
     public String serviceSubnet() {
         return subnet(
                 noted("serviceSubnet"),
-                APISERVER,
-                Kubeadm.Component.APISERVER,
+                known() ? APISERVER : MANAGER, // kubeadm gives the flag to both
+                known() ? Kubeadm.Component.APISERVER : Kubeadm.Component.CONTROLLER_MANAGER,
                 "service-cluster-ip-range",
                 IpFamily.serviceSubnets(cluster));
     }

@@ -42,7 +42,7 @@ public final class DockerProxyChanged extends DrainingStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         return reason(seen, fleet)
-                .flatMap(due -> quorumRefusal(seen, fleet))
+                .flatMap(due -> quorumObstacle(seen, fleet))
                 .orElseGet(() -> super.decide(seen, fleet));
     }
 
@@ -53,27 +53,25 @@ public final class DockerProxyChanged extends DrainingStep {
                 : keepingQuorum(seen, fleet, RuntimeAccess.of(fleet.cluster()).ops(seen));
     }
 
-    /** The member of etcd that a restart of the host's runtime stops. Containers outlive a restart of containerd. */
+    /** The member of etcd that a restart of the host's runtime may stop: containerd spares it only with KillMode=process. */
     private static Optional<EtcdMember> member(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        return cluster.runtime().engine() == Engine.DOCKER
-                        && (cluster.etcd().containers(cluster.runtime()) || cluster.etcd().isStacked())
+        return (cluster.etcd().containers(cluster.runtime()) || cluster.etcd().isStacked())
                         && cluster.etcdMembers().contains(seen.host())
                         && seen.file(Notes.ETCD_FORMED).exists()
                 ? Optional.of(new EtcdMember(cluster, seen.host(), fleet.inventory()))
                 : Optional.empty();
     }
 
-    static Optional<Decision> quorumRefusal(Seen seen, Fleet fleet) {
+    static Optional<Decision> quorumObstacle(Seen seen, Fleet fleet) {
         var members = fleet.cluster().etcdMembers();
         return member(seen, fleet)
                 .flatMap(member -> fleet.answering(members).size() < members.size()
-                        ? Optional.of(Reported.refused(
+                        ? Optional.of(Reported.postponed(
                                 fleet,
-                                "etcd",
-                                "a restart of Docker stops an etcd member, and some members do not answer",
+                                "a restart of the container runtime can stop an etcd member, and some members do not answer",
                                 Repairs.wayBackAmong(members, fleet)))
-                        : member.strangers(seen, fleet));
+                        : member.membership(seen).afterRemovals(fleet).or(() -> member.strangers(seen, fleet)));
     }
 
     /** A restart of the runtime, with the waits for etcd around it. */

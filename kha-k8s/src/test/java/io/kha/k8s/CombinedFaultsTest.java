@@ -1,0 +1,188 @@
+package io.kha.k8s;
+
+import static io.kha.k8s.CrossingSite.host;
+import static io.kha.k8s.CrossingSite.named;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Diagnostic;
+import io.kha.HttpProxy;
+import io.kha.Kha;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.RunEvent;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.simulation.host.Disks;
+import io.kha.internal.step.StepId;
+import io.kha.testing.Fault;
+import io.kha.transport.Op;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** States that {@link CrossingTest} reaches only with some seeds. */
+class CombinedFaultsTest {
+
+    @Test
+    void aBuildGoesOnWithoutADeadEtcdMember() {
+        var site = withOnlyEtcd();
+        site.lose(host("m3"));
+        site.addMaster();
+        site.leave(named("m3"));
+        site.run(CrossingCommand.APPLY);
+        CrossingTruth.requireAsDefined(site);
+    }
+
+    @Test
+    void aBuildThatLosesItsQuorumStartsOver() {
+        var site = withOnlyEtcd();
+        named("m1 m2").forEach(site::lose);
+        assertFalse(advice(plan(site).diagnostics()).contains("backup-survivor"));
+        recover(site);
+    }
+
+    @Test
+    void aBuildIsNeverToldToKeepTwoExternalMembers() {
+        var site = CrossingSite.bare(Layout.EXTERNAL);
+        site.lose(host("m1"));
+        assertFalse(advice(plan(site).diagnostics()).contains("restore"));
+        recover(site);
+        assertEquals(named("m2 m3 m4"), site.definition.masters());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "m3, /etc/containerd/config.toml",
+        "w1, /var/lib/kubelet/config.yaml",
+        "m2, /etc/kubernetes/scheduler.conf"
+    })
+    void aRotationWaitsForLostFiles(String name, String path) {
+        var site = CrossingSite.running(Layout.INIT);
+        site.fleet.host(name).delete(path);
+        var rotate = CrossingOperation.TRUST_BOTH.command();
+        assertTrue(plan(site, rotate).errors().toString().contains(name + " lacks " + path));
+        site.run(CrossingCommand.APPLY);
+        assertEquals(List.of(), plan(site, rotate).errors());
+    }
+
+    @Test
+    void aSurvivorWithoutItsManifestKeepsTheNewestData() {
+        var site = CrossingSite.running(Layout.INIT);
+        site.fleet.host("m2").delete(HandEdit.manifest("kube-apiserver"));
+        named("m1 m3").forEach(site::lose);
+        var events = new ArrayList<RunEvent>();
+        try (var kha = Kha.over(site.fleet, o -> o.executor(Runnable::run).listener(events::add))) {
+            site.copy().backUp(to -> kha.backup(site.definition, to, "m2"));
+        }
+        assertTrue(events.toString().contains("has lost kube-apiserver's flags"), events::toString);
+        recover(site);
+        assertTrue(site.hasNewestData());
+    }
+
+    @Test
+    void aNewProxyWaitsForAllEtcdMembers() {
+        var site = CrossingSite.running(Layout.INIT);
+        site.edit(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128"))));
+        site.lose(host("m3"));
+        site.absent.add(host("m3"));
+        var plan = plan(site);
+        assertEquals(List.of(), plan.errors());
+        assertTrue(plan.postponed().toString().contains("can stop an etcd member"), plan::summary);
+        site.addMaster();
+        site.leave(named("m3"));
+        recover(site);
+    }
+
+    @Test
+    void noMasterJoinsBesideAMemberThatCannotWrite() {
+        var site = CrossingSite.running(Layout.INIT);
+        Disks.makeReadOnly(site.fleet.host("m2"), "/var/lib/etcd");
+        site.addMaster();
+        var plan = plan(site);
+        assertEquals(List.of(), plan.errors());
+        assertFalse(StepId.KUBEADM_JOIN_STACKED.isAmong(plan.steps()), plan::summary);
+    }
+
+    @Test
+    void aDeadLeavingMemberCountsAgainstTheQuorum() {
+        var site = CrossingSite.running(Layout.INIT);
+        CrossingOperation.DEAD_MASTER.prepare(site);
+        site.lose(host("m2"));
+        var advice = advice(plan(site).diagnostics());
+        assertTrue(advice.contains("backup-survivor"), advice::toString);
+        assertFalse(advice.contains("move-hosts leaving"), advice::toString);
+    }
+
+    @Test
+    void anyMemberMayListTheMembers() {
+        var site = CrossingSite.running(Layout.INIT);
+        site.fleet.host("m1").delete(HandEdit.manifest("etcd"));
+        site.addMaster();
+        assertEquals(List.of(), plan(site).errors());
+    }
+
+    @Test
+    void expiredCertificatesAreRenewedBeforeAMasterJoins() {
+        var site = CrossingSite.running(Layout.INIT);
+        site.fleet.advance(Duration.ofDays(800));
+        site.addMaster();
+        assertTrue(advice(plan(site).diagnostics()).contains("renew"));
+        named("m1 m2").forEach(site::lose);
+        assertFalse(advice(plan(site).diagnostics()).contains("renew"), "a renewal brings no quorum back");
+    }
+
+    @Test
+    void aFailedWriteNamesTheDiskToRepair() {
+        var site = CrossingSite.running(Layout.INIT);
+        site.fleet.host("w1").delete("/etc/sysctl.d/90-kha.conf");
+        try (var kha = Built.kha(site.fleet)) {
+            var plan = kha.plan(site.definition);
+            Disks.makeReadOnly(site.fleet.host("w1"), "/etc");
+            var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(plan));
+            var first = CrossingAdvice.in(failed.diagnostics().get(0)).get(0).get(0);
+            assertEquals("repair-disk", first.name(), failed::toString);
+            assertEquals(named("w1"), first.hosts());
+        }
+    }
+
+    /** A first build that has formed etcd, and has no control plane yet. */
+    private static CrossingSite withOnlyEtcd() {
+        var site = CrossingSite.bare(Layout.EXTERNAL);
+        site.fleet.failAt(point -> point.op() instanceof Op.WriteFile file && file.path().equals(Names.INIT_DOCUMENT), Fault.exit(1, "interrupted"));
+        try (var kha = Built.kha(site.fleet)) {
+            assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(site.definition)));
+        }
+        site.fleet.clearFailures();
+        assertTrue(site.fleet.host("m3").file(Notes.ETCD_FORMED).exists());
+        assertFalse(site.serves());
+        return site;
+    }
+
+    private static void recover(CrossingSite site) {
+        new CrossingOperator(site, CrossingCommand.APPLY, Integer.MAX_VALUE, new StringBuilder()).recover();
+    }
+
+    private static Plan plan(CrossingSite site) {
+        return plan(site, CrossingCommand.APPLY);
+    }
+
+    private static Plan plan(CrossingSite site, CrossingCommand command) {
+        try (var kha = Built.kha(site.fleet)) {
+            return command.plan().apply(kha, site);
+        }
+    }
+
+    private static List<String> advice(List<Diagnostic> problems) {
+        return problems.stream()
+                .flatMap(problem -> CrossingAdvice.in(problem).stream())
+                .flatMap(List::stream)
+                .map(CrossingAdvice::name)
+                .toList();
+    }
+}
