@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Addons;
 import io.kha.Backup;
+import io.kha.Binaries;
 import io.kha.Cluster;
+import io.kha.ConfigFile;
+import io.kha.Endpoint;
 import io.kha.ErrorCode;
 import io.kha.Etcd;
 import io.kha.Hardening;
@@ -17,9 +20,19 @@ import io.kha.Kubeadm;
 import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
+import io.kha.PlannedStep;
 import io.kha.Secret;
+import io.kha.step.Decision;
+import io.kha.step.Fleet;
+import io.kha.step.Placement;
+import io.kha.step.Recipe;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.Step;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -95,7 +108,8 @@ class LeftWorkTest {
                 .addons(Addons.of(Manifests.of(
                         "web", "{apiVersion: v1, kind: ConfigMap, metadata: {name: web, namespace: default}}"))));
         var plan = kha.restore(cluster, backup);
-        says(plan.problems(), "next apply: operating system, etcd, Kubernetes configuration, add-on web");
+        says(plan.problems(), "next apply: operating system, etcd, Kubernetes configuration");
+        says(plan.problems(), "add-on web");
         says(plan.highlights(), "pending edits");
         kha.apply(plan).orThrow();
         assertEquals(List.of(), mastersWith("--v=4"));
@@ -148,6 +162,156 @@ class LeftWorkTest {
         loseQuorum();
         kha.apply(kha.restore(verbosity("4"), backup)).orThrow();
         assertEquals(cluster.masters(), mastersWith("--encryption-provider-config"));
+    }
+
+    @Test
+    void aBackupWithAnUnusedKeyFileDoesNotLetMastersJoinWithoutEncryption() {
+        var first = Backup.at(folder.resolve("first"));
+        kha.backup(cluster, first);
+        kha.apply(kha.restore(define(c -> c.kubeadm(k -> k.encryptionKeys(KEY))), first)).orThrow();
+        assertEquals(List.of(), mastersWith("--encryption-provider-config"));
+        noMasterJoinsWithoutTheEncryptionThatTheOthersUse();
+    }
+
+    private static List<String> ids(Plan plan) {
+        assertEquals(List.of(), plan.errors());
+        return plan.steps().stream().map(PlannedStep::id).toList();
+    }
+
+    private void failAt(String operation, Plan plan) {
+        fleet.failAt(
+                point -> point.op() != null && point.op().describe().contains(operation),
+                Fault.exit(1, "stopped here"));
+        says(kha.apply(plan), "stopped here");
+    }
+
+    @Test
+    void thePlanThatFinishesAFailedRestoreAppliesTheEdits_beforeMastersJoin() {
+        var backup = backUp();
+        loseQuorum();
+        define(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("quota-backend-bytes", "4294967296")))
+                .hardening(Hardening.cis())
+                .kubeadm(k -> k.encryptionKeys(KEY)));
+        failAt("kubeadm join", kha.restore(cluster, backup));
+        var plan = kha.plan(cluster);
+        var order = List.of("stacked/flags", "settings/control-plane", "kubeadm/join-stacked", "restore/done");
+        assertEquals(order, ids(plan).stream().filter(order::contains).distinct().toList());
+        kha.apply(plan).orThrow();
+        assertEquals(cluster.masters(), mastersWith("--audit-policy-file"));
+        for (var master : cluster.masters()) {
+            says(fleet.host(master.name()).text("/etc/kubernetes/manifests/etcd.yaml"), "4294967296");
+        }
+    }
+
+    @Test
+    void aSecondAttemptUsesANewImageRepository() {
+        var backup = backUp();
+        loseQuorum();
+        failAt("kubeadm join", kha.restore(define(c -> c.images(i -> i.repository("new.example/k8s"))), backup));
+        var plan = kha.restore(cluster, backup);
+        assertTrue(ids(plan).containsAll(List.of("settings/control-plane", "settings/addons")), plan::summary);
+        kha.apply(plan).orThrow();
+        says(fleet.ask("GET", "/api/v1/namespaces/kube-system/configmaps/kubeadm-config", "", "").body(), "new.example");
+    }
+
+    @Test
+    void mastersJoinWithoutAnInvalidFlagOfEtcd() {
+        var backup = backUp();
+        loseQuorum();
+        define(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("feature-gates", "Unknown=true"))));
+        kha.apply(kha.restore(cluster, backup)).orThrow();
+        assertFalse(fleet.host("m4").text("/etc/kubernetes/manifests/etcd.yaml").contains("feature-gates"));
+        says(kha.plan(cluster).errors(), "feature-gates");
+    }
+
+    @Test
+    void hostsThatStayGetOnlyWhatTheRestoreNeeds() {
+        var backup = backUp();
+        var needed = ids(kha.restore(cluster, backup));
+        define(c -> c.images(i -> i.mirror("docker.io", "https://mirror.example"))
+                .network(cluster.network().image("new.example/flannel:v0.27.0"))
+                .system(s -> s.file("/usr/bin", ConfigFile.text("a"))));
+        says(kha.plan(cluster).errors(), "a directory");
+        var plan = kha.restore(cluster, backup);
+        assertEquals(List.of(), ids(plan).stream().filter(id -> !needed.contains(id)).toList());
+        says(plan.summary(), "mirror.example");
+        kha.apply(plan).orThrow();
+        assertFalse(fleet.ask("GET", "/apis/apps/v1/daemonsets", "", "").body().contains("new.example"));
+    }
+
+    @Test
+    void unitsStartAgainWithTheFlagsThatTheyHad() {
+        var units = define(c -> c.etcd(Etcd.external())
+                .endpoint(Endpoint.vip("10.0.0.9"))
+                .programs(Built.PROGRAMS)
+                .binaries(Binaries.units()));
+        var flag = Map.of("feature-gates", "Unknown=true");
+        define(c -> c.etcd(units.etcd().extraArgs(flag))
+                .kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, flag).extraArgs(Kubeadm.Component.KUBELET, flag)));
+        try (var other = Built.kha(Built.fleet(units))) {
+            var backup = Backup.at(folder.resolve("backup"));
+            other.backup(units, backup);
+            says(other.plan(cluster).errors(), "feature-gates");
+            other.apply(Plan.read(cluster, other.restore(cluster, backup).toJson())).orThrow();
+            assertEquals(List.of(), ids(other.plan(units)));
+        }
+    }
+
+    private Cluster addon(String name) {
+        return define(c -> c.addons(Addons.of(Manifests.of(
+                name, "{apiVersion: v1, kind: ConfigMap, metadata: {name: " + name + ", namespace: default}}"))));
+    }
+
+    @Test
+    void aReplacedAddonStays_alsoWhenAnotherPlanFinishesTheRestore() {
+        kha.apply(kha.plan(addon("old"))).orThrow();
+        var backup = backUp();
+        var plan = kha.restore(addon("new"), backup);
+        assertEquals(List.of(), ids(plan).stream().filter(id -> id.matches("(addons|chart|manifests).*")).toList());
+        failAt("restore-write", plan);
+        kha.apply(kha.plan(cluster)).orThrow();
+        assertTrue(fleet.ask("GET", "/api/v1/namespaces/default/configmaps/old", "", "").found());
+    }
+
+    private record Mount(String id, String title) implements Step {
+        @Override
+        public List<Read<?>> reads(Scope scope) {
+            return List.of();
+        }
+
+        @Override
+        public Decision decide(Seen seen, Fleet fleet) {
+            return Decision.change("not mounted", new Op.MakeDirectory("/mnt/share", "0755", "root:root"));
+        }
+    }
+
+    @Test
+    void aCustomStepWaitsWithTheWorkBeforeIt() {
+        var backup = backUp();
+        var recipe = Recipe.standard()
+                .after("host/identity", Placement.on(Cluster::workers, new Mount("own/disk", "a disk")))
+                .after("system/packages", Placement.on(Cluster::workers, new Mount("own/share", "a share")));
+        try (var custom = Kha.over(fleet, o -> o.recipe(recipe))) {
+            var plan = custom.restore(define(c -> c.system(s -> s.packages("nfs-common"))), backup);
+            assertEquals(List.of("own/disk"), ids(plan).stream().filter(id -> id.startsWith("own/")).toList());
+            says(plan.problems(), "a share");
+        }
+    }
+
+    @Test
+    void theReleaseOfAFormerVipIsPostponedWhileAWorkerIsAway() {
+        var hosts = Built.fleet(define(c -> c.endpoint(Endpoint.vip("10.0.0.9"))));
+        try (var other = Built.kha(hosts)) {
+            try (var moving = Kha.over(hosts, o -> o.recipe(Recipe.standard().without("settings/former-vip")))) {
+                moving.apply(moving.plan(define(c -> c.endpoint(Endpoint.vip("10.0.0.8"))))).orThrow();
+            }
+            hosts.crash(hosts.host("w1"));
+            var outcome = assertInstanceOf(Outcome.Cancelled.class, other.apply(other.plan(cluster, "w1")));
+            assertEquals(ErrorCode.POSTPONED, outcome.diagnostics().get(0).code());
+            says(outcome.reason(), "the release of the former VIP needs all hosts");
+            hosts.boot(hosts.host("w1"));
+            says(ids(Converged.to(other, cluster)), "settings/former-vip");
+        }
     }
 
     @Test

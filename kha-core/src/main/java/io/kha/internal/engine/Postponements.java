@@ -63,6 +63,7 @@ final class Postponements {
         waiting.clear();
         decided.clear();
         leftWork.clear();
+        left.stream().filter(Agenda::isUnchanged).sorted().forEach(leftWork::add);
         requests = new Agenda.Requests();
     }
 

@@ -92,6 +92,15 @@ public record Agenda(List<String> postponed, List<Move> moved) {
         return step + "@" + host.name();
     }
 
+    /** The entry of {@link #postponed} for a host whose stopped units start with the files that they have. */
+    public static String unchanged(Host host) {
+        return on("", host);
+    }
+
+    public static boolean isUnchanged(String entry) {
+        return entry.startsWith("@");
+    }
+
     public static boolean undoesChangesByHand(String step) {
         return Declaration.of(step).traits().contains(Trait.REVERTS_EDITS);
     }

@@ -17,10 +17,15 @@ public record Declaration(
         return StepId.behind(step).map(StepId::declared).orElse(OF_USER);
     }
 
-    /** Checks or sets up what a cluster needs to run. */
+    /** Checks or sets up a part of the definition. */
     static Declaration builds(Area area, Trait... traits) {
         var needed = List.of(Need.SETUP, Need.VERSION);
-        return new Declaration(area, area.code, List.of(traits), needed, List.of(Need.SETUP), InRestore.NEEDED);
+        return new Declaration(area, area.code, List.of(traits), needed, List.of(Need.SETUP), InRestore.ON_NEW_HOSTS);
+    }
+
+    /** Protects the data or starts the cluster, so a restore needs it on every host. */
+    static Declaration vital(Area area, Trait... traits) {
+        return builds(area, traits).inRestore(InRestore.NEEDED);
     }
 
     /** Gives running components other settings. */
@@ -35,12 +40,12 @@ public record Declaration(
 
     /** Repairs the cluster or makes way for a new host, so it waits for none of kha's steps. */
     static Declaration repairs(Area area, Trait... traits) {
-        return builds(area, traits).with(Trait.REPAIRS).needsOnly();
+        return vital(area, traits).with(Trait.REPAIRS).needsOnly();
     }
 
     /** Joins a host, which gets the definition's version and endpoint. */
     static Declaration joins(Area area, Trait... traits) {
-        return builds(area, traits)
+        return vital(area, traits)
                 .with(Trait.JOINS)
                 .needsOnly(Need.VERSION, Need.NEW_ENDPOINT)
                 .gives(Need.EARLIER_JOINS, Need.NEW_NODES);
@@ -48,7 +53,7 @@ public record Declaration(
 
     /** Waits for a postponed join, but not for postponed maintenance. */
     static Declaration followsJoins(Area area, Trait... traits) {
-        return builds(area, traits).needsOnly(Need.NEW_NODES).gives(Need.NEW_NODES);
+        return vital(area, traits).needsOnly(Need.NEW_NODES).gives(Need.NEW_NODES);
     }
 
     /** Work that can wait: it holds up only other maintenance, and a restore goes without it. */

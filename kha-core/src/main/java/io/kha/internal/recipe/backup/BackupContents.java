@@ -333,11 +333,6 @@ public record BackupContents(
                         CertificateAuthority.of(both.revealText(), key).certificate()));
     }
 
-    /** Whether the apiservers had this file of encryption keys when the backup was made. */
-    public boolean isEncryptedBy(String file) {
-        return file.equals(EncryptionConfig.PATH) ? settings.containsKey(ENCRYPTION) : keys.containsKey(file);
-    }
-
     /** The names of keys that may encrypt the backup's Secrets, and that a definition lacks. */
     public List<String> missingKeys(Cluster cluster) {
         return Stream.of(settings.getOrDefault(ENCRYPTION, EncryptionConfig.PLAIN)

@@ -149,13 +149,26 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
         if (program == UnitProgram.KUBELET) {
             uses.add(RuntimeReady.cgroupDriver(seen, cluster));
         }
-        var files =
-                new TreeMap<>(service(ProgramsPlaced.path(program, cluster, inventory), NodeFlags.Found.NOTHING, uses)
-                        .files());
-        files.replaceAll((path, wanted) -> seen.text(path));
-        var ops = new Service(program.unit(), files, List.of(), uses).started(seen, false);
-        var health = new UnitHealth(program, host, cluster, Optional.of(String.join("\n", files.values())));
+        var ops = new Service(program.unit(), presentFiles(seen), List.of(), uses).started(seen, false);
+        var health = presentHealth(seen);
         return isOff(seen) || (ops.isEmpty() && health.isWell(seen)) ? List.of() : Lists.with(ops, health.await());
+    }
+
+    List<Op> startAsItIs(Seen seen) {
+        return seen.unit(program.unit()).exists() && isOff(seen)
+                ? List.of(new Op.Unit(program.unit(), Op.Unit.Action.START), presentHealth(seen).await())
+                : List.of();
+    }
+
+    private Map<String, String> presentFiles(Seen seen) {
+        var binary = ProgramsPlaced.path(program, cluster, inventory);
+        var files = new TreeMap<>(service(binary, NodeFlags.Found.NOTHING, List.of()).files());
+        files.replaceAll((path, wanted) -> seen.text(path));
+        return files;
+    }
+
+    private UnitHealth presentHealth(Seen seen) {
+        return new UnitHealth(program, host, cluster, Optional.of(String.join("\n", presentFiles(seen).values())));
     }
 
     /** The texts that kha wrote last, as their digest on the host proves; none if the definition has changed them since. */

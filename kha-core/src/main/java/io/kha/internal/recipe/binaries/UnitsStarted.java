@@ -3,6 +3,8 @@ package io.kha.internal.recipe.binaries;
 import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Agenda;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.step.Decision;
@@ -43,8 +45,12 @@ public record UnitsStarted(StepId stepId, String title, List<UnitProgram> progra
                 .toList();
         var ops = new ArrayList<Op>();
         older.forEach(unit -> ops.add(new Op.Unit(unit.program().unit(), Op.Unit.Action.START))); // upgraded in turn
-        ops.addAll(
-                HostUnit.ops(off.stream().filter(unit -> !older.contains(unit)).toList(), seen, known));
+        var others = off.stream().filter(unit -> !older.contains(unit)).toList();
+        if (PlannedFleet.postpones(fleet, Agenda.unchanged(seen.host()))) {
+            others.forEach(unit -> ops.addAll(unit.startAsItIs(seen)));
+        } else {
+            ops.addAll(HostUnit.ops(others, seen, known));
+        }
         if (!ops.isEmpty() && programs.equals(UnitProgram.NODE)) {
             ops.add(0, EndpointReached.await(fleet.cluster()));
         }

@@ -28,6 +28,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -45,7 +46,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Renews kubeadm's certificates before their end, one master at a time, and restarts the programs that use them. */
-public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, Disruptive {
+public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, Disruptive, Unrepaired.Skipping {
     public static final Unfinished UNFINISHED = new Unfinished("renewal");
     private static final List<Read.Certificates> CERTIFICATES = Stream.of(
                     "pki/apiserver.crt",
@@ -100,6 +101,11 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
             }
         }
         return reads;
+    }
+
+    @Override
+    public Step unskipped() {
+        return new KubeadmRenewed();
     }
 
     @Override

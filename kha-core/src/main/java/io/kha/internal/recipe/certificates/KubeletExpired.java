@@ -19,6 +19,7 @@ import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
  * Gives a new certificate to a kubelet whose own has expired, as after a year without power. Such a kubelet does not start, and cannot ask
  * for another. kha signs the certificate itself, so no API is needed and the CA's key does not come to the node. The kubelet rotates it.
  */
-public final class KubeletExpired extends FixedReadsStep implements MaintenanceStep {
+public final class KubeletExpired extends FixedReadsStep implements MaintenanceStep, Unrepaired.Skipping {
     private static final String PKI = KubeletCertificates.PKI;
     private static final Unfinished UNFINISHED = new Unfinished("expired-kubelet");
     public static final List<Read.Certificates> CLIENT = List.of(
@@ -64,6 +65,11 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
                 "the kubelet's certificate has not expired",
                 Lists.concat(Roles.reads(), READS, List.of(UNFINISHED.read(), CURRENT)));
         this.unrepaired = unrepaired;
+    }
+
+    @Override
+    public Step unskipped() {
+        return new KubeletExpired();
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.step.Step;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import java.util.List;
  * Waits until a node whose certificates had expired, or whose files were lost, works again. Its Node object proves nothing: after all hosts were off, it still says
  * Ready.
  */
-public final class NodeBack extends FixedReadsStep implements MaintenanceStep {
+public final class NodeBack extends FixedReadsStep implements MaintenanceStep, Unrepaired.Skipping {
     /** Begun by the steps that replace expired certificates, which cannot wait themselves because the API comes back later. */
     public static final Unfinished AWAITED = new Unfinished("node-back");
 
@@ -38,6 +39,11 @@ public final class NodeBack extends FixedReadsStep implements MaintenanceStep {
     public NodeBack(Unrepaired unrepaired) {
         super(StepId.KUBELET_REPORTS, "the node is back in service", Lists.with(Roles.reads(), AWAITED.read()));
         this.unrepaired = unrepaired;
+    }
+
+    @Override
+    public Step unskipped() {
+        return new NodeBack();
     }
 
     @Override

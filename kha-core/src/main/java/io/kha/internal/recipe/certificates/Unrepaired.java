@@ -2,11 +2,18 @@ package io.kha.internal.recipe.certificates;
 
 import io.kha.Host;
 import io.kha.step.Fleet;
+import io.kha.step.Step;
 import java.util.List;
 
 /** Tells which files a node has lost that the plan does not write again. */
 public interface Unrepaired {
     Unrepaired NONE = (host, fleet) -> List.of();
+
+    /** A step that skips such nodes. */
+    interface Skipping {
+        /** The step that tells what is due there. */
+        Step unskipped();
+    }
 
     List<String> files(Host host, Fleet fleet);
 

@@ -7,10 +7,6 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.recipe.certificates.KubeadmRenewed;
-import io.kha.internal.recipe.certificates.KubeletExpired;
-import io.kha.internal.recipe.certificates.NodeBack;
-import io.kha.internal.recipe.certificates.ServingCertificateRead;
 import io.kha.internal.recipe.certificates.Unrepaired;
 import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.recipe.node.VersionSkew;
@@ -31,7 +27,6 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Seen;
-import io.kha.step.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -120,7 +115,8 @@ public final class FilesFirst {
         return plan.steps().stream()
                         .anyMatch(step ->
                                 StepId.RENEW_CERTIFICATES.is(step) && step.host().equals(host.name()))
-                || Stream.<Step>of(new KubeadmRenewed(), new KubeletExpired(), new NodeBack(), new ServingCertificateRead())
+                || plan.recipe().placements().stream()
+                        .flatMap(it -> Stream.ofNullable(it.step() instanceof Unrepaired.Skipping own ? own.unskipped() : null))
                         .anyMatch(step -> !Known.orElse(
                                 () -> step.decide(fleet.seen(host), fleet) instanceof Decision.Satisfied, false));
     }

@@ -8,7 +8,10 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.step.Agenda;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -16,6 +19,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +64,11 @@ public final class EtcdFormed extends NamedStep {
                 .filter(m -> fleet.seen(m).file(Notes.ETCD_FORMED).exists())
                 .toList();
         if (data) {
-            return Decision.change("the member does not run", member.start(seen));
+            return Decision.change(
+                    "the member does not run",
+                    PlannedFleet.postpones(fleet, Agenda.unchanged(seen.host()))
+                            ? List.of(new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.RESTART_NO_WAIT))
+                            : member.start(seen));
         }
         if (!formed.isEmpty() && (seen.file(Notes.ETCD_FORMED).exists() || !member.added(seen))) {
             return EtcdData.missing(seen, fleet);

@@ -12,6 +12,8 @@ import io.kha.internal.recipe.binaries.HostUnit;
 import io.kha.internal.recipe.binaries.KubeconfigsWritten;
 import io.kha.internal.recipe.binaries.UnitHealth;
 import io.kha.internal.recipe.certificates.NodeBack;
+import io.kha.internal.recipe.certificates.ServingCertificateRead;
+import io.kha.internal.recipe.certificates.Unrepaired;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.drift.FilesFirst;
@@ -24,6 +26,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.step.Step;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
@@ -32,7 +35,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Restarts the units whose certificates {@link LeavesRenewed} has renewed, with the binaries and settings that they have. */
-public final class RenewalRead extends NamedStep implements BatchedStep, Disruptive {
+public final class RenewalRead extends NamedStep implements BatchedStep, Disruptive, Unrepaired.Skipping {
     /** From the renewal on a node from binaries until its last unit has restarted. */
     public static final Unfinished UNITS = new Unfinished("renewed-units");
 
@@ -63,6 +66,11 @@ public final class RenewalRead extends NamedStep implements BatchedStep, Disrupt
                 HostUnit.reads(programs, scope),
                 KubeconfigsWritten.reads(programs, scope),
                 List.of(UNITS.read(), ServingCertificate.UNREAD.read()));
+    }
+
+    @Override
+    public Step unskipped() {
+        return new ServingCertificateRead();
     }
 
     @Override

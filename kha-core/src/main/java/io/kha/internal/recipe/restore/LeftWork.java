@@ -7,6 +7,7 @@ import io.kha.internal.model.KubeletServing;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.components.ServingCertificate;
+import io.kha.internal.recipe.etcdmember.EtcdProgram;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.settings.SettingsStep;
@@ -15,6 +16,8 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.recipe.upgrade.PoliciesKept;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.Area;
 import io.kha.internal.step.Declaration;
@@ -33,12 +36,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Leaves pending edits out of a restore, as the steps declare by {@link InRestore}, and says what remains for the next apply. */
+/**
+ * Leaves pending edits out of a restore, as the steps declare by {@link InRestore}, and says what remains for the next apply. Edits depend
+ * on each other, so all are left or none. A plan that finishes a failed restore leaves none: an edit may be what it lacked.
+ */
 public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
     public static List<Problem> review(Draft plan) {
         return Restore.by(plan.recipe())
+                .filter(Restore::swaps)
                 .map(restore -> new LeftWork(restore, plan, plan.fleet()).leave())
                 .orElse(List.of());
     }
@@ -53,20 +59,34 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                         () -> Roles.isNode(seen) || seen.file(Notes.ETCD_FORMED).exists(), false))
                 .toList();
         var nodes = kept.stream().filter(Roles::isNode).toList();
-        boolean edited = Known.asked(() -> nodes.stream().anyMatch(this::isEdited) && !needsSettings(nodes))
-                .orElse(false);
-        var unchanged = unchanged(kept);
-        var addons = editedAddons();
+        var edits = History.of(fleet).pendingEdits(fleet);
+        Predicate<String> edited = key -> edits.stream().anyMatch(edit -> edit.subject().matches(key + "(\\..*)?"));
+        // kubeadm stores etcd's flags with the other settings.
+        boolean settings = edited.test("(etcd|hardening|kubeadm)")
+                || Known.asked(() -> nodes.stream().anyMatch(this::isEdited)).orElse(false);
+        boolean leaves = (settings || !edits.isEmpty())
+                && Known.asked(() -> !needsEdits(kept, edited, settings)).orElse(false);
+        var unchanged = kept.stream()
+                .filter(seen -> leaves && Known.orElse(() -> startsAsItIs(seen), false))
+                .map(Seen::host)
+                .collect(Collectors.toSet());
+        unchanged.forEach(host -> plan.requests().left().add(Agenda.unchanged(host)));
         var work = new LinkedHashSet<String>();
+        boolean afterAddons = false;
         for (var placement : StepSeries.expanded(plan.recipe(), cluster).placements()) {
             var step = placement.step();
-            var taken = Declaration.of(step.id()).restore();
-            boolean everywhere = taken == InRestore.LEFT
-                    || (taken == InRestore.UNLESS_EDITED && edited)
-                    || addons.contains(step.id());
+            var declared = Declaration.of(step.id());
+            var taken = declared.restore();
+            boolean addon = declared.area() == Area.ADDON || declared.area() == Area.ADDONS;
+            boolean custom = StepId.behind(step.id()).isEmpty(); // it may build on any earlier step
+            afterAddons |= addon;
             for (var host : placement.where().apply(cluster)) {
                 var here = Agenda.on(step.id(), host);
-                if (everywhere || (taken == InRestore.ON_NEW_HOSTS && unchanged.contains(host))) {
+                boolean stays = unchanged.contains(host) || host.equals(Fleet.API) || addon;
+                boolean unneeded = custom
+                        ? afterAddons || (stays && !work.isEmpty())
+                        : (taken == InRestore.ON_NEW_HOSTS && stays) || (taken == InRestore.UNLESS_EDITED && settings);
+                if (taken == InRestore.LEFT || (leaves && unneeded)) {
                     plan.requests().left().add(here);
                 }
                 if (PlannedFleet.postpones(fleet, here)
@@ -94,13 +114,13 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
         return plan.steps().stream().filter(steps).map(PlannedStep::host).collect(Collectors.toSet());
     }
 
-    /** The hosts that start again as they were. A runtime or a unit with the definition's settings may need its packages and modules. */
-    private Set<Host> unchanged(List<Seen> kept) {
-        var runtimes = hostsOf(step -> Declaration.of(step.id()).area() == Area.RUNTIME);
-        return kept.stream()
-                .map(Seen::host)
-                .filter(host -> fleet.cluster().binaries().isEmpty() && !runtimes.contains(host.name()))
-                .collect(Collectors.toSet());
+    /** A runtime or an etcd that does not run may need the definition's settings, and so does another etcd binary or a new container. */
+    private boolean startsAsItIs(Seen seen) {
+        var cluster = fleet.cluster();
+        return (!Roles.isNode(seen) || seen.unit(cluster.runtime().unit()).isActive())
+                && (cluster.etcd().isStacked()
+                        || !cluster.etcdMembers().contains(seen.host())
+                        || (seen.unit(EtcdUnit.NAME).isActive() && !EtcdProgram.installsEtcd(seen, fleet)));
     }
 
     /** Settings depend on each other, so one pending edit leaves all of them to the next apply. */
@@ -121,28 +141,21 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                                 && step.isEdited(node, fleet));
     }
 
-    /**
-     * Nodes can only move to the endpoint once the apiservers have its name. And a master joins with the backup's flags, so with those
-     * from before encryption it could not read what the others write.
-     */
-    private boolean needsSettings(List<Seen> nodes) {
+    /** Whether the cluster would not come back, or not read all its data, with the settings that it has. */
+    private boolean needsEdits(List<Seen> kept, Predicate<String> edited, boolean settings) {
         var cluster = fleet.cluster();
-        var masters = nodes.stream().filter(Roles::isMaster).toList();
-        return nodes.stream().anyMatch(node -> hasEdit(node, InRestore.NEEDED))
-                || (masters.size() < cluster.masters().size()
-                        && masters.stream()
-                                .flatMap(master -> new RunningSettings(master, cluster).encryptionFile().stream())
-                                .anyMatch(file -> restore.backup().isEmpty()
-                                        || !restore.contents().isEncryptedBy(file)));
-    }
-
-    /** The steps of the add-ons, if one was edited. Without an API only the history tells, and later add-ons may build on that one. */
-    private List<String> editedAddons() {
-        boolean edited = History.of(fleet).pendingEdits(fleet).stream()
-                .anyMatch(edit -> edit.subject().startsWith("addons.install"));
-        return Stream.of(StepId.values())
-                .filter(step -> edited && step.declared().area() == Area.ADDON)
-                .flatMap(step -> fleet.cluster().addons().all().stream().map(addon -> step.ofAddon(addon.name())))
-                .toList();
+        var masters = kept.stream().filter(Roles::isMaster).toList();
+        boolean joins = masters.size() < cluster.masters().size();
+        boolean units = cluster.binaries().isPresent();
+        boolean moves = edited.test("(endpoint|etcd\\.(?!extraArgs)\\w+)")
+                || kept.stream().filter(Roles::isNode).anyMatch(node -> hasEdit(node, InRestore.NEEDED))
+                || (units && !kept.stream().map(Seen::host).toList().containsAll(cluster.etcdMembers()));
+        // A master joins with the restored flags, which may lack encryption. A user's own file may have got the backup's key.
+        boolean encrypts = masters.stream()
+                .flatMap(master -> new RunningSettings(master, cluster).encryptionFile().stream())
+                .anyMatch(file -> joins || !file.equals(EncryptionConfig.PATH));
+        // Only a backup brings the files that those flags name.
+        boolean lacks = joins && restore.backup().isEmpty();
+        return masters.isEmpty() || moves || ((settings || units) && (encrypts || lacks));
     }
 }

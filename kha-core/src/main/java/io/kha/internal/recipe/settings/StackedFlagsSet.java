@@ -99,7 +99,7 @@ public final class StackedFlagsSet extends FixedReadsStep implements Maintenance
                 : StaticPods.withFlags(
                         HostScript.of("etcd-flags").restarting(seen.host(), cluster), seen, "etcd", changes);
         var restart =
-                script.awaiting(Awaiting.NODE.and(Awaiting.ETCD)).detached(Duration.ofMinutes(10), ApiLists.LEASES);
+                script.awaiting(Awaiting.NODE.and(Awaiting.ETCD)).detached(Duration.ofMinutes(15), ApiLists.LEASES);
         var work = List.<Op>of(restart, healthy);
         var ops = Lists.concat(
                 List.of(healthy),
