@@ -138,7 +138,7 @@ public final class RestoreWarnings {
             warn.accept(
                     "the backup's database has " + (backup.bytes() >> 20)
                             + " MiB and fills the definition's quota, so the restored etcd would accept no writes",
-                    Help.of("set ", FullEtcd.QUOTA, "=", 2 * backup.bytes(), " in etcd's extraArgs; for a stacked etcd that still runs, apply that before the restore", Help.set("etcd.extraArgs." + FullEtcd.QUOTA, String.valueOf(2 * backup.bytes()))));
+                    Help.of("set ", FullEtcd.QUOTA, "=", 2 * backup.bytes(), " in etcd's extraArgs; for a stacked etcd that still runs, apply that before the restore", Help.set("etcd.extraArgs.quota-backend-bytes", String.valueOf(2 * backup.bytes()))));
         }
     }
 
