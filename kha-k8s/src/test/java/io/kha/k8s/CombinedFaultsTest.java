@@ -100,13 +100,15 @@ class CombinedFaultsTest {
     }
 
     @Test
-    void noMasterJoinsBesideAMemberThatCannotWrite() {
+    void joinsAndRestartsWaitForAMemberThatCannotWrite() {
         var site = CrossingSite.running(Layout.INIT);
         Disks.makeReadOnly(site.fleet.host("m2"), "/var/lib/etcd");
         site.addMaster();
         var plan = plan(site);
         assertEquals(List.of(), plan.errors());
         assertFalse(StepId.KUBEADM_JOIN_STACKED.isAmong(plan.steps()), plan::summary);
+        site.edit(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128"))));
+        assertFalse(StepId.RUNTIME_ACCESS_CHANGED.isAmong(plan(site).steps()));
     }
 
     @Test
@@ -117,6 +119,8 @@ class CombinedFaultsTest {
         var advice = advice(plan(site).diagnostics());
         assertTrue(advice.contains("backup-survivor"), advice::toString);
         assertFalse(advice.contains("move-hosts leaving"), advice::toString);
+        site.repair(named("m2"));
+        assertTrue(advice(plan(site).diagnostics()).contains("remove-hosts outForRepair"));
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.kha.k8s;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.kha.Host;
 import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.FleetParts;
@@ -98,11 +100,25 @@ final class CrossingDamage {
 
     /** Simulated hosts have no shell, and a command that only shows something repairs nothing. */
     static boolean canRun(String command) {
-        return command.matches("(mount|systemctl (re)?start)( [\\w/.,-]+)+");
+        return command.matches("(mount|systemctl (re)?start)( [\\w/.,-]+)+")
+                || command.matches("(systemctl stop|docker rm -f) [\\w.-]+; rm -rf [\\w/]+");
     }
 
     static void run(CrossingSite site, Host host, String command) {
         var parts = FleetParts.of(site.fleet);
-        parts.changing(() -> parts.runProgram(site.fleet.host(host.name()), List.of(command.split(" ")), new byte[0]));
+        var simulated = site.fleet.host(host.name());
+        for (var each : command.split("; ", -1)) {
+            var words = List.of(each.split(" "));
+            if (each.startsWith("rm -rf ")) {
+                assertEquals(0, site.backup.length, "only a first build has no data to lose by " + command);
+                simulated.delete(words.get(2));
+            } else if (each.startsWith("systemctl stop ")) {
+                if (simulated.file("/etc/systemd/system/" + words.get(2)).exists()) {
+                    simulated.stop(words.get(2));
+                }
+            } else {
+                parts.changing(() -> parts.runProgram(simulated, words, new byte[0]));
+            }
+        }
     }
 }

@@ -14,6 +14,7 @@ import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
 import io.kha.transport.Op;
@@ -89,9 +90,14 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
                 .filter(step -> stopsEtcd && (step.host().equals(host.name()) || step.host().equals(Fleet.API.name())))
                 .filter(step -> plan.ops().apply(step).stream().noneMatch(Op::changes))
                 .map(PlannedStep::id);
-        // Neither etcd nor kubeadm adds a member beside one that is down.
-        var members = plan.steps().stream().map(PlannedStep::id).filter(id -> stopsEtcd && Trait.CHANGES_MEMBERS.isOf(id));
+        var members = plan.steps().stream().filter(step -> stopsEtcd && needsAllMembers(step)).map(PlannedStep::id);
         Stream.concat(Stream.concat(members, restarts), waits).forEach(step -> plan.postpone(step, "on " + host + " " + fault, help));
+    }
+
+    /** No member is added beside one that is down, and the restart of a member's runtime waits for the others. */
+    private boolean needsAllMembers(PlannedStep step) {
+        return Trait.CHANGES_MEMBERS.isOf(step.id())
+                || (StepId.RUNTIME_ACCESS_CHANGED.is(step) && plan.ops().apply(step).stream().anyMatch(Op.Await.class::isInstance));
     }
 
     private boolean isCentral(Host host) {

@@ -155,7 +155,8 @@ public final class SurvivingMembers {
     private static Help afterLoss(Fleet fleet) {
         var survivors = of(fleet);
         var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
-        var back = Remedy.REACH.on(silent).when(!silent.isEmpty());
+        var out = Repairs.among(silent, fleet.cluster());
+        var back = out.isEmpty() ? Remedy.REACH.on(silent).when(!silent.isEmpty()) : Repairs.back(silent, fleet.cluster());
         if (Known.orElse(() -> isUnbuilt(PlannedFleet.advisory(fleet)), false)) {
             return silent.isEmpty()
                     ? Help.of("finish the first build: ", Remedy.APPLY.run())
@@ -171,7 +172,8 @@ public final class SurvivingMembers {
                 ? Help.of(
                         "etcd's certificates have expired. If more than half of its members have their data, first ",
                         StartFault.renewal(fleet))
-                : back.as("if more than half of etcd's members can come back with their data, start them");
+                : back.as("if more than half of etcd's members can come back with their data, start them")
+                        .and(Help.of(" and ", Remedy.END_REPAIR.mention(out)).when(!out.isEmpty()));
         if (cannotBeSaved(fleet)) {
             var forget = Help.of(Remedy.FORGET.of(silentWithLeaving(fleet)), " or put clean hosts in their place");
             return first.orAfter(". ", "If not, and you have a backup, ", forget, ", then ", Remedy.RESTORE.run())

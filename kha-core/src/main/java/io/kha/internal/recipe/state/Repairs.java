@@ -136,7 +136,8 @@ public final class Repairs {
         return hosts.stream().filter(host -> !fleet.answers(host)).toList();
     }
 
-    private static Help back(List<Host> away, Cluster cluster) {
+    /** Brings hosts back into service. */
+    public static Help back(List<Host> away, Cluster cluster) {
         var each = away.stream()
                 .map(host -> (cluster.outForRepair().contains(host) ? Remedy.END_REPAIR : Remedy.REACH).of(host))
                 .toList();
