@@ -128,7 +128,7 @@ final class Calls {
         running.put(Thread.currentThread(), own);
         try {
             if (closed) {
-                throw ErrorCode.INVALID_CALL.exception( "this Kha is closed", "create a new one");
+                throw ErrorCode.INVALID_CALL.exception("this Kha is closed", "create a new one");
             }
             var run = id + "-" + count.incrementAndGet();
             return traced(call, cluster, run, () -> inTurn(cluster, run, kind, own, notBegun, work));

@@ -69,10 +69,13 @@ public final class Diagnostic implements JsonDocument {
     /** Returns this diagnostic with secrets masked in its texts. Actions lose the arguments that the mask would change. */
     public Diagnostic redacted(UnaryOperator<String> mask) {
         var what = Shown.visible(mask.apply(what()));
-        var inParts = withText(mask.apply(headline()), details().stream().map(mask).toList());
+        var inParts =
+                withText(mask.apply(headline()), details().stream().map(mask).toList());
         // A secret may reach across parts, or be known only by the words before it.
         return (inParts.what().equals(what) ? inParts : withText(what, List.of()))
-                .withRemedies(mask.apply(remedy()), remedies().stream().map(it -> it.redacted(mask)).toList());
+                .withRemedies(
+                        mask.apply(remedy()),
+                        remedies().stream().map(it -> it.redacted(mask)).toList());
     }
 
     private Diagnostic with(String what, String remedy, Parts other) {

@@ -22,8 +22,7 @@ public final class Fix implements JsonDocument {
     /** Returns a fix with these actions. Without any, it gets the one action {@code manual}. */
     public static Fix of(String text, List<Action> actions) {
         return new Fix(
-                text,
-                actions.isEmpty() ? List.of(Action.of(Action.MANUAL, "manual", List.of(), Map.of())) : actions);
+                text, actions.isEmpty() ? List.of(Action.of(Action.MANUAL, "manual", List.of(), Map.of())) : actions);
     }
 
     /** The fix in words, with the conditions under which it applies. */
@@ -134,8 +133,8 @@ public final class Fix implements JsonDocument {
         /** Returns the kind, the id, the hosts and the arguments in one line. */
         @Override
         public String toString() {
-            return Shown.visible(
-                    kind + " " + id + (hosts.isEmpty() ? "" : " " + hosts) + (arguments.isEmpty() ? "" : " " + arguments));
+            return Shown.visible(kind + " " + id + (hosts.isEmpty() ? "" : " " + hosts)
+                    + (arguments.isEmpty() ? "" : " " + arguments));
         }
     }
 }

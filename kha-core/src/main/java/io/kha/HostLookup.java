@@ -43,7 +43,9 @@ final class HostLookup extends ForwardingTransport {
     Cluster resolved(Cluster cluster, Engine engine) throws InterruptedException {
         var addresses = Resolution.lookUp(cluster, resolver);
         var found = Resolution.with(cluster, addresses);
-        var missing = Where.withLeaving(found).stream().filter(HostLookup::lacksAddress).toList();
+        var missing = Where.withLeaving(found).stream()
+                .filter(HostLookup::lacksAddress)
+                .toList();
         var names = missing.stream().map(Host::name).collect(Collectors.toSet());
         unresolved = host -> names.contains(host.name());
         if (missing.isEmpty()) {
@@ -78,20 +80,30 @@ final class HostLookup extends ForwardingTransport {
 
     /** For a call that may write the addresses of these hosts to others. */
     static Cluster requireAddresses(Cluster cluster, List<Host> hosts) {
-        refuse(cluster, hosts.stream().filter(HostLookup::lacksAddress), ", and no host that answers knows its address");
+        refuse(
+                cluster,
+                hosts.stream().filter(HostLookup::lacksAddress),
+                ", and no host that answers knows its address");
         return cluster;
     }
 
     void requireRecords(Cluster cluster, Set<String> absent) {
         var needed = cluster.hosts().stream()
-                .filter(host -> !absent.contains(host.name()) && !cluster.outForRepair().contains(host));
+                .filter(host ->
+                        !absent.contains(host.name()) && !cluster.outForRepair().contains(host));
         refuse(cluster, needed.filter(unresolved), "");
     }
 
     private static void refuse(Cluster cluster, Stream<Host> hosts, String detail) {
-        var problems = hosts.map(host -> Remedy.REACH.of(host).as("correct the name or its DNS record")
+        var problems = hosts.map(host -> Remedy.REACH
+                        .of(host)
+                        .as("correct the name or its DNS record")
                         .orAfter(", ", "or give the host's address: ", Remedy.HOST_ADDRESS.of(host))
-                        .error(ErrorCode.HOST_UNREACHABLE, cluster.wording(), host.name(), failure(host, cluster) + detail))
+                        .error(
+                                ErrorCode.HOST_UNREACHABLE,
+                                cluster.wording(),
+                                host.name(),
+                                failure(host, cluster) + detail))
                 .toList();
         if (!problems.isEmpty()) {
             throw KhaException.listing("kha needs the address of each host", problems);

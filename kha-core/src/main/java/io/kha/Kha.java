@@ -349,12 +349,11 @@ public final class Kha implements AutoCloseable {
         var cluster = Objects.requireNonNull(plan, "plan").cluster();
         Objects.requireNonNull(listener, "listener");
         var own = Objects.requireNonNull(cancellation, "cancellation").child();
-        return calls.run(
-                "apply", cluster.name(), Kind.PLANNING, own, () -> own.beforeStart(plan), it -> {
-                    plan.orThrow();
-                    requireApi(); // the plan may have been made elsewhere
-                    return own.explain(it.shown(plan, recipe, HostNames.of(cluster, absent), listener, own));
-                });
+        return calls.run("apply", cluster.name(), Kind.PLANNING, own, () -> own.beforeStart(plan), it -> {
+            plan.orThrow();
+            requireApi(); // the plan may have been made elsewhere
+            return own.explain(it.shown(plan, recipe, HostNames.of(cluster, absent), listener, own));
+        });
     }
 
     /**

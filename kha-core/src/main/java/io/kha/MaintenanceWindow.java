@@ -48,7 +48,8 @@ public record MaintenanceWindow(LocalTime from, LocalTime until, ZoneId zone) {
             why = " (" + Shown.reason(String.valueOf(e.getMessage())) + ")";
         }
         throw ErrorCode.INVALID_CALL.exception(
-                Shown.quoted(text) + " is not a maintenance window" + why, "give its start and end times with four digits each, from 00:00 to 23:59, as in 22:00-04:00 or '22:00-04:00 Europe/Berlin'");
+                Shown.quoted(text) + " is not a maintenance window" + why,
+                "give its start and end times with four digits each, from 00:00 to 23:59, as in 22:00-04:00 or '22:00-04:00 Europe/Berlin'");
     }
 
     /** When the window closes that is open at this time; empty if none is. */

@@ -110,8 +110,9 @@ public final class Metrics implements JsonDocument {
         boolean exists = Files.exists(given);
         var file = exists ? given.toRealPath() : given;
         if (exists && Files.size(file) > 0 && !isOwn(file)) {
-            throw ErrorCode.INVALID_CALL.exception(given + " does not contain the metrics of " + status.cluster()
-                    + ", so kha does not overwrite it", "give each cluster a separate file");
+            throw ErrorCode.INVALID_CALL.exception(
+                    given + " does not contain the metrics of " + status.cluster() + ", so kha does not overwrite it",
+                    "give each cluster a separate file");
         }
         var part = file.resolveSibling(".kha-metrics-" + UUID.randomUUID() + ".part");
         try {

@@ -61,8 +61,10 @@ public sealed interface Outcome extends JsonDocument {
             if (isRefusal()) {
                 return "the plan was refused: nothing was changed or destroyed";
             }
-            return Plan.counted(changes, "change") + (changes == 1 ? " was" : " were")
-                    + (changedHosts().isEmpty() ? " made, " : " completed, ") + remain(remaining);
+            return Plan.counted(changes, "change")
+                    + (changes == 1 ? " was" : " were")
+                    + (changedHosts().isEmpty() ? " made, " : " completed, ")
+                    + remain(remaining);
         }
     }
 
@@ -103,14 +105,17 @@ public sealed interface Outcome extends JsonDocument {
 
         @Override
         public String toString() {
-            return counts() + reason().map(why -> ": " + why.what() + "\n  what to do: " + why.remedy()).orElse("");
+            return counts()
+                    + reason().map(why -> ": " + why.what() + "\n  what to do: " + why.remedy())
+                            .orElse("");
         }
 
         String counts() {
             var rest = remaining.isEmpty() && !remaining.postponed().isEmpty()
                     ? "the rest is postponed"
                     : remain(remaining);
-            return (cause().isPresent() ? "stopped" : "cancelled") + " after " + Plan.counted(changes, "change") + ", " + rest;
+            return (cause().isPresent() ? "stopped" : "cancelled") + " after " + Plan.counted(changes, "change") + ", "
+                    + rest;
         }
     }
 
@@ -120,8 +125,8 @@ public sealed interface Outcome extends JsonDocument {
                 a -> List.of(),
                 f -> f.remaining.end(
                         Diagnostics.error(ErrorCode.UNKNOWN, f.failure.host(), f.failure.said(), f.failure.remedy())),
-                c -> c.remaining.end(c.cause()
-                        .orElseGet(() -> Diagnostics.error(ErrorCode.CANCELLED, "", c.toString(), ""))));
+                c -> c.remaining.end(
+                        c.cause().orElseGet(() -> Diagnostics.error(ErrorCode.CANCELLED, "", c.toString(), ""))));
     }
 
     private static String remain(Plan plan) {

@@ -83,7 +83,8 @@ public final class Plan implements JsonDocument {
 
     /** For {@link PlanOrigin#ended}. */
     Plan ended(Diagnostic[] why) {
-        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, List.of(why), partial);
+        return new Plan(
+                cluster, steps, problems, executions, absent, saved, basis, origin, highlights, List.of(why), partial);
     }
 
     /** Why an apply has left this plan undone. */
@@ -118,9 +119,21 @@ public final class Plan implements JsonDocument {
             Collection<String> absent) {
         var resolved = Resolution.recorded(cluster, Map.of());
         var basis = new Basis(PlanDocument.FORMAT, "", 0, false);
-        var plain = problems.stream().map(it -> Diagnostics.of(it, ErrorCode.UNKNOWN)).toList();
+        var plain = problems.stream()
+                .map(it -> Diagnostics.of(it, ErrorCode.UNKNOWN))
+                .toList();
         return new Plan(
-                resolved, steps, plain, executions, absent, false, basis, PlanOrigin.UNKNOWN, List.of(), List.of(), PartialApply.NONE);
+                resolved,
+                steps,
+                plain,
+                executions,
+                absent,
+                false,
+                basis,
+                PlanOrigin.UNKNOWN,
+                List.of(),
+                List.of(),
+                PartialApply.NONE);
     }
 
     /**
@@ -135,11 +148,11 @@ public final class Plan implements JsonDocument {
     public static Plan read(Cluster cluster, String json) {
         var document = PlanDocument.read(json, cluster.wording());
         if (!document.cluster().equals(cluster.name())) {
-            throw ErrorCode.OTHER_CLUSTER.exception("the plan is for cluster \"" + document.cluster() + "\", not for \""
-                    + cluster.name() + "\"", "read it with the cluster it was made for");
+            throw ErrorCode.OTHER_CLUSTER.exception(
+                    "the plan is for cluster \"" + document.cluster() + "\", not for \"" + cluster.name() + "\"",
+                    "read it with the cluster it was made for");
         }
-        var problems =
-                document.problems().stream().map(SavedProblem::read).toList();
+        var problems = document.problems().stream().map(SavedProblem::read).toList();
         return new Plan(
                 Resolution.recorded(cluster, document.addresses()),
                 document.steps(),
@@ -200,7 +213,8 @@ public final class Plan implements JsonDocument {
                 .toList();
         var own = problems();
         var known = problems.stream()
-                .map(it -> own.contains(it) ? this.problems.get(own.indexOf(it)) : Diagnostics.of(it, ErrorCode.UNKNOWN))
+                .map(it ->
+                        own.contains(it) ? this.problems.get(own.indexOf(it)) : Diagnostics.of(it, ErrorCode.UNKNOWN))
                 .toList();
         return new Plan(cluster, steps, known, executions, absent, false, basis, origin, kept, List.of(), partial);
     }
@@ -356,9 +370,7 @@ public final class Plan implements JsonDocument {
 
     /** The {@link #problems()} with their codes, in the same order. */
     public List<Diagnostic> diagnostics() {
-        return problems.stream()
-                .map(cluster.sources::located)
-                .toList();
+        return problems.stream().map(cluster.sources::located).toList();
     }
 
     /**
@@ -435,7 +447,9 @@ public final class Plan implements JsonDocument {
     @Override
     public String toString() {
         var errors = ProblemsText.errorCount(this);
-        var others = problems.stream().filter(it -> !it.code().equals(ErrorCode.POSTPONED)).toList();
+        var others = problems.stream()
+                .filter(it -> !it.code().equals(ErrorCode.POSTPONED))
+                .toList();
         var warnings = Problem.merged(Diagnostics.problems(others)).stream()
                 .filter(it -> it.severity() == Problem.Severity.WARNING)
                 .filter(it -> !ProblemsText.isEffect(it, this))

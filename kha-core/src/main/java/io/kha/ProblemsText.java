@@ -36,7 +36,8 @@ final class ProblemsText {
         var errors = Diagnostics.errors(plan.diagnostics()).stream()
                 .sorted(Comparator.comparing(it -> !it.code().equals(ErrorCode.ETCD_QUORUM)))
                 .toList();
-        return ProblemLayout.all(errors, plan.cluster().hosts(), Optional.of(plan.cluster().wording()));
+        return ProblemLayout.all(
+                errors, plan.cluster().hosts(), Optional.of(plan.cluster().wording()));
     }
 
     /** The number of blocks that {@link #errors} shows. */

@@ -73,6 +73,8 @@ public final class Progress {
                 || (event instanceof Event.Ended e && e.exit() != 0)) {
             return Level.WARN;
         }
-        return event instanceof Event.Proven || event instanceof Serving || event instanceof Waiting ? Level.INFO : Level.DEBUG;
+        return event instanceof Event.Proven || event instanceof Serving || event instanceof Waiting
+                ? Level.INFO
+                : Level.DEBUG;
     }
 }

@@ -173,7 +173,8 @@ final class Redundancy {
     private Group onMasters(String component, String noun) {
         var told = new HashMap<>(told(component));
         told.putAll(told(HealthPart.rejected(component)));
-        // Nothing can restart on a bad disk, so such a master is no spare. Its apiserver still shows that the API is up.
+        // Nothing can restart on a bad disk, so such a master is no spare. Its apiserver still shows that the API is
+        // up.
         if (!component.equals(HealthPart.APISERVER)) {
             told.putAll(told(HealthPart.BAD_DISK));
         }

@@ -85,10 +85,9 @@ final class Resolution {
                 .map(Ip::canonical)
                 .filter(answer -> Ip.trouble(answer).isEmpty())
                 .min(Comparator.comparing(answer -> answer.contains(":")))
-                .orElseThrow(
-                        () -> ErrorCode.HOST_UNREACHABLE.exception(
-                                master.address()
-                                        + " does not resolve to the address of a host", "correct the name or its DNS record, or give the master's address"));
+                .orElseThrow(() -> ErrorCode.HOST_UNREACHABLE.exception(
+                        master.address() + " does not resolve to the address of a host",
+                        "correct the name or its DNS record, or give the master's address"));
         var resolved = new Host(master.name(), address, master.port());
         return new Cluster(
                 entry.draft.withHosts(host -> resolved),
@@ -119,7 +118,9 @@ final class Resolution {
         for (var host : named(cluster)) {
             var address = addresses.getOrDefault(host.address(), "");
             if (Ip.address(address).isEmpty() && !address.equals(host.address())) {
-                throw ErrorCode.OTHER_DEFINITION.exception("the plan has no address for " + host.address(), "use the cluster that it was made for, or plan again");
+                throw ErrorCode.OTHER_DEFINITION.exception(
+                        "the plan has no address for " + host.address(),
+                        "use the cluster that it was made for, or plan again");
             }
         }
         return with(cluster, addresses);
@@ -171,7 +172,8 @@ final class Resolution {
 
     private static List<Host> named(Cluster cluster) {
         return Where.withLeaving(cluster).stream()
-                .filter(host -> Ip.isDnsName(host.address()) && cluster.dnsName(host).isEmpty())
+                .filter(host ->
+                        Ip.isDnsName(host.address()) && cluster.dnsName(host).isEmpty())
                 .toList();
     }
 }

@@ -283,7 +283,11 @@ final class Resources implements AutoCloseable {
                 checks,
                 parts,
                 () -> inventories.read(cluster),
-                () -> ordinary(HostLookup.requireAddresses(cluster, cluster.hosts()), recipe, inventories.atHand(cluster), Set.of()),
+                () -> ordinary(
+                        HostLookup.requireAddresses(cluster, cluster.hosts()),
+                        recipe,
+                        inventories.atHand(cluster),
+                        Set.of()),
                 failure);
     }
 

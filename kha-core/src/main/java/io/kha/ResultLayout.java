@@ -31,7 +31,8 @@ final class ResultLayout {
             return of(cause.report().get()) + "\n" + cause.getMessage();
         }
         var message = String.valueOf(error.getMessage()).strip();
-        var whole = ProblemLayout.block(ProblemLayout.label(Problem.Severity.ERROR, error.code()), "", message, List.of());
+        var whole =
+                ProblemLayout.block(ProblemLayout.label(Problem.Severity.ERROR, error.code()), "", message, List.of());
         if (error instanceof RunFailedException run) {
             return run.outcome()
                     .map(ResultLayout::of)
@@ -62,8 +63,7 @@ final class ResultLayout {
             output = output.subList(1, output.size());
         } else if (outcome.code().equals(ErrorCode.WAIT_TIMED_OUT)
                 && !it.operation().isEmpty()) {
-            what.append("timed out: ").append(it.operation())
-                    .append('\n');
+            what.append("timed out: ").append(it.operation()).append('\n');
         } else {
             what.append("an operation ")
                     .append(it.exit() == CommandAnswer.NO_TIME ? "timed out or was killed" : "failed")
@@ -87,7 +87,8 @@ final class ResultLayout {
                 : List.of(Fix.of(it.remedy(), List.of()));
         return (early == 0 ? "" : "Earlier output of the failure below:\n" + quoted(output.subList(0, early)) + "\n")
                 + ProblemLayout.block(label, it.host() + step, what.toString(), help)
-                + (outcome.isRefusal() ? "" : "the apply failed: ") + outcome.counts();
+                + (outcome.isRefusal() ? "" : "the apply failed: ")
+                + outcome.counts();
     }
 
     private static String quoted(List<String> output) {
@@ -116,7 +117,11 @@ final class ResultLayout {
         for (var group : groups) {
             var said = group.equals(groups.get(0)) ? next : List.<Fix>of();
             text.append(ProblemLayout.alike(
-                    group.stream().map(it -> brief(diagnostics.get(report.findings().indexOf(it.finding())), it, said)).toList(), NAMED_HOSTS, Optional.empty()));
+                    group.stream()
+                            .map(it -> brief(diagnostics.get(report.findings().indexOf(it.finding())), it, said))
+                            .toList(),
+                    NAMED_HOSTS,
+                    Optional.empty()));
             int more = group.stream().mapToInt(it -> it.brief().consequences()).sum();
             if (more > 0) {
                 text.append(
@@ -134,14 +139,19 @@ final class ResultLayout {
         var below = first.diagnostic().remedies();
         var next = new ArrayList<>(first.brief().fixes());
         if (isUnreachable(first) && !next.isEmpty()) {
-            var alike = root.stream().map(it -> it.diagnostic().withRemedies("", it.brief().fixes())).toList();
+            var alike = root.stream()
+                    .map(it -> it.diagnostic().withRemedies("", it.brief().fixes()))
+                    .toList();
             ProblemLayout.merged(alike, 0, Optional.empty()).ifPresent(text -> next.set(0, Fix.of(text, List.of())));
         } else if (advice.equals(first.finding().remedy())) {
             return below;
         } else if (next.isEmpty() || !advice.equals(first.brief().next())) {
             return List.of(Fix.of(advice, List.of()));
         } else {
-            var calls = below.stream().flatMap(it -> it.actions().stream()).filter(it -> it.kind().equals(Fix.Action.CALL)).toList();
+            var calls = below.stream()
+                    .flatMap(it -> it.actions().stream())
+                    .filter(it -> it.kind().equals(Fix.Action.CALL))
+                    .toList();
             next.subList(1, next.size()).removeIf(it -> calls.containsAll(it.actions()));
         }
         return next;
@@ -160,8 +170,7 @@ final class ResultLayout {
 
     /** A finding without the advice that the summary has given. */
     private static Diagnostic brief(Diagnostic it, Symptom symptom, List<Fix> said) {
-        boolean repeats =
-                !said.isEmpty() && (isUnreachable(symptom) || said.containsAll(it.remedies()));
+        boolean repeats = !said.isEmpty() && (isUnreachable(symptom) || said.containsAll(it.remedies()));
         var found = symptom.brief().found();
         var shorter = it.withText(found.headline(), found.details());
         return repeats ? shorter.withRemedies("", List.of()) : shorter;

@@ -51,7 +51,9 @@ class FixTest {
         var both = List.of(silent("w1", Wording.JAVA), silent("w2", Wording.JAVA));
         var hosts = List.of(Host.of("w1", "10.0.0.21"), Host.of("w2", "10.0.0.22"));
         var text = ProblemLayout.all(both, hosts, Optional.of(Wording.JAVA));
-        assertTrue(text.contains("make w1, w2 reachable\n  help: or plan without them: plan(cluster, \"w1\", \"w2\")"), text);
+        assertTrue(
+                text.contains("make w1, w2 reachable\n  help: or plan without them: plan(cluster, \"w1\", \"w2\")"),
+                text);
     }
 
     @Test
@@ -68,9 +70,11 @@ class FixTest {
     void aSavedPlanKeepsItsDataAndAnOlderOneItsWords() throws Exception {
         var cluster = Definition.parse(DEFINITION.formatted(""));
         var waits = Problem.warning(Outcome.Cancelled.POSTPONED, "later", "wait");
-        var plan = Plan.of(cluster, List.of(), List.of(waits), 0, List.of()).plus(List.of(silent("postponed", Wording.JAVA)));
+        var plan = Plan.of(cluster, List.of(), List.of(waits), 0, List.of())
+                .plus(List.of(silent("postponed", Wording.JAVA)));
         assertEquals(plan.diagnostics(), Plan.read(cluster, plan.toJson()).diagnostics());
-        assertEquals(plan.diagnostics(), plan.with(List.of(), plan.problems(), 0).diagnostics());
+        assertEquals(
+                plan.diagnostics(), plan.with(List.of(), plan.problems(), 0).diagnostics());
 
         var json = JsonTrees.JSON.readTree(plan.toJson());
         json.get("problems").forEach(it -> ((ObjectNode) it).retain("severity", "where", "what", "remedy"));
@@ -84,7 +88,8 @@ class FixTest {
     void aDeserializedReportGuessesNoCode() throws Exception {
         var finding = new Finding(Finding.Severity.ERROR, "host/answers", "w1", "no route", "look");
         var symptoms = List.of(new Symptom(finding).coded(ErrorCode.HOST_UNREACHABLE));
-        var report = new Report(new CheckIds(List.of(), RootCauses.UNKNOWN, "", Optional.empty(), symptoms), List.of(finding));
+        var report = new Report(
+                new CheckIds(List.of(), RootCauses.UNKNOWN, "", Optional.empty(), symptoms), List.of(finding));
         assertEquals(ErrorCode.HOST_UNREACHABLE, report.diagnostics().get(0).code());
         assertTrue(Messages.of(report).contains("error[host-unreachable]: no route"));
 
@@ -95,7 +100,10 @@ class FixTest {
 
     @Test
     void aMistakeInADefinitionHasItsEdit() {
-        var error = assertThrows(InvalidClusterException.class, () -> Definition.parse(DEFINITION.formatted(", runtime: docker")));
-        assertEquals("[[edit set {path=runtime, value=\"containerd\"}], [manual manual]]", actions(error.diagnostics().get(0)));
+        var error = assertThrows(
+                InvalidClusterException.class, () -> Definition.parse(DEFINITION.formatted(", runtime: docker")));
+        assertEquals(
+                "[[edit set {path=runtime, value=\"containerd\"}], [manual manual]]",
+                actions(error.diagnostics().get(0)));
     }
 }

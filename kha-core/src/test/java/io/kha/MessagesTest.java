@@ -74,15 +74,19 @@ class MessagesTest {
     void aColonDoesNotCutAMessage() {
         var what = "the label of this update may have only letters, digits, _, : and - in it";
         var remedy = "give the worker's address: {name: w3, address: ..}";
-        assertEquals("error[node-problem]: " + what + "\n  help: " + remedy, Messages.of(List.of(error("", what, remedy))));
+        assertEquals(
+                "error[node-problem]: " + what + "\n  help: " + remedy, Messages.of(List.of(error("", what, remedy))));
     }
 
     @Test
     void anExceptionIsLaidOutFromItsParts() {
-        var error = Help.of("wait").orAfter(", ", "or ", Remedy.RENEW.run())
+        var error = Help.of("wait")
+                .orAfter(", ", "or ", Remedy.RENEW.run())
                 .exception(ErrorCode.LOCKED, Wording.COMMAND, "busy", "a: 1", "b");
         assertEquals("busy: a: 1; b: wait, or run `kha renew`", error.getMessage());
-        assertEquals("error[locked]: busy\n  a: 1\n  b\n  help: wait\n  help: or run\n          kha renew", Messages.of(error));
+        assertEquals(
+                "error[locked]: busy\n  a: 1\n  b\n  help: wait\n  help: or run\n          kha renew",
+                Messages.of(error));
     }
 
     @Test
@@ -97,7 +101,9 @@ class MessagesTest {
         var masked = Help.of("write token=abc123", Help.set("flag", "abc123"))
                 .error(ErrorCode.DRIFT, Wording.COMMAND, "", "differs")
                 .redacted(text -> text.replaceAll("token=\\w+", "token=***"));
-        assertEquals("edit set {path=flag}", masked.remedies().get(0).actions().get(0).toString());
+        assertEquals(
+                "edit set {path=flag}",
+                masked.remedies().get(0).actions().get(0).toString());
     }
 
     @Test

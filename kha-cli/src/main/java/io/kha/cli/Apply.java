@@ -49,7 +49,10 @@ final class Apply extends ChangingCommand {
         super.checkOptions();
         cancellation(); // a wrong window is told before any host is asked
         if (saved != null && saved.toString().matches(".*\\.ya?ml")) {
-            throw Refusals.of(ErrorCode.INVALID_CALL, "a saved plan was expected, not " + saved, Refusals.run("for a definition", "apply", "--file " + saved));
+            throw Refusals.of(
+                    ErrorCode.INVALID_CALL,
+                    "a saved plan was expected, not " + saved,
+                    Refusals.run("for a definition", "apply", "--file " + saved));
         }
     }
 
@@ -80,7 +83,8 @@ final class Apply extends ChangingCommand {
     @Override
     Plan plan(Kha kha, Cluster cluster) {
         if (saved != null && absent.names().length > 0) {
-            throw ErrorCode.INVALID_CALL.exception( "a saved plan says which hosts may be absent", "give --absent to kha plan");
+            throw ErrorCode.INVALID_CALL.exception(
+                    "a saved plan says which hosts may be absent", "give --absent to kha plan");
         }
         return saved == null ? kha.plan(cluster, absent.names()) : Plan.read(cluster, saved);
     }

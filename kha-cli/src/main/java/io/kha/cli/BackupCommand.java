@@ -41,14 +41,15 @@ final class BackupCommand extends ClusterCommand {
     @Override
     void checkOptions() {
         if (snapshot != null && survivor != null) {
-            throw ErrorCode.INVALID_CALL.exception( "a backup has one source", "give either --snapshot or --survivor");
+            throw ErrorCode.INVALID_CALL.exception("a backup has one source", "give either --snapshot or --survivor");
         }
         if (BackupKey.isStream(target) && json()) {
             throw ErrorCode.INVALID_CALL.exception(
                     "the backup and --json cannot share standard output", "name a file, or drop --json");
         }
         if (BackupKey.isStream(target) && !terminal().window().equals(Window.NONE)) {
-            throw ErrorCode.INVALID_CALL.exception( "a backup is not written to a terminal", "name a file, or add a pipe");
+            throw ErrorCode.INVALID_CALL.exception(
+                    "a backup is not written to a terminal", "name a file, or add a pipe");
         }
     }
 

@@ -78,7 +78,7 @@ final class BundleCommand extends Subcommand {
 
     private int probed() {
         if (check || target != null) {
-            throw ErrorCode.INVALID_CALL.exception( "--probe uses no bundle", "leave out the file and --check");
+            throw ErrorCode.INVALID_CALL.exception("--probe uses no bundle", "leave out the file and --check");
         }
         var cluster = definition();
         var report = Interruption.interrupts(() -> Bundle.probe(cluster, this::options));

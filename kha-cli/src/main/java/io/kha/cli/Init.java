@@ -59,7 +59,8 @@ final class Init extends Subcommand {
     public Integer call() throws IOException {
         var file = onlyFile();
         if (Files.exists(file)) {
-            throw ErrorCode.LOCAL_IO.exception( file + " exists, and kha does not overwrite it", "name another file with --file");
+            throw ErrorCode.LOCAL_IO.exception(
+                    file + " exists, and kha does not overwrite it", "name another file with --file");
         }
         var text = resource("cluster.yaml");
         List<Problem> warnings = List.of();

@@ -69,7 +69,7 @@ final class Login {
         }
         var given = value(environment, "KHA_SYSTEM_SSH").orElse("0");
         if (!given.matches("(?i)1|true|yes|0|false|no")) {
-            throw ErrorCode.INVALID_CALL.exception( "KHA_SYSTEM_SSH is neither on nor off", "set it to 1 or 0");
+            throw ErrorCode.INVALID_CALL.exception("KHA_SYSTEM_SSH is neither on nor off", "set it to 1 or 0");
         }
         return given.matches("(?i)1|true|yes");
     }

@@ -188,7 +188,7 @@ public final class Main {
     private static @Nullable KhaException explained(Throwable e) {
         var said = String.valueOf(e.getMessage());
         if (e instanceof FileAlreadyExistsException) {
-            return ErrorCode.LOCAL_IO.exception( said + " exists, and kha does not overwrite it", "name another file");
+            return ErrorCode.LOCAL_IO.exception(said + " exists, and kha does not overwrite it", "name another file");
         } else if (e instanceof NoSuchFileException) {
             return new KhaException(ErrorCode.LOCAL_IO, "no such file or directory: " + said);
         } else if (e instanceof AccessDeniedException) {

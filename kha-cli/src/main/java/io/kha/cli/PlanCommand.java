@@ -39,7 +39,11 @@ final class PlanCommand extends ClusterCommand {
     void checkOptions() throws IOException {
         if (out != null) {
             if (out.toString().matches("json|yaml|wide|text")) {
-                throw Refusals.of(ErrorCode.INVALID_CALL, "-o names a file for the saved plan, not an output format", Refusals.run("to print JSON", "plan", "--json"), Refusals.run("to save the plan under this name", "plan", "--out ./" + out));
+                throw Refusals.of(
+                        ErrorCode.INVALID_CALL,
+                        "-o names a file for the saved plan, not an output format",
+                        Refusals.run("to print JSON", "plan", "--json"),
+                        Refusals.run("to save the plan under this name", "plan", "--out ./" + out));
             }
             requireReplaceable(out, "{\"format\":");
         }

@@ -16,12 +16,17 @@ final class Refusals {
 
     static KhaException of(ErrorCode code, String what, Fix... remedies) {
         var remedy = Stream.of(remedies).map(Fix::text).collect(Collectors.joining("; "));
-        return KhaException.about(Diagnostic.of(code, Problem.error("", what, "")).withRemedies(remedy, List.of(remedies)));
+        return KhaException.about(
+                Diagnostic.of(code, Problem.error("", what, "")).withRemedies(remedy, List.of(remedies)));
     }
 
     static Fix run(String purpose, String subcommand, String arguments) {
         return Fix.of(
                 purpose + ", run `kha " + (subcommand + " " + arguments).strip() + "`",
-                List.of(Fix.Action.of(Fix.Action.CALL, subcommand, List.of(), arguments.isEmpty() ? Map.of() : Map.of("options", arguments))));
+                List.of(Fix.Action.of(
+                        Fix.Action.CALL,
+                        subcommand,
+                        List.of(),
+                        arguments.isEmpty() ? Map.of() : Map.of("options", arguments))));
     }
 }

@@ -36,11 +36,11 @@ final class Simulate extends Subcommand {
     public Integer call() {
         var folder = simulatedIn
                 .folder(terminal())
-                .orElseThrow(
-                        () -> ErrorCode.INVALID_CALL.exception(
-                                "this command is only for simulated hosts", "name their directory with --simulated-in or KHA_SIMULATED"));
+                .orElseThrow(() -> ErrorCode.INVALID_CALL.exception(
+                        "this command is only for simulated hosts",
+                        "name their directory with --simulated-in or KHA_SIMULATED"));
         if (off.isEmpty() && on.isEmpty()) {
-            throw ErrorCode.INVALID_CALL.exception( "no host is named", "give --off HOST or --on HOST");
+            throw ErrorCode.INVALID_CALL.exception("no host is named", "give --off HOST or --on HOST");
         }
         if (!Files.isDirectory(folder)) {
             throw ErrorCode.NOT_FOUND.exception(

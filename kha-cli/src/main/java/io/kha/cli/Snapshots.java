@@ -23,7 +23,10 @@ final class Snapshots extends ClusterCommand {
                 .filter(each -> name(each).equals(snapshot)
                         || snapshot.equals(each.master().address() + ":" + each.name()))
                 .findFirst()
-                .orElseThrow(() -> Refusals.of(ErrorCode.NOT_FOUND, "no reachable host has the snapshot " + snapshot, Refusals.run("to list the snapshots", "snapshots", "")));
+                .orElseThrow(() -> Refusals.of(
+                        ErrorCode.NOT_FOUND,
+                        "no reachable host has the snapshot " + snapshot,
+                        Refusals.run("to list the snapshots", "snapshots", "")));
     }
 
     @Override

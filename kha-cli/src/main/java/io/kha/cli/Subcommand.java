@@ -49,7 +49,7 @@ abstract class Subcommand implements Callable<Integer> {
     /** For a command that writes a definition. */
     final Path onlyFile() {
         if (files.length > 1) {
-            throw ErrorCode.INVALID_CALL.exception( "this command writes one file", "give --file only once");
+            throw ErrorCode.INVALID_CALL.exception("this command writes one file", "give --file only once");
         }
         return files[0];
     }

@@ -71,7 +71,7 @@ public final class Recipe {
     public static Recipe standard() {
         var api = Libraries.clusterApi();
         if (api == null) {
-            throw ErrorCode.MISSING_DEPENDENCY.exception( "no Kubernetes API client found", "add the module kha-k8s");
+            throw ErrorCode.MISSING_DEPENDENCY.exception("no Kubernetes API client found", "add the module kha-k8s");
         }
         return standard(api);
     }

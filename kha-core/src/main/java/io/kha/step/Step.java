@@ -44,7 +44,15 @@ public interface Step {
                 fleet,
                 id(),
                 "the step cannot be planned: " + unknown.getMessage(),
-                unknown.why() == UnknownRead.Why.UNSETTLED ? Help.of(Help.manual("apply the definition's other changes first"), ", then ", Remedy.RETRY) : Help.of((fleet.cluster().outForRepair().contains(unknown.host()) ? Remedy.END_REPAIR : Remedy.REACH)
-                                        .of("the host").on(unknown.host()), ", then ", Remedy.RETRY));
+                unknown.why() == UnknownRead.Why.UNSETTLED
+                        ? Help.of(Help.manual("apply the definition's other changes first"), ", then ", Remedy.RETRY)
+                        : Help.of(
+                                (fleet.cluster().outForRepair().contains(unknown.host())
+                                                ? Remedy.END_REPAIR
+                                                : Remedy.REACH)
+                                        .of("the host")
+                                        .on(unknown.host()),
+                                ", then ",
+                                Remedy.RETRY));
     }
 }

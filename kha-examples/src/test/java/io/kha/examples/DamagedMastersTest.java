@@ -76,7 +76,9 @@ class DamagedMastersTest extends OnTheLab {
         var early = kha.verify(defined).toString();
         assertTrue(early.contains("did not restart"), early);
 
-        assertEquals("renew", remedy(kha, standbys, "the API rejects the old certificate", 0).id());
+        assertEquals(
+                "renew",
+                remedy(kha, standbys, "the API rejects the old certificate", 0).id());
         kha.apply(kha.renew(defined), Progress.console()).orThrow();
         var next = kha.renew(defined);
         assertTrue(next.isEmpty(), next::summary);
@@ -86,7 +88,8 @@ class DamagedMastersTest extends OnTheLab {
     void aStalledDisk() {
         var master = masters().get(2);
         // Any other directory would freeze this machine's own disk.
-        var device = Command.run(List.of("findmnt", "-no", "SOURCE", "--mountpoint", disk(master))).orFail("findmnt");
+        var device = Command.run(List.of("findmnt", "-no", "SOURCE", "--mountpoint", disk(master)))
+                .orFail("findmnt");
         assertTrue(device.startsWith("/dev/loop"), device);
         Command.run(List.of("fsfreeze", "--freeze", disk(master))).orFail("fsfreeze");
         try {

@@ -58,8 +58,9 @@ public final class ClusterClient implements AutoCloseable {
         try {
             return Config.fromConfig(new StringReader(access.kubeconfig().revealText()));
         } catch (IOException | RuntimeException e) { // its message may quote the kubeconfig
-            throw ErrorCode.INVALID_FILE.exception("client-java cannot read the kubeconfig ("
-                    + e.getClass().getSimpleName() + ")", "use the /etc/kubernetes/admin.conf of a master");
+            throw ErrorCode.INVALID_FILE.exception(
+                    "client-java cannot read the kubeconfig (" + e.getClass().getSimpleName() + ")",
+                    "use the /etc/kubernetes/admin.conf of a master");
         }
     }
 

@@ -158,7 +158,9 @@ class CombinedFaultsTest {
     /** A first build that has formed etcd, and has no control plane yet. */
     private static CrossingSite withOnlyEtcd() {
         var site = CrossingSite.bare(Layout.EXTERNAL);
-        site.fleet.failAt(point -> point.op() instanceof Op.WriteFile file && file.path().equals(Names.INIT_DOCUMENT), Fault.exit(1, "interrupted"));
+        site.fleet.failAt(
+                point -> point.op() instanceof Op.WriteFile file && file.path().equals(Names.INIT_DOCUMENT),
+                Fault.exit(1, "interrupted"));
         try (var kha = Built.kha(site.fleet)) {
             assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(site.definition)));
         }

@@ -53,7 +53,8 @@ record CrossingAdvice(Fix.Action action) {
         return switch (name()) {
             case "make-reachable", "remove-hosts outForRepair", "move-hosts masters", "repair-disk", "fix-login" ->
                 Collections.disjoint(hosts(), site.lost);
-            case "run" -> CrossingDamage.canRun(argument("command")) && hosts().stream().allMatch(site::isOn);
+            case "run" ->
+                CrossingDamage.canRun(argument("command")) && hosts().stream().allMatch(site::isOn);
             case "set kubernetes" -> !argument("value").isEmpty();
             default -> work(site).isPresent() || command().isPresent();
         };

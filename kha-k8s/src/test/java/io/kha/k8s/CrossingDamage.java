@@ -19,9 +19,10 @@ final class CrossingDamage {
     private static final List<String> MOUNTS = List.of("/", "/var/lib/kubelet", "/var/lib/etcd");
 
     /** The files that docs/guides/recover/node-files.md promises to recreate. */
-    private static final Pattern NEEDED = Pattern.compile("/etc/kubernetes/(manifests/[^./]+\\.yaml|pki/.+\\.(crt|key|pub)"
-            + "|(admin|kubelet|scheduler|controller-manager)\\.conf)|/var/lib/kubelet/(.*config.yaml|kubeadm-flags.env)"
-            + "|/etc/containerd/config.toml|/etc/cni/net.d/.*kha.*|/etc/systemd/system/kube[^/]*(service|d/10-.*conf)");
+    private static final Pattern NEEDED = Pattern.compile(
+            "/etc/kubernetes/(manifests/[^./]+\\.yaml|pki/.+\\.(crt|key|pub)"
+                    + "|(admin|kubelet|scheduler|controller-manager)\\.conf)|/var/lib/kubelet/(.*config.yaml|kubeadm-flags.env)"
+                    + "|/etc/containerd/config.toml|/etc/cni/net.d/.*kha.*|/etc/systemd/system/kube[^/]*(service|d/10-.*conf)");
 
     private CrossingDamage() {}
 
@@ -45,7 +46,8 @@ final class CrossingDamage {
     }
 
     static String editFile(CrossingSite site, SimulatedHost host, SplittableRandom random) {
-        var unit = new HandEdit("", "/etc/systemd/system/kubelet.service", "", "Nice=-7", "\\[Service]\n", "$0Nice=-7\n");
+        var unit =
+                new HandEdit("", "/etc/systemd/system/kubelet.service", "", "Nice=-7", "\\[Service]\n", "$0Nice=-7\n");
         var edits = Stream.concat(HandEdit.ALL.stream(), Stream.of(unit))
                 .map(it -> new HandEdit(host.name(), it.path(), it.name(), it.mark(), it.pattern(), it.replacement()))
                 .filter(it -> host.file(it.path()).exists()

@@ -46,7 +46,8 @@ enum CrossingEvent {
             case WORKER_ADDED -> site.addWorker();
             case MASTER_REPLACED, WORKER_REPLACED -> {
                 site.lose(host);
-                (this == MASTER_REPLACED ? MASTER_ADDED : WORKER_ADDED).strike(site, stopped, random, new StringBuilder());
+                (this == MASTER_REPLACED ? MASTER_ADDED : WORKER_ADDED)
+                        .strike(site, stopped, random, new StringBuilder());
                 site.leave(List.of(host));
             }
             case MASTER_IN_REPAIR, WORKER_IN_REPAIR -> {
@@ -75,7 +76,12 @@ enum CrossingEvent {
             case PROCESS_STALE -> log.append(CrossingDamage.renewWithoutRestart(site, host));
             case NO_DNS_RECORD -> site.parts(host).hasDnsRecord = false;
             case LOGIN_REFUSED ->
-                CrossingDamage.any(List.of(List.of(host), CrossingSite.without(masters, List.of(host)), site.definition.hosts()), random)
+                CrossingDamage.any(
+                                List.of(
+                                        List.of(host),
+                                        CrossingSite.without(masters, List.of(host)),
+                                        site.definition.hosts()),
+                                random)
                         .forEach(each -> site.parts(each).refusesLogin = true);
             case COMMAND_FAILS -> site.failingOperation = 1 + random.nextInt(8);
         }

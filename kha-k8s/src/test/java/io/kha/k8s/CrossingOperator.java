@@ -111,7 +111,8 @@ final class CrossingOperator {
     private void refused(Task task, List<Diagnostic> errors) {
         // To be sent to a plan is to be sent to its errors, and kha knows nothing of a host that it could not read.
         assertTrue(
-                task.advice().stream().allMatch(it -> List.of("plan", "fix-login", "retry").contains(it.name()) && !it.leavesOut()),
+                task.advice().stream()
+                        .allMatch(it -> List.of("plan", "fix-login", "retry").contains(it.name()) && !it.leavesOut()),
                 () -> "the remedy " + task + " is refused: " + errors);
         follow(errors, task.command());
     }

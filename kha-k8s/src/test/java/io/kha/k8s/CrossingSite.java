@@ -32,6 +32,7 @@ final class CrossingSite {
     static final List<Host> HOSTS = Stream.of("m1 m2 m3 m4 m5 m6 w1 w2 w3 w4".split(" "))
             .map(name -> Host.of(name, name.matches("m3|w2") ? name + ".example.org" : address(name)))
             .toList();
+
     static final Path PROGRAMS = Path.of("target", "crossing-programs").toAbsolutePath();
 
     private static final String ORDERS = "/api/v1/namespaces/default/configmaps";

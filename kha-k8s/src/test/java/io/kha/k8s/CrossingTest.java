@@ -77,7 +77,8 @@ class CrossingTest {
                         CrossingPair.SEED,
                         failed.stream().map(CrossingPair::toString).collect(Collectors.joining(","))));
         for (var pair : failed) {
-            message.append('\n').append(Files.readAllLines(transcript("failed", pair)).get(0));
+            message.append('\n')
+                    .append(Files.readAllLines(transcript("failed", pair)).get(0));
         }
         assertTrue(failed.isEmpty(), message::toString);
     }
@@ -141,7 +142,10 @@ class CrossingTest {
             if (site.layout == operation.home()) {
                 var missing = entries(CrossingPair.word(operation)::equals);
                 plan.steps().forEach(step -> missing.remove(step.id()));
-                assertEquals(Set.of(), missing, "the plan of " + CrossingPair.word(operation) + " lacks steps that it stands for");
+                assertEquals(
+                        Set.of(),
+                        missing,
+                        "the plan of " + CrossingPair.word(operation) + " lacks steps that it stands for");
             }
             var outcome = CrossingWitness.apply(kha, plan, site, (host, op) -> {
                 var kind = CrossingWitness.words(op).get(0) + " on " + host;

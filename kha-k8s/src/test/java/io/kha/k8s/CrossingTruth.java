@@ -53,7 +53,8 @@ final class CrossingTruth {
             CrossingAdvice.in(problem).stream()
                     .flatMap(List::stream)
                     .forEach(it -> assertFalse(
-                            it.harm(site) > 1 || resetsNode(it, site), () -> "the data is intact, but kha advises " + it + ": " + problem));
+                            it.harm(site) > 1 || resetsNode(it, site),
+                            () -> "the data is intact, but kha advises " + it + ": " + problem));
         }
     }
 

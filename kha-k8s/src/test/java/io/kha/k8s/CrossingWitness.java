@@ -162,7 +162,8 @@ final class CrossingWitness implements Observer {
                     .map(outage -> outage.warning(plan.cluster()).what())
                     .anyMatch(what ->
                             effects("outage").anyMatch(it -> it.toString().equals(what)));
-            var promised = plan.highlights().stream().anyMatch(it -> it.toString().contains("the API stays available"));
+            var promised =
+                    plan.highlights().stream().anyMatch(it -> it.toString().contains("the API stays available"));
             require(announced && !promised, "the API was down during " + operation);
         }
     }

@@ -45,7 +45,8 @@ class DamagedHostsTest {
             .mapToObj(i -> Host.of("h" + i, "10.0.0." + i))
             .toList();
     private static final Cluster CLUSTER = Cluster.of(
-            "prod", c -> InitLayout.set(c.kubernetes("1.35.6").masters(hosts(1, 2, 3)).workers(hosts(4))));
+            "prod",
+            c -> InitLayout.set(c.kubernetes("1.35.6").masters(hosts(1, 2, 3)).workers(hosts(4))));
     private static final Cluster WITH_FLAG =
             CLUSTER.with(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("heartbeat-interval", "150"))));
 
@@ -59,7 +60,11 @@ class DamagedHostsTest {
 
     @Test
     void anApiserverOfUnknownStateIsNotHealthy() {
-        try (var other = AlteredAnswers.kha(fleet, (host, read, answer) -> read instanceof Read.Api it && it.path().startsWith("https://10.0.0.3:") ? new ApiAnswer(401, "") : answer)) {
+        try (var other = AlteredAnswers.kha(
+                fleet,
+                (host, read, answer) -> read instanceof Read.Api it && it.path().startsWith("https://10.0.0.3:")
+                        ? new ApiAnswer(401, "")
+                        : answer)) {
             says(other.status(CLUSTER).health(), "DEGRADED", "2 of 3 apiservers are known to work");
         }
     }
@@ -68,7 +73,9 @@ class DamagedHostsTest {
     void unreachableMembersMayStillHaveTheData() {
         Stream.of("h1", "h2", "h3").forEach(it -> fleet.crash(fleet.host(it)));
         var replaced = CLUSTER.with(c -> c.masters(hosts(1, 2, 5)));
-        says(kha.verify(replaced).findings() + " " + kha.plan(replaced).problems(), "only if the disks of the unreachable members are lost");
+        says(
+                kha.verify(replaced).findings() + " " + kha.plan(replaced).problems(),
+                "only if the disks of the unreachable members are lost");
     }
 
     @Test
@@ -87,9 +94,16 @@ class DamagedHostsTest {
         fleet.advance(Duration.ofDays(364));
         var plan = kha.renew(CLUSTER);
         says(plan.postponed(), "the certificates of h3 are not renewed");
-        assertEquals(List.of("h1", "h2"), assertInstanceOf(Outcome.Cancelled.class, kha.apply(plan)).changedHosts());
+        assertEquals(
+                List.of("h1", "h2"),
+                assertInstanceOf(Outcome.Cancelled.class, kha.apply(plan)).changedHosts());
         run("h3", "mount -o remount,rw " + directory);
-        assertEquals(List.of("h3"), kha.renew(CLUSTER).steps().stream().map(PlannedStep::host).distinct().toList());
+        assertEquals(
+                List.of("h3"),
+                kha.renew(CLUSTER).steps().stream()
+                        .map(PlannedStep::host)
+                        .distinct()
+                        .toList());
     }
 
     @Test
@@ -132,7 +146,8 @@ class DamagedHostsTest {
     @Test
     void aReadOnlyDirectory() {
         Disks.makeReadOnly(fleet.host("h4"), "/var/lib/kubelet");
-        var report = verified(CLUSTER, "DEGRADED, can take 1 failure", "cause: h4: the file system of /var/lib/kubelet");
+        var report =
+                verified(CLUSTER, "DEGRADED, can take 1 failure", "cause: h4: the file system of /var/lib/kubelet");
         says(kha.status(CLUSTER).health(), "DEGRADED", "h4 cannot write");
         says(kha.plan(CLUSTER).problems(), "is read-only");
         var action = firstAction(report);
@@ -160,7 +175,9 @@ class DamagedHostsTest {
     void aMemberThatCommitsNothingPostponesRestarts() {
         try (var other = AlteredAnswers.kha(
                 fleet,
-                (host, read, answer) -> host.equals("h3") && read instanceof Read.Command it && it.argv().contains("etcd-health")
+                (host, read, answer) -> host.equals("h3")
+                                && read instanceof Read.Command it
+                                && it.argv().contains("etcd-health")
                         ? new CommandAnswer(1, "", "context deadline exceeded")
                         : answer)) {
             var plan = other.plan(WITH_FLAG);
@@ -198,7 +215,9 @@ class DamagedHostsTest {
     void certificatesBecomeDueDuringAnInterruptedUpgrade() {
         var next = CLUSTER.with(c -> c.kubernetes("1.36.2"));
         var cut = new Effects(fleet, at -> {
-            if (at.host().name().equals("h2") && at.op() instanceof Op.Exec exec && exec.argv().contains("upgrade")) {
+            if (at.host().name().equals("h2")
+                    && at.op() instanceof Op.Exec exec
+                    && exec.argv().contains("upgrade")) {
                 fleet.crash(fleet.host("h2"));
             }
         });
@@ -236,7 +255,8 @@ class DamagedHostsTest {
         var ofNew = report.findings().stream().filter(it -> it.host().equals("h5"));
         assertEquals(List.of("nodes/healthy"), ofNew.map(Finding::check).toList(), report::toString);
         var margin = report.diagnostics().stream().filter(it -> it.what().startsWith("one more failure"));
-        assertEquals(List.of(ErrorCode.ETCD_PROBLEM), margin.map(Diagnostic::code).toList());
+        assertEquals(
+                List.of(ErrorCode.ETCD_PROBLEM), margin.map(Diagnostic::code).toList());
     }
 
     @Test
@@ -265,7 +285,13 @@ class DamagedHostsTest {
 
     private void answer(String name, String probe, CommandAnswer given) {
         kha.close();
-        kha = AlteredAnswers.kha(fleet, (host, read, answer) -> host.equals(name) && read instanceof Read.Command it && it.argv().contains(probe) ? given : answer);
+        kha = AlteredAnswers.kha(
+                fleet,
+                (host, read, answer) -> host.equals(name)
+                                && read instanceof Read.Command it
+                                && it.argv().contains(probe)
+                        ? given
+                        : answer);
     }
 
     private void refuseLogin(String host) {
@@ -287,7 +313,8 @@ class DamagedHostsTest {
 
     private void run(String host, String command) {
         var parts = FleetParts.of(fleet);
-        parts.changing(() -> assertTrue(parts.runProgram(fleet.host(host), List.of(command.split(" ", -1)), new byte[0]).ok()));
+        parts.changing(() -> assertTrue(parts.runProgram(fleet.host(host), List.of(command.split(" ", -1)), new byte[0])
+                .ok()));
     }
 
     private static List<Host> hosts(int... numbers) {

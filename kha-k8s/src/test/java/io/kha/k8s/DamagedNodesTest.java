@@ -146,9 +146,26 @@ class DamagedNodesTest {
         HOSTS.forEach(host -> edit(host.name(), PodRoutes.SCRIPT, "rule mangle .*\n", ""));
         says(kha.verify(CLUSTER).findings(), "from what kha writes");
         var last = new History.Entry(
-                2, fleet.clock().instant().toString(), "", "0.0.1", "", "", "apply", true,
-                NormalForm.of(CLUSTER, Inventory.EMPTY).yaml(), Map.of(), Map.of(), "", List.of(), Map.of());
-        fleet.host("m1").write(HistoryWrites.FILE, "0600", "root:root", new History(List.of(last)).packed().reveal());
+                2,
+                fleet.clock().instant().toString(),
+                "",
+                "0.0.1",
+                "",
+                "",
+                "apply",
+                true,
+                NormalForm.of(CLUSTER, Inventory.EMPTY).yaml(),
+                Map.of(),
+                Map.of(),
+                "",
+                List.of(),
+                Map.of());
+        fleet.host("m1")
+                .write(
+                        HistoryWrites.FILE,
+                        "0600",
+                        "root:root",
+                        new History(List.of(last)).packed().reveal());
         assertEquals(List.of(), kha.verify(CLUSTER).findings());
         edit("w1", PodRoutes.SCRIPT, "\n", "\n# mine\n");
         assertEquals(
@@ -165,9 +182,8 @@ class DamagedNodesTest {
     @Test
     void aLeavingMasterThatAloneSurvivesIsKept() {
         List.of("m2", "m3").forEach(host -> fleet.crash(fleet.host(host)));
-        var errors = kha.plan(CLUSTER.with(c -> c.masters(HOSTS.subList(1, 4))
-                        .workers(HOSTS.get(4))
-                        .leaving(HOSTS.subList(0, 1))))
+        var errors = kha.plan(CLUSTER.with(c ->
+                        c.masters(HOSTS.subList(1, 4)).workers(HOSTS.get(4)).leaving(HOSTS.subList(0, 1))))
                 .errors();
         says(errors, "move \"m1\" from .leaving(..) back");
         lacks(errors, "from the definition");

@@ -54,13 +54,15 @@ class FollowedRemediesTest {
             "no simulated host is slow");
 
     private static final String VIP = "endpoint: {vip: 10.0.0.80}, etcd: {}";
-    private static final String DOCKER = VIP + ", kubernetes: 1.19.16, runtime: docker, programs: {apt: {uri: 'https://packages.example.org/k8s'}}";
+    private static final String DOCKER =
+            VIP + ", kubernetes: 1.19.16, runtime: docker, programs: {apt: {uri: 'https://packages.example.org/k8s'}}";
     private static final String PACKAGED = "{vip: 10.0.0.80, nginx: {mode: packaged}}";
     private static final String WORKER = "workers: [{name: w1, address: 10.0.0.21}]";
 
     private static final Probe PLAN = of(CrossingCommand.APPLY);
     private static final Probe ROTATE = of(CrossingCommand.rotate(Rotation.TRUST_BOTH));
-    private static final Probe VERIFY = (kha, site) -> kha.verify(site.definition).diagnostics();
+    private static final Probe VERIFY =
+            (kha, site) -> kha.verify(site.definition).diagnostics();
     private static final Probe APPLY =
             (kha, site) -> kha.apply(kha.plan(site.definition)).diagnostics();
 
@@ -197,7 +199,9 @@ class FollowedRemediesTest {
             way(problem, row, site).orElseThrow().forEach(advice -> follow(advice, row, site, kha));
             var after = row.probe().apply(kha, site);
             assertTrue(
-                    after.stream().noneMatch(it -> it.severity() == problem.severity() && it.what().equals(problem.what())),
+                    after.stream()
+                            .noneMatch(it -> it.severity() == problem.severity()
+                                    && it.what().equals(problem.what())),
                     () -> "the problem stays: " + after);
             site.blocksDrains = false; // the operator behind an accepted PDB moves its pods
             site.syncPdb();
@@ -209,7 +213,7 @@ class FollowedRemediesTest {
     void everyActionHasARow() throws IOException {
         var actions = new TreeSet<String>();
         Stream.of(Remedy.values())
-                .flatMap(it -> it.of("runc",  "quota-backend-bytes", "").as("words").fixes(Wording.JAVA).stream())
+                .flatMap(it -> it.of("runc", "quota-backend-bytes", "").as("words").fixes(Wording.JAVA).stream())
                 .flatMap(fix -> fix.actions().stream())
                 .filter(it -> List.of(Fix.Action.CALL, Fix.Action.EDIT).contains(it.kind()))
                 .forEach(it -> actions.add(new CrossingAdvice(it).name()));
@@ -217,7 +221,9 @@ class FollowedRemediesTest {
         for (var module : List.of("kha-core", "kha-k8s")) {
             try (var files = Files.walk(Path.of("..", module, "src/main/java"))) {
                 for (var file : files.filter(Files::isRegularFile).toList()) {
-                    edit.matcher(Files.readString(file)).results().forEach(it -> actions.add(it.group(1) + " " + it.group(2)));
+                    edit.matcher(Files.readString(file))
+                            .results()
+                            .forEach(it -> actions.add(it.group(1) + " " + it.group(2)));
                 }
             }
         }
@@ -225,8 +231,10 @@ class FollowedRemediesTest {
         rows().forEach(row -> covered.addAll(row.names()));
         INVALID.keySet().forEach(name -> covered.add(name.split(" = ", 2)[0]));
         EXCEPTIONS.keySet().forEach(names -> covered.addAll(List.of(names.split(", ", -1))));
-        assertEquals(List.of(), actions.stream().filter(it -> !covered.contains(it)).toList(), "without a row");
-        assertEquals(List.of(), covered.stream().filter(it -> !actions.contains(it)).toList(), "no longer exist");
+        assertEquals(
+                List.of(), actions.stream().filter(it -> !covered.contains(it)).toList(), "without a row");
+        assertEquals(
+                List.of(), covered.stream().filter(it -> !actions.contains(it)).toList(), "no longer exist");
     }
 
     private static Optional<List<CrossingAdvice>> way(Diagnostic problem, Row row, CrossingSite site) {
@@ -242,7 +250,9 @@ class FollowedRemediesTest {
         switch (action.id()) {
             case "plan", "manual" -> {} // the edits and calls have to be enough
             case "take-over" -> kha.takeOver(site.definition);
-            case "apply-stages" -> kha.stages(site.definition).forEach(it -> kha.apply(kha.planStage(it)).orThrow());
+            case "apply-stages" ->
+                kha.stages(site.definition)
+                        .forEach(it -> kha.apply(kha.planStage(it)).orThrow());
             case "rename-host" ->
                 site.definition = Definition.parse(Definition.toJson(site.definition)
                         .replace('"' + action.hosts().get(0) + '"', '"' + arguments.get("name") + '"'));
@@ -267,7 +277,9 @@ class FollowedRemediesTest {
     private static String text(String settings) {
         var yaml = "{name: prod, kubernetes: 1.34.2, masters: [{name: m1, address: 10.0.0.11}],"
                 + " endpoint: nodeProxy, etcd: {stacked: true}, network: {flannel: 10.244.0.0/16}, " + settings + "}";
-        return assertDoesNotThrow(() -> new YAMLMapper().readTree(yaml)).toString().replace("\"endpoint\":null,", "");
+        return assertDoesNotThrow(() -> new YAMLMapper().readTree(yaml))
+                .toString()
+                .replace("\"endpoint\":null,", "");
     }
 
     private static Cluster single(String settings) {
@@ -275,12 +287,20 @@ class FollowedRemediesTest {
     }
 
     private static Row bare(String actions, String settings) {
-        return new Row(actions, PLAN, () -> new CrossingSite(Layout.INIT, SimulatedFleet.of(single(settings)), single(settings)), List.of());
+        return new Row(
+                actions,
+                PLAN,
+                () -> new CrossingSite(Layout.INIT, SimulatedFleet.of(single(settings)), single(settings)),
+                List.of());
     }
 
     private static Row built(String actions, Probe probe, String settings) {
         var hosts = CrossingSite.named("m1 w1");
-        return new Row(actions, probe, () -> new CrossingSite(Layout.INIT, Built.fleet(single(settings), hosts), single(settings)), List.of());
+        return new Row(
+                actions,
+                probe,
+                () -> new CrossingSite(Layout.INIT, Built.fleet(single(settings), hosts), single(settings)),
+                List.of());
     }
 
     private static Row three(String actions, Probe probe) {
@@ -306,7 +326,8 @@ class FollowedRemediesTest {
     private static void interruptRestore(CrossingSite site) {
         backUp(site);
         site.fleet.failAt(
-                point -> point.op() instanceof Op.Exec it && it.argv().contains("restore-swap"), Fault.exit(1, "stopped"));
+                point -> point.op() instanceof Op.Exec it && it.argv().contains("restore-swap"),
+                Fault.exit(1, "stopped"));
         assertThrows(KhaException.class, () -> site.run(CrossingCommand.RESTORE));
     }
 

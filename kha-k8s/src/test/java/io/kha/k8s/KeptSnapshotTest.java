@@ -135,7 +135,9 @@ class KeptSnapshotTest extends WithSnapshots {
                     },
                     cancellation);
             assertFalse(keeps(kha.plan(newer())));
-            says("the upgrade reuses the snapshot of an earlier attempt: ip-10-0-0-1:", kha.plan(newer()).problems());
+            says(
+                    "the upgrade reuses the snapshot of an earlier attempt: ip-10-0-0-1:",
+                    kha.plan(newer()).problems());
             first.add(kha.snapshots(cluster).get(2 * Math.min(attempt, 2)));
             fleet.advance(Duration.ofHours(2));
         }
@@ -156,7 +158,8 @@ class KeptSnapshotTest extends WithSnapshots {
     void theSnapshotOutlivesTheMasterThatIsUpgradedFirst() {
         cluster = cluster.with(c -> c.masters(hosts.subList(0, 3)));
         build("units");
-        fleet.failAt(point -> point.op() != null && point.op().describe().contains("kubeadm upgrade"), Fault.powerCut());
+        fleet.failAt(
+                point -> point.op() != null && point.op().describe().contains("kubeadm upgrade"), Fault.powerCut());
         var plan = kha.plan(newer());
         assertFalse(plan.summary().contains("reuses"), plan::summary);
         assertFalse(plan.problems().toString().contains("keeps a snapshot"), plan::summary);
@@ -164,7 +167,9 @@ class KeptSnapshotTest extends WithSnapshots {
         var events = new ArrayList<Event>();
         try (var other = Kha.over(fleet, o -> o.listener(told -> events.add(told.event())))) {
             var left = other.snapshots(cluster);
-            assertEquals(List.of(hosts.get(1)), left.stream().map(KeptSnapshot::master).toList());
+            assertEquals(
+                    List.of(hosts.get(1)),
+                    left.stream().map(KeptSnapshot::master).toList());
             says("ip-10-0-0-1: snapshots: WARNING", events);
             assertTrue(other.copy(cluster, left.get(0), newFile()) > 0);
         }
@@ -178,7 +183,8 @@ class KeptSnapshotTest extends WithSnapshots {
         build("units");
         var plan = kha.plan(newer());
         var steps = new ArrayList<>(plan.steps());
-        assertTrue(steps.removeIf(it -> it.id().equals("snapshot/upgrade") && it.host().equals(host(1).name())));
+        assertTrue(steps.removeIf(
+                it -> it.id().equals("snapshot/upgrade") && it.host().equals(host(1).name())));
         apply(Plan.read(newer(), plan.with(steps, plan.problems(), 0).toJson()));
         assertEquals(List.of("upgrade"), kept());
     }

@@ -168,7 +168,8 @@ class LeftWorkTest {
     void aBackupWithAnUnusedKeyFileDoesNotLetMastersJoinWithoutEncryption() {
         var first = Backup.at(folder.resolve("first"));
         kha.backup(cluster, first);
-        kha.apply(kha.restore(define(c -> c.kubeadm(k -> k.encryptionKeys(KEY))), first)).orThrow();
+        kha.apply(kha.restore(define(c -> c.kubeadm(k -> k.encryptionKeys(KEY))), first))
+                .orThrow();
         assertEquals(List.of(), mastersWith("--encryption-provider-config"));
         noMasterJoinsWithoutTheEncryptionThatTheOthersUse();
     }
@@ -195,7 +196,8 @@ class LeftWorkTest {
         failAt("kubeadm join", kha.restore(cluster, backup));
         var plan = kha.plan(cluster);
         var order = List.of("stacked/flags", "settings/control-plane", "kubeadm/join-stacked", "restore/done");
-        assertEquals(order, ids(plan).stream().filter(order::contains).distinct().toList());
+        assertEquals(
+                order, ids(plan).stream().filter(order::contains).distinct().toList());
         kha.apply(plan).orThrow();
         assertEquals(cluster.masters(), mastersWith("--audit-policy-file"));
         for (var master : cluster.masters()) {
@@ -211,7 +213,10 @@ class LeftWorkTest {
         var plan = kha.restore(cluster, backup);
         assertTrue(ids(plan).containsAll(List.of("settings/control-plane", "settings/addons")), plan::summary);
         kha.apply(plan).orThrow();
-        says(fleet.ask("GET", "/api/v1/namespaces/kube-system/configmaps/kubeadm-config", "", "").body(), "new.example");
+        says(
+                fleet.ask("GET", "/api/v1/namespaces/kube-system/configmaps/kubeadm-config", "", "")
+                        .body(),
+                "new.example");
     }
 
     @Test
@@ -233,7 +238,8 @@ class LeftWorkTest {
                 .system(s -> s.file("/usr/bin", ConfigFile.text("a"))));
         says(kha.plan(cluster).errors(), "a directory");
         var plan = kha.restore(cluster, backup);
-        assertEquals(List.of(), ids(plan).stream().filter(id -> !needed.contains(id)).toList());
+        assertEquals(
+                List.of(), ids(plan).stream().filter(id -> !needed.contains(id)).toList());
         says(plan.summary(), "mirror.example");
         kha.apply(plan).orThrow();
         assertFalse(fleet.ask("GET", "/apis/apps/v1/daemonsets", "", "").body().contains("new.example"));
@@ -246,13 +252,14 @@ class LeftWorkTest {
                 .programs(Built.PROGRAMS)
                 .binaries(Binaries.units()));
         var flag = Map.of("feature-gates", "Unknown=true");
-        define(c -> c.etcd(units.etcd().extraArgs(flag))
-                .kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, flag).extraArgs(Kubeadm.Component.KUBELET, flag)));
+        define(c -> c.etcd(units.etcd().extraArgs(flag)).kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, flag)
+                .extraArgs(Kubeadm.Component.KUBELET, flag)));
         try (var other = Built.kha(Built.fleet(units))) {
             var backup = Backup.at(folder.resolve("backup"));
             other.backup(units, backup);
             says(other.plan(cluster).errors(), "feature-gates");
-            other.apply(Plan.read(cluster, other.restore(cluster, backup).toJson())).orThrow();
+            other.apply(Plan.read(cluster, other.restore(cluster, backup).toJson()))
+                    .orThrow();
             assertEquals(List.of(), ids(other.plan(units)));
         }
     }
@@ -267,10 +274,15 @@ class LeftWorkTest {
         kha.apply(kha.plan(addon("old"))).orThrow();
         var backup = backUp();
         var plan = kha.restore(addon("new"), backup);
-        assertEquals(List.of(), ids(plan).stream().filter(id -> id.matches("(addons|chart|manifests).*")).toList());
+        assertEquals(
+                List.of(),
+                ids(plan).stream()
+                        .filter(id -> id.matches("(addons|chart|manifests).*"))
+                        .toList());
         failAt("restore-write", plan);
         kha.apply(kha.plan(cluster)).orThrow();
-        assertTrue(fleet.ask("GET", "/api/v1/namespaces/default/configmaps/old", "", "").found());
+        assertTrue(fleet.ask("GET", "/api/v1/namespaces/default/configmaps/old", "", "")
+                .found());
     }
 
     private record Mount(String id, String title) implements Step {
@@ -293,7 +305,9 @@ class LeftWorkTest {
                 .after("system/packages", Placement.on(Cluster::workers, new Mount("own/share", "a share")));
         try (var custom = Kha.over(fleet, o -> o.recipe(recipe))) {
             var plan = custom.restore(define(c -> c.system(s -> s.packages("nfs-common"))), backup);
-            assertEquals(List.of("own/disk"), ids(plan).stream().filter(id -> id.startsWith("own/")).toList());
+            assertEquals(
+                    List.of("own/disk"),
+                    ids(plan).stream().filter(id -> id.startsWith("own/")).toList());
             says(plan.problems(), "a share");
         }
     }
@@ -303,7 +317,8 @@ class LeftWorkTest {
         var hosts = Built.fleet(define(c -> c.endpoint(Endpoint.vip("10.0.0.9"))));
         try (var other = Built.kha(hosts)) {
             try (var moving = Kha.over(hosts, o -> o.recipe(Recipe.standard().without("settings/former-vip")))) {
-                moving.apply(moving.plan(define(c -> c.endpoint(Endpoint.vip("10.0.0.8"))))).orThrow();
+                moving.apply(moving.plan(define(c -> c.endpoint(Endpoint.vip("10.0.0.8")))))
+                        .orThrow();
             }
             hosts.crash(hosts.host("w1"));
             var outcome = assertInstanceOf(Outcome.Cancelled.class, other.apply(other.plan(cluster, "w1")));

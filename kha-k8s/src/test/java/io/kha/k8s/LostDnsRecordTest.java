@@ -96,7 +96,8 @@ class LostDnsRecordTest {
         lost.add(host);
         nightlyCallsWork(CLUSTER, host);
         assertEquals(List.of(), kha.plan(CLUSTER, host).steps());
-        assertEquals(List.of(), kha.plan(CLUSTER.with(c -> c.outForRepair(host))).errors());
+        assertEquals(
+                List.of(), kha.plan(CLUSTER.with(c -> c.outForRepair(host))).errors());
         fleet.host("w1").write("/etc/hosts", "");
         applySaved(CLUSTER, host).orThrow();
         assertTrue(fleet.host("w1").text("/etc/hosts").contains(fleet.host(host).address() + " " + host + "\n"));
@@ -111,9 +112,10 @@ class LostDnsRecordTest {
         lost.add(host);
         fleet.crash(fleet.host(host));
         Predicate<Host> stays = it -> !it.name().equals(host);
-        var smaller = CLUSTER.with(c -> c.masters(CLUSTER.masters().stream().filter(stays).toList())
-                .workers(CLUSTER.workers().stream().filter(stays).toList())
-                .leaving(List.of(named(host))));
+        var smaller = CLUSTER.with(
+                c -> c.masters(CLUSTER.masters().stream().filter(stays).toList())
+                        .workers(CLUSTER.workers().stream().filter(stays).toList())
+                        .leaving(List.of(named(host))));
         fleet.failAt(point -> point.op() instanceof Op.Api, Fault.exit(1, "no"));
         assertInstanceOf(Outcome.Failed.class, applySaved(smaller));
         assertFalse(fleet.host("m2").text("/etc/hosts").contains(" " + host + "\n"));
@@ -129,7 +131,11 @@ class LostDnsRecordTest {
         nightlyCallsWork(grown, "w3");
         unreachable(() -> kha.plan(grown, "w3").orThrow());
         unreachable(kha.checkHosts(grown)::orThrow);
-        assertEquals(0, applySaved(CLUSTER.with(c -> c.leaving(List.of(named("w3"))))).orThrow().changes());
+        assertEquals(
+                0,
+                applySaved(CLUSTER.with(c -> c.leaving(List.of(named("w3")))))
+                        .orThrow()
+                        .changes());
     }
 
     @Test

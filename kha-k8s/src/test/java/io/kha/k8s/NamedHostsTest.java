@@ -73,10 +73,12 @@ class NamedHostsTest {
         fleet.host(MASTER).write("/etc/hosts", "");
         fleet.crash(fleet.host(WORKER));
         var threads = new ArrayList<Thread>();
-        try (var kha = Kha.over(fleet, o -> o.resolver(name -> {
-            threads.add(Thread.currentThread());
-            return List.of(fleet.host(name).address());
-        }))) {
+        try (var kha = Kha.over(
+                fleet,
+                o -> o.resolver(name -> {
+                    threads.add(Thread.currentThread());
+                    return List.of(fleet.host(name).address());
+                }))) {
             var plan = kha.plan(cluster, WORKER);
             threads.clear();
             var events = new ArrayList<Object>();

@@ -194,7 +194,10 @@ class RepairFirstTest {
     void aWorkerThatJoinsWhileSettingsWaitGetsThemLater() {
         Converged.to(kha, OLD.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 60)))));
         var wanted = grown(OLD).with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 70))));
-        postpones(kha.plan(wanted.with(c -> c.outForRepair("m3"))), "(waiting: Kubernetes configuration", "m3 is out for repair");
+        postpones(
+                kha.plan(wanted.with(c -> c.outForRepair("m3"))),
+                "(waiting: Kubernetes configuration",
+                "m3 is out for repair");
         says(node("w3"), "v1.36.4");
         kha.apply(kha.plan(wanted)).orThrow();
         assertEquals(1, ran("^w3: script set-kubelet").size());

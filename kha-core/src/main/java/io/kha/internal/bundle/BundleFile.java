@@ -73,8 +73,9 @@ public final class BundleFile implements AutoCloseable {
                     var file = Objects.requireNonNull(files.get(entry.sha256()));
                     try (var in = Files.newInputStream(file)) {
                         if (!copy(in, entry, zip)) {
-                            throw ErrorCode.CHECKSUM_MISMATCH.exception(file + ", which is " + entry
-                                    + ", has changed since it was downloaded", "delete it, and write the bundle again");
+                            throw ErrorCode.CHECKSUM_MISMATCH.exception(
+                                    file + ", which is " + entry + ", has changed since it was downloaded",
+                                    "delete it, and write the bundle again");
                         }
                     }
                     zip.closeEntry();
@@ -97,7 +98,8 @@ public final class BundleFile implements AutoCloseable {
     public static BundleFile open(Path path) {
         if (!Files.isRegularFile(path)) {
             throw ErrorCode.LOCAL_IO.exception(
-                    "the bundle " + path + (Files.exists(path) ? " is not a file" : " does not exist"), "write it on a machine with Internet access, using `kha bundle` or Bundle.write, and copy it here");
+                    "the bundle " + path + (Files.exists(path) ? " is not a file" : " does not exist"),
+                    "write it on a machine with Internet access, using `kha bundle` or Bundle.write, and copy it here");
         }
         try {
             return open(path, zip(path));
@@ -151,7 +153,9 @@ public final class BundleFile implements AutoCloseable {
             int format = root.path("format").asInt();
             if (format > Index.FORMAT) {
                 throw ErrorCode.INVALID_FILE.exception(
-                        "the bundle " + path + " has the format " + format + ", but this kha reads only " + Index.FORMAT, "use the kha that wrote it, or delete it and write it with this one");
+                        "the bundle " + path + " has the format " + format + ", but this kha reads only "
+                                + Index.FORMAT,
+                        "use the kha that wrote it, or delete it and write it with this one");
             }
             if (format != Index.FORMAT) {
                 throw foreign(path);
@@ -190,7 +194,8 @@ public final class BundleFile implements AutoCloseable {
 
     private static KhaException unreadable(Path path, IOException e) {
         return ErrorCode.LOCAL_IO.exception(
-                "the bundle " + path + " cannot be read (" + e.getMessage() + ")", "check its permissions, and its disk",
+                "the bundle " + path + " cannot be read (" + e.getMessage() + ")",
+                "check its permissions, and its disk",
                 e);
     }
 

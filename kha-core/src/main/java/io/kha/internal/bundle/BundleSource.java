@@ -48,9 +48,9 @@ public final class BundleSource implements ReleaseSource {
         try (var bundle = BundleFile.open(file)) {
             var entry = bundle.index()
                     .find(Entry.Kind.MANIFEST, name, "")
-                    .orElseThrow(
-                            () -> ErrorCode.DOWNLOAD_REFUSED.exception(
-                                    "the bundle lacks this URL's manifest", "name a new file in downloads.bundle, and write that bundle"));
+                    .orElseThrow(() -> ErrorCode.DOWNLOAD_REFUSED.exception(
+                            "the bundle lacks this URL's manifest",
+                            "name a new file in downloads.bundle, and write that bundle"));
             var text = new String(bundle.bytes(entry, LARGEST_MANIFEST), StandardCharsets.UTF_8);
             return Optional.of(new GivenManifest(
                     url.toString(), text, GivenManifest.of(text).trouble()));

@@ -243,7 +243,8 @@ public final class Gathering {
         if (!lacking.isEmpty()) {
             problems.add(ErrorCode.MISSING_DEPENDENCY.exception(
                     "only kubeadm knows the full names of the images " + String.join(", ", lacking)
-                            + ", and it does not run on this machine", "run kha on Linux with the hosts' CPU architecture, or add the images that `kubeadm config images list --kubernetes-version v"
+                            + ", and it does not run on this machine",
+                    "run kha on Linux with the hosts' CPU architecture, or add the images that `kubeadm config images list --kubernetes-version v"
                             + cluster.kubernetes()
                             + "` prints there, with " + Remedy.BUNDLE_IMAGE.in(cluster)));
         }
@@ -280,8 +281,8 @@ public final class Gathering {
         if (helm.isEmpty() && (wishes.helm().isPresent() || !needs.charts().isEmpty())) {
             throw ErrorCode.MISSING_DEPENDENCY.exception(
                     wishes.helm().map(given -> Shown.plain(given.toString())).orElse("the Helm binary for the masters")
-                            + " does not run on this machine, and the charts need a Helm binary here", "name one with "
-                            + Remedy.BUNDLE_HELM.in(cluster));
+                            + " does not run on this machine, and the charts need a Helm binary here",
+                    "name one with " + Remedy.BUNDLE_HELM.in(cluster));
         }
         for (var chart : Charts.of(cluster)) {
             attempt(() -> chart(chart, helm));

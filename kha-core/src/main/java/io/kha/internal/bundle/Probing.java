@@ -84,8 +84,9 @@ public final class Probing {
                 .filter(its -> !its.equals(machine))
                 .findFirst();
         if (other.isPresent()) {
-            throw ErrorCode.INVALID_FILE.exception(file.id() + " contains a binary for " + other.get() + ", not for "
-                    + machine, "check that the mirror has the original file");
+            throw ErrorCode.INVALID_FILE.exception(
+                    file.id() + " contains a binary for " + other.get() + ", not for " + machine,
+                    "check that the mirror has the original file");
         }
     }
 
@@ -117,7 +118,8 @@ public final class Probing {
         } else {
             gathering.problems.add(
                     ErrorCode.CHECKSUM_MISMATCH.exception(
-                            what + "kha has pinned " + pinned, "check that the server has the original files. If it is the project's own site, report this to kha's authors"));
+                            what + "kha has pinned " + pinned,
+                            "check that the server has the original files. If it is the project's own site, report this to kha's authors"));
         }
     }
 

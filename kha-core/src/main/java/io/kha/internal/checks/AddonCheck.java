@@ -168,7 +168,13 @@ final class AddonCheck implements Check {
             findings.error(
                     "addons.helm",
                     "the cluster has a chart, but no Helm binary is given",
-                    Help.of("download Helm for the masters from https://helm.sh, and name its file: ", findings.edit(Remedy.HELM), draft.version().map(Artifacts::existFor).orElse(true) ? Help.alternative("; ", "or let kha download it: ", findings.edit(Remedy.DOWNLOADS)) : Help.NONE));
+                    Help.of(
+                            "download Helm for the masters from https://helm.sh, and name its file: ",
+                            findings.edit(Remedy.HELM),
+                            draft.version().map(Artifacts::existFor).orElse(true)
+                                    ? Help.alternative(
+                                            "; ", "or let kha download it: ", findings.edit(Remedy.DOWNLOADS))
+                                    : Help.NONE));
         }
         helm.filter(path -> isArchive(path) || !Architecture.all(path).stream().allMatch(Files::isRegularFile))
                 .ifPresent(path -> findings.missing(

@@ -78,7 +78,9 @@ final class DownloadCheck implements Check {
                                                 .map(Cni::addons)
                                                 .orElse(List.of()))
                                 .stream()
-                                .flatMap(it -> it instanceof Manifests given ? Stream.of(given.troubleCode()) : Stream.empty()))
+                                .flatMap(it -> it instanceof Manifests given
+                                        ? Stream.of(given.troubleCode())
+                                        : Stream.empty()))
                 .anyMatch(GivenManifest::isDownloadFailure);
     }
 

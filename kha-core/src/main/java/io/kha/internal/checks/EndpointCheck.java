@@ -27,7 +27,8 @@ final class EndpointCheck implements Check {
                 findings.error(
                         "endpoint",
                         "several masters need a common address for the Kubernetes API",
-                        Help.of("set an endpoint, for example ", findings.edit(Remedy.SET_VIP)).orAfter(", ", "or in a cloud ", findings.edit(Remedy.NODE_PROXY)));
+                        Help.of("set an endpoint, for example ", findings.edit(Remedy.SET_VIP))
+                                .orAfter(", ", "or in a cloud ", findings.edit(Remedy.NODE_PROXY)));
             }
             return;
         }

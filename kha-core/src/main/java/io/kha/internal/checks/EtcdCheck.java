@@ -117,7 +117,8 @@ final class EtcdCheck implements Check {
             findings.error(
                     "etcd.programs",
                     "etcd runs in containers, which use the binaries in their image",
-                    Help.of("remove `programs`", Help.remove("etcd.programs")).orAfter(", ", "or use ", findings.edit(Remedy.ETCD_UNIT)));
+                    Help.of("remove `programs`", Help.remove("etcd.programs"))
+                            .orAfter(", ", "or use ", findings.edit(Remedy.ETCD_UNIT)));
         } else if (!etcd.containers(runtime) && etcd.image().isPresent()) {
             findings.error(
                     "etcd.image",

@@ -74,8 +74,8 @@ final class Findings {
 
     /** Adds the problems of files as problems of the setting that names the files. */
     void beneath(String where, Findings files) {
-        files.problems.forEach(
-                p -> problems.add(p.withText(p.where() + ": " + p.headline(), p.details()).as(p.severity(), where)));
+        files.problems.forEach(p -> problems.add(
+                p.withText(p.where() + ": " + p.headline(), p.details()).as(p.severity(), where)));
     }
 
     void port(String where, int port) {

@@ -64,7 +64,10 @@ final class NetworkCheck implements Check {
             findings.error(
                     where,
                     Shown.quoted(text) + " is more than one network",
-                    Help.of(Help.manual("give one network here"), "; for both IPv4 and IPv6, set the second family with ", findings.edit(Remedy.SET_DUAL_STACK)));
+                    Help.of(
+                            Help.manual("give one network here"),
+                            "; for both IPv4 and IPv6, set the second family with ",
+                            findings.edit(Remedy.SET_DUAL_STACK)));
             return network;
         }
         if (network.isEmpty()) {

@@ -58,7 +58,9 @@ final class ProgramCheck implements Check {
             findings.error(
                     "programs",
                     "a cluster from binaries needs kube-apiserver, which Kubernetes' own packages lack",
-                    Help.of("remove `programs`, and kha downloads the binaries", Help.remove("programs")).or("or give the release's server archive: ", findings.edit(Remedy.SET_ARCHIVE)).or("or use a directory, or binaries that are already on the hosts"));
+                    Help.of("remove `programs`, and kha downloads the binaries", Help.remove("programs"))
+                            .or("or give the release's server archive: ", findings.edit(Remedy.SET_ARCHIVE))
+                            .or("or use a directory, or binaries that are already on the hosts"));
         } else if (programs instanceof AptPrograms apt) {
             apt(apt, draft, findings);
         }

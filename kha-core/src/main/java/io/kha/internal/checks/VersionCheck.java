@@ -21,7 +21,9 @@ final class VersionCheck implements Check {
     public void check(Draft draft, Findings findings) {
         if (draft.kubernetes() == null) {
             findings.error(
-                    "kubernetes", "no version is set", Help.of("set a version, for example ", findings.edit(Remedy.VERSION)));
+                    "kubernetes",
+                    "no version is set",
+                    Help.of("set a version, for example ", findings.edit(Remedy.VERSION)));
             return;
         }
         var version = draft.version();

@@ -104,8 +104,9 @@ public final class DefinitionText {
 
     /** Returns the problems of the text and those that the model's checks found, with their lines, in the order of the text. */
     public List<Located> problems(Draft draft) {
-        var model =
-                context.isStopped() ? List.<Diagnostic>of() : Validation.ofDocument(draft, Instant.now(), context.wording);
+        var model = context.isStopped()
+                ? List.<Diagnostic>of()
+                : Validation.ofDocument(draft, Instant.now(), context.wording);
         if (context.all(model).stream().noneMatch(it -> it.problem().severity() == Problem.Severity.ERROR)) {
             context.checkAddresses(draft);
         }

@@ -115,7 +115,9 @@ record ManifestCodec<T>(
             return NormalForm.WITHHELD;
         }
         if (secret.isPresent()) {
-            throw ErrorCode.UNSUPPORTED.exception(where + " cannot be written: " + secret.get(), "put the manifest into a file, and give that file to " + setter);
+            throw ErrorCode.UNSUPPORTED.exception(
+                    where + " cannot be written: " + secret.get(),
+                    "put the manifest into a file, and give that file to " + setter);
         }
         return given.text();
     }

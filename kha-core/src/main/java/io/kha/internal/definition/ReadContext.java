@@ -326,9 +326,7 @@ final class ReadContext {
             var where = redirected(problem.where());
             if (!isInvalid(where)) {
                 var position = located(nearest(where));
-                all.add(new Found(
-                        position,
-                        problem.as(problem.severity(), Shown.plain(where))));
+                all.add(new Found(position, problem.as(problem.severity(), Shown.plain(where))));
             }
         }
         all.sort(

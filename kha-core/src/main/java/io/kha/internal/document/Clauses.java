@@ -84,7 +84,8 @@ final class Clauses {
             var before = sentence.substring(at, it.start);
             var unit = sentence.substring(it.start, it.end);
             // Before a bare bracket, only the words before it tell a key from the last word of a sentence.
-            boolean marked = !(unit.endsWith("}") || unit.endsWith("]")) || before.endsWith(" as ") || before.endsWith(" or ");
+            boolean marked =
+                    !(unit.endsWith("}") || unit.endsWith("]")) || before.endsWith(" as ") || before.endsWith(" or ");
             boolean typed = it.end == sentence.length() && marked
                     ? before.endsWith(" ")
                     : INSTRUCTION.matcher(before).find() && !unit.matches("`\\w+ [\\w-]+`");

@@ -198,8 +198,10 @@ public record PlanDocument(
                         "the text is not a saved plan: \"format\" is missing; save a plan with " + save);
             }
             if (format.asInt() < 1 || format.asInt() > FORMAT) {
-                throw ErrorCode.INVALID_FILE.exception("the plan has format " + format.asInt()
-                        + ", but this version of kha reads formats 1 to " + FORMAT, "plan again with this version");
+                throw ErrorCode.INVALID_FILE.exception(
+                        "the plan has format " + format.asInt() + ", but this version of kha reads formats 1 to "
+                                + FORMAT,
+                        "plan again with this version");
             }
             whole(tree, "", remedy);
             for (var field : lacking(format.asInt()).properties()) {

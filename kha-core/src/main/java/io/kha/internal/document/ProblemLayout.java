@@ -82,8 +82,7 @@ public final class ProblemLayout {
         boolean few = facts.size() == 1 || (facts.size() <= 3 && first.what().length() <= SHORT);
         var what = what(few ? alike : List.of(first));
         var example = "  note: this text is for " + places.get(0) + ", and applies to each host listed\n";
-        return block(label(first), named(places, most), what, remedies)
-                + (few && forAll ? "" : example);
+        return block(label(first), named(places, most), what, remedies) + (few && forAll ? "" : example);
     }
 
     /** The headline of a problem with its details below, or the texts of several. */
@@ -91,19 +90,28 @@ public final class ProblemLayout {
         var facts = alike.stream().map(Diagnostic::what).distinct().toList();
         return facts.size() > 1
                 ? String.join("\n  also: ", facts)
-                : String.join("\n  ", Lists.concat(List.of(alike.get(0).headline()), alike.get(0).details()));
+                : String.join(
+                        "\n  ",
+                        Lists.concat(
+                                List.of(alike.get(0).headline()), alike.get(0).details()));
     }
 
     /** One alternative in words that hold for all these problems; empty if its actions have no such words. */
     public static Optional<String> merged(List<Diagnostic> alike, int index, Optional<Wording> wording) {
-        var fixes = alike.stream().flatMap(it -> it.remedies().stream().skip(index).limit(1)).toList();
+        var fixes = alike.stream()
+                .flatMap(it -> it.remedies().stream().skip(index).limit(1))
+                .toList();
         if (fixes.stream().map(Fix::text).distinct().count() <= 1) {
             return fixes.stream().findFirst().map(Fix::text);
         }
         var actions = fixes.get(0).actions();
-        var hosts = fixes.stream().flatMap(it -> it.actions().get(0).hosts().stream()).distinct().toList();
+        var hosts = fixes.stream()
+                .flatMap(it -> it.actions().get(0).hosts().stream())
+                .distinct()
+                .toList();
         if (Remedy.REACH.is(actions.get(0)) && actions.stream().skip(1).allMatch(Remedy.RETRY::is)) {
-            return Optional.of(Remedy.REACH.in(Wording.COMMAND, Lists.few(hosts)) + (actions.size() > 1 ? ", then plan again" : ""));
+            return Optional.of(Remedy.REACH.in(Wording.COMMAND, Lists.few(hosts))
+                    + (actions.size() > 1 ? ", then plan again" : ""));
         }
         return wording.filter(any -> actions.stream().allMatch(Remedy.RETRY::is) && hosts.size() > 1)
                 .map(it -> "or plan without them: " + Remedy.PLAN_WITHOUT.in(it, hosts));

@@ -26,7 +26,11 @@ public record SavedProblem(
 
     public record SavedFix(String text, List<SavedAction> actions) {
         Fix read() {
-            return Fix.of(text, actions.stream().map(it -> Fix.Action.of(it.kind, it.id, it.hosts, it.arguments)).toList());
+            return Fix.of(
+                    text,
+                    actions.stream()
+                            .map(it -> Fix.Action.of(it.kind, it.id, it.hosts, it.arguments))
+                            .toList());
         }
     }
 
@@ -49,8 +53,11 @@ public record SavedProblem(
     }
 
     public Diagnostic read() {
-        var plain = Diagnostics.of(new Problem(severity, where, what, remedy), ErrorCode.of(code)).withHosts(hosts);
+        var plain = Diagnostics.of(new Problem(severity, where, what, remedy), ErrorCode.of(code))
+                .withHosts(hosts);
         var it = details.isEmpty() ? plain : plain.withText(headline, details);
-        return remedies.isEmpty() ? it : it.withRemedies(remedy, remedies.stream().map(SavedFix::read).toList());
+        return remedies.isEmpty()
+                ? it
+                : it.withRemedies(remedy, remedies.stream().map(SavedFix::read).toList());
     }
 }

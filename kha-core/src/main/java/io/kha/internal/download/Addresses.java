@@ -18,8 +18,9 @@ final class Addresses {
 
     static URI require(URI address) {
         if (!isValid(address)) {
-            throw ErrorCode.INVALID_DEFINITION.exception(Shown.quoted(address.toString())
-                    + " is not an address that kha can use", "give http:// or https:// and a host, without credentials");
+            throw ErrorCode.INVALID_DEFINITION.exception(
+                    Shown.quoted(address.toString()) + " is not an address that kha can use",
+                    "give http:// or https:// and a host, without credentials");
         }
         return address;
     }

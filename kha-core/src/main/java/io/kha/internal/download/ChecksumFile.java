@@ -51,13 +51,16 @@ final class ChecksumFile {
             }
         }
         if (!any) {
-            throw ErrorCode.INVALID_FILE.exception(where + " is not a file of SHA-256 checksums; "
-                    + (lines.isEmpty() ? "it is empty" : "it begins with " + Shown.quoted(lines.get(0))), "check the address, and whether a proxy or a login page answers in its place");
+            throw ErrorCode.INVALID_FILE.exception(
+                    where + " is not a file of SHA-256 checksums; "
+                            + (lines.isEmpty() ? "it is empty" : "it begins with " + Shown.quoted(lines.get(0))),
+                    "check the address, and whether a proxy or a login page answers in its place");
         }
         if (found.size() != 1) {
             throw ErrorCode.INVALID_FILE.exception(
                     where + " has " + (found.isEmpty() ? "no checksum" : "different checksums") + " for "
-                            + Shown.plain(name), "check that this release has the file, or pin its digest");
+                            + Shown.plain(name),
+                    "check that this release has the file, or pin its digest");
         }
         return found.first();
     }

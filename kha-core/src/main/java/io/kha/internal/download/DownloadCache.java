@@ -210,8 +210,8 @@ public final class DownloadCache {
         var address = Addresses.shown(wanted.address());
         if (head.contains("<html") || head.contains("<!doctype html")) {
             return ErrorCode.DOWNLOAD_REFUSED.exception(
-                    address + " gives a web page instead of the file", "check the address, and whether a"
-                            + " proxy or a login page answers in its place");
+                    address + " gives a web page instead of the file",
+                    "check the address, and whether a" + " proxy or a login page answers in its place");
         }
         return ErrorCode.CHECKSUM_MISMATCH.exception(
                 address + " has the SHA-256 " + found + ", but "

@@ -203,8 +203,9 @@ public record Network(
         try {
             return Addresses.require(new URI(proxy.url()));
         } catch (URISyntaxException e) { // its message could show a password
-            throw ErrorCode.INVALID_DEFINITION.exception(Shown.quoted(proxy.url())
-                    + " is not the address of a proxy", "give one such as http://proxy.example.org:3128");
+            throw ErrorCode.INVALID_DEFINITION.exception(
+                    Shown.quoted(proxy.url()) + " is not the address of a proxy",
+                    "give one such as http://proxy.example.org:3128");
         }
     }
 }

@@ -21,7 +21,8 @@ public record Reference(String registry, String repository, String tag, Optional
         var rest = REST.matcher(named ? image.substring(first.length() + 1) : image);
         if (image.length() > 512 || (named && !REGISTRY.matcher(first).matches()) || !rest.matches()) {
             throw ErrorCode.INVALID_DEFINITION.exception(
-                    Shown.quoted(image) + " is not the name of an image", "give one such as"
+                    Shown.quoted(image) + " is not the name of an image",
+                    "give one such as"
                             + " registry.example.org/team/app:1.2 or registry.example.org/team/app@sha256:..");
         }
         var registry = named && !first.equals("index.docker.io") ? first : "docker.io";

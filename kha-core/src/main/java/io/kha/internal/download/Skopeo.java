@@ -149,8 +149,8 @@ final class Skopeo {
             return builder.start();
         } catch (IOException e) {
             throw ErrorCode.MISSING_DEPENDENCY.exception(
-                    "kha pulls images with skopeo, which cannot be started (" + e.getMessage()
-                            + ")", "install skopeo 1.6 or later on this machine, for example with `apt-get install"
+                    "kha pulls images with skopeo, which cannot be started (" + e.getMessage() + ")",
+                    "install skopeo 1.6 or later on this machine, for example with `apt-get install"
                             + " skopeo`, `dnf install skopeo` or `brew install skopeo`",
                     e);
         }

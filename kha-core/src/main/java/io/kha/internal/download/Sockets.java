@@ -107,7 +107,8 @@ final class Sockets {
             return context.getSocketFactory();
         } catch (GeneralSecurityException | IOException e) {
             throw ErrorCode.INVALID_FILE.exception(
-                    "cannot read the CA certificates for downloads (" + e.getMessage() + ")", "give certificates in PEM",
+                    "cannot read the CA certificates for downloads (" + e.getMessage() + ")",
+                    "give certificates in PEM",
                     e);
         }
     }

@@ -84,8 +84,8 @@ final class Store {
     KhaException unusable(String what, IOException e) throws InterruptedException {
         Stop.check(watcher); // an interrupt closes files
         return ErrorCode.LOCAL_IO.exception(
-                "cannot store " + what + " in the cache " + top + " (" + Disk.reason(e)
-                        + ")", "make sure that the directory has room and can be written, or "
+                "cannot store " + what + " in the cache " + top + " (" + Disk.reason(e) + ")",
+                "make sure that the directory has room and can be written, or "
                         + Remedy.OTHER_CACHE.in(watcher.wording()),
                 e);
     }

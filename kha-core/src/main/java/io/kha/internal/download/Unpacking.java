@@ -142,7 +142,8 @@ final class Unpacking {
         return ErrorCode.INVALID_FILE.exception(
                 archive + " is not a whole tar archive ("
                         + (e instanceof EOFException ? "the file is cut off" : Shown.plain("" + e.getMessage()))
-                        + ")", "check that it is the right file, or get it again",
+                        + ")",
+                "check that it is the right file, or get it again",
                 e);
     }
 
@@ -152,6 +153,8 @@ final class Unpacking {
     }
 
     private KhaException tooLarge(String limit) {
-        return ErrorCode.INVALID_FILE.exception(archive + " unpacks to more than the limit of " + limit, "check that it is the right file, or use an archive with only the binaries");
+        return ErrorCode.INVALID_FILE.exception(
+                archive + " unpacks to more than the limit of " + limit,
+                "check that it is the right file, or use an archive with only the binaries");
     }
 }

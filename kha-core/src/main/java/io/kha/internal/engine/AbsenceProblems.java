@@ -48,10 +48,13 @@ final class AbsenceProblems {
         var lost = cluster.etcdMembers().stream()
                 .filter(member -> facts.silence(member) != null && !facts.refuses(member))
                 .toList();
-        var instead =
-                facts.refuses(host) ? AGAIN : job.silentAdvice(host, lost, cluster, Remedies.canLeave(host, cluster, facts));
+        var instead = facts.refuses(host)
+                ? AGAIN
+                : job.silentAdvice(host, lost, cluster, Remedies.canLeave(host, cluster, facts));
         var error = facts.helped(
-                Problem.error(host.name(), silence + lostLogin(host), ""), facts.remedy(host).and(instead), cluster.wording());
+                Problem.error(host.name(), silence + lostLogin(host), ""),
+                facts.remedy(host).and(instead),
+                cluster.wording());
         errors.put(error, host);
         return Optional.of(facts.coded(facts.trouble(host).code(), error));
     }
@@ -80,7 +83,8 @@ final class AbsenceProblems {
                                 || cluster.etcdMembers().contains(host))
                 ? facts.helped(
                         problem,
-                        facts.remedy(host).and(AGAIN, Remedies.ifLost(host).when(Remedies.canLeave(host, cluster, facts))),
+                        facts.remedy(host)
+                                .and(AGAIN, Remedies.ifLost(host).when(Remedies.canLeave(host, cluster, facts))),
                         cluster.wording())
                 : problem;
     }

@@ -175,7 +175,12 @@ public final class Engine implements AutoCloseable {
      * @param author who applies, for the cluster's history
      */
     public Outcome apply(
-            Plan given, Job job, String author, Consumer<RunEvent> listener, Cancellation cancellation, SentChanges sent)
+            Plan given,
+            Job job,
+            String author,
+            Consumer<RunEvent> listener,
+            Cancellation cancellation,
+            SentChanges sent)
             throws InterruptedException {
         var plan = given;
         connections.use(given.cluster());
@@ -252,7 +257,8 @@ public final class Engine implements AutoCloseable {
         var before = outages;
         outages = outages(cluster, SHORT_OUTAGE, event -> {}, host -> false);
         try {
-            apply(plan, job, "", event -> {}, Cancellation.create(), new SentChanges()).orThrow();
+            apply(plan, job, "", event -> {}, Cancellation.create(), new SentChanges())
+                    .orThrow();
         } finally {
             outages = before;
         }

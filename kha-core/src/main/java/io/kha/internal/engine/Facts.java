@@ -263,7 +263,10 @@ final class Facts {
 
     /** A plan's problems with their data, and without secrets. Those that got no code are about the recipe itself. */
     List<Diagnostic> diagnostics(List<Problem> problems, Collection<Host> hosts) {
-        var names = hosts.stream().filter(it -> !it.equals(Fleet.API)).map(Host::name).collect(Collectors.toSet());
+        var names = hosts.stream()
+                .filter(it -> !it.equals(Fleet.API))
+                .map(Host::name)
+                .collect(Collectors.toSet());
         return problems.stream()
                 .map(it -> reports.of(it, ErrorCode.INVALID_RECIPE).redacted(redactor()::clean))
                 .map(it -> it.hosts().isEmpty() && names.contains(it.where()) ? it.withHosts(List.of(it.where())) : it)

@@ -45,10 +45,8 @@ final class FirstFailure {
         var cause = first != null && silentApi ? SilentApi.cause(cluster, facts, survey) : "";
         return first == null || cause.isEmpty()
                 ? first
-                : first.worded(
-                        ErrorCode.CONTROL_PLANE_PROBLEM,
-                        first.failure().said() + "\n" + clean(cause),
-                        "").helped(Remedies.of(cause), cluster.wording());
+                : first.worded(ErrorCode.CONTROL_PLANE_PROBLEM, first.failure().said() + "\n" + clean(cause), "")
+                        .helped(Remedies.of(cause), cluster.wording());
     }
 
     @Nullable
@@ -99,7 +97,11 @@ final class FirstFailure {
                 && u.host().equals(Fleet.API)
                 && u.why() != UnknownRead.Why.TOO_LARGE
                 && u.why() != UnknownRead.Why.UNANSWERED;
-        of(u.code(), node, "", what + ": " + why, 
+        of(
+                u.code(),
+                node,
+                "",
+                what + ": " + why,
                 u.why() == UnknownRead.Why.UNREACHABLE
                         ? facts.remedy(u.host()).and(", then ", Remedy.RETRY)
                         : Remedies.thenPlanAgain(Remedies.of(u)));
@@ -125,14 +127,22 @@ final class FirstFailure {
 
     void of(Refusal why) {
         var f = why.failure();
-        of(why.code(), f.host(), f.step(), f.operation(), f.exit(), f.said(), Help.of(why.diagnostics().get(0)));
+        of(
+                why.code(),
+                f.host(),
+                f.step(),
+                f.operation(),
+                f.exit(),
+                f.said(),
+                Help.of(why.diagnostics().get(0)));
     }
 
     /** Removes the secrets first, because escaping the text could hide them. */
     void of(ErrorCode code, String host, String step, String operation, int exit, String said, Help help) {
         if (failure == null) {
             var first = new Failure(host, step, clean(operation), exit, clean(said), "");
-            failure = Refusal.of(code, first).with(help.error(code, cluster.wording(), host, "").redacted(redactor::masked));
+            failure = Refusal.of(code, first)
+                    .with(help.error(code, cluster.wording(), host, "").redacted(redactor::masked));
             listener.accept(new Event.Failed(host, step, first.said()));
         }
     }

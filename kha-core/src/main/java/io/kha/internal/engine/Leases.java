@@ -192,14 +192,19 @@ final class Leases {
         var busy = trouble.kind() == TransportException.Kind.BUSY;
         var help = busy
                 ? Remedies.thenPlanAgain("wait until the operation has finished (an installation may take 15 minutes)")
-                        : Help.manual("wait until the other run has finished (the lock of a dead run expires within a minute)")
+                : Help.manual("wait until the other run has finished (the lock of a dead run expires within a minute)")
                         .orAfter(", ", "or stop that run with ", Remedy.TAKE_OVER);
-        return Refusal.of(code, host.name(), STEP, String.valueOf(trouble.getMessage()), "").helped(help, cluster.wording());
+        return Refusal.of(code, host.name(), STEP, String.valueOf(trouble.getMessage()), "")
+                .helped(help, cluster.wording());
     }
 
     /** The same for a run that had the lock. A retry would work against whoever has stopped it. */
     static Refusal takenOver(Host host, TransportException trouble, Cluster cluster) {
-        return held(trouble.code().equals(ErrorCode.LOCKED) ? ErrorCode.TAKEN_OVER : trouble.code(), host, trouble, cluster);
+        return held(
+                trouble.code().equals(ErrorCode.LOCKED) ? ErrorCode.TAKEN_OVER : trouble.code(),
+                host,
+                trouble,
+                cluster);
     }
 
     private static Optional<Refusal> withoutMajority(Group group, Connections connections, Facts facts) {

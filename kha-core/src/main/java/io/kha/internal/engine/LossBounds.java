@@ -41,22 +41,27 @@ final class LossBounds {
         var first = unnamed.get(0);
         if (first.kind().equals(Loss.UNKNOWN)) {
             return Optional.of(Refusal.of(
-                    ErrorCode.API_UNAVAILABLE,
-                    first.host(),
-                    first.step(),
-                    "the Kubernetes API does not answer, so kha cannot check that the plan names all pods and local data that are lost on this node",
-                    "")
-                    .helped(Help.manual("apply the plan again when the API answers").orAfter(", ", "or ", Remedy.RETRY, " and review the new plan"), plan.cluster().wording()));
+                            ErrorCode.API_UNAVAILABLE,
+                            first.host(),
+                            first.step(),
+                            "the Kubernetes API does not answer, so kha cannot check that the plan names all pods and local data that are lost on this node",
+                            "")
+                    .helped(
+                            Help.manual("apply the plan again when the API answers")
+                                    .orAfter(", ", "or ", Remedy.RETRY, " and review the new plan"),
+                            plan.cluster().wording()));
         }
         var others = unnamed.stream().map(LossBounds::key).distinct().count() - 1;
         return Optional.of(Refusal.of(
-                ErrorCode.STALE_PLAN,
-                first.host(),
-                first.step(),
-                "the apply would destroy something that the plan does not name: " + first
-                        + (others > 0 ? " (and " + others + " more)" : ""),
-                "")
-                .helped(Help.of(Remedy.RETRY, ", review what the new plan destroys, then apply it"), plan.cluster().wording()));
+                        ErrorCode.STALE_PLAN,
+                        first.host(),
+                        first.step(),
+                        "the apply would destroy something that the plan does not name: " + first
+                                + (others > 0 ? " (and " + others + " more)" : ""),
+                        "")
+                .helped(
+                        Help.of(Remedy.RETRY, ", review what the new plan destroys, then apply it"),
+                        plan.cluster().wording()));
     }
 
     /**

@@ -42,7 +42,8 @@ final class OneCause {
     }
 
     void add(String cause, Symptom symptom) {
-        once(new Symptom(symptom.finding(), symptom.sign(), cause, symptom.brief(), symptom.code(), symptom.remedies()));
+        once(new Symptom(
+                symptom.finding(), symptom.sign(), cause, symptom.brief(), symptom.code(), symptom.remedies()));
     }
 
     private void once(Symptom symptom) {

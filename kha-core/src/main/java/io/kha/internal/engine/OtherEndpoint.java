@@ -60,7 +60,9 @@ record OtherEndpoint(Cluster cluster, String hostPort) {
                 || checks.stream().anyMatch(check -> NeedsControlPlane.isOfEndpoint(check, it.finding())))) {
             var wanted = cluster.endpoint().hostPort();
             var what = "the cluster uses the endpoint " + hostPort + ", but the definition has " + wanted;
-            var help = Remedy.APPLY.as("apply a plan").orAfter(", ", "or put the endpoint in use back into the definition", Help.set("endpoint"));
+            var help = Remedy.APPLY
+                    .as("apply a plan")
+                    .orAfter(", ", "or put the endpoint in use back into the definition", Help.set("endpoint"));
             all.add(error(what, "", Sign.DIFFERS).helped(help, cluster.wording()));
         }
         if (fails(facts)) {

@@ -22,16 +22,19 @@ final class PackageRemedies {
     /** The remedy for a lasting cause in what the package manager said. */
     static Optional<Help> of(Host host, String said) {
         if (said.contains("is not considered secure since")) {
-            return Optional.of(Help.manual("this apt refuses the outdated signature of the repository named above, as Debian 13 does for older versions at pkgs.k8s.io. Use a repository with a newer signature")
+            return Optional.of(Help.manual(
+                            "this apt refuses the outdated signature of the repository named above, as Debian 13 does for older versions at pkgs.k8s.io. Use a repository with a newer signature")
                     .or("or install Kubernetes with ", Remedy.PROGRAMS_ARCHIVE));
         }
         if (EXPIRED.matcher(said).find()) {
-            return Optional.of(Help.manual("the signing key of the repository named above has expired: get the renewed key, and set it as programs.key if the"
-                    + " repository is Kubernetes', or else replace it on the host"));
+            return Optional.of(Help.manual(
+                    "the signing key of the repository named above has expired: get the renewed key, and set it as programs.key if the"
+                            + " repository is Kubernetes', or else replace it on the host"));
         }
         if (OTHER_KEY.matcher(said).find()) {
-            return Optional.of(Help.manual("the repository named above is signed with a key that the host lacks: get its current key, and set it as"
-                    + " programs.key if the repository is Kubernetes', or else put it on the host"));
+            return Optional.of(Help.manual(
+                    "the repository named above is signed with a key that the host lacks: get its current key, and set it as"
+                            + " programs.key if the repository is Kubernetes', or else put it on the host"));
         }
         if (NO_MODULES.matcher(said).find()) {
             return Optional.of(Help.of(

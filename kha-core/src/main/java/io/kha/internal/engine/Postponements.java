@@ -154,7 +154,8 @@ final class Postponements {
                                 cause.getValue().stream()
                                         .flatMap(step -> Stream.ofNullable(words.get(step.getKey())))
                                         .distinct()
-                                        .collect(Collectors.joining(", ", cause.getKey().what() + " (waiting: ", ")")),
+                                        .collect(Collectors.joining(
+                                                ", ", cause.getKey().what() + " (waiting: ", ")")),
                                 List.of()))
                 .map(reports::add)
                 .toList();

@@ -108,7 +108,9 @@ final class Recorder {
         told.add(master);
         var epoch = connections.epoch(master);
         Consumer<String> failed = again ? why -> writeAgain(master, op) : why -> warn(master.name(), why);
-        connections.tasks().submit(master, new Tasks.Named<>(WRITE, () -> execute(master, op, epoch.run())), onFailure(failed));
+        connections
+                .tasks()
+                .submit(master, new Tasks.Named<>(WRITE, () -> execute(master, op, epoch.run())), onFailure(failed));
     }
 
     /** Locks the host anew, which may have rebooted. If only the answer was lost, nothing is written twice. */

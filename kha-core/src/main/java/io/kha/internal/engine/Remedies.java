@@ -24,7 +24,8 @@ import java.util.stream.Stream;
 
 /** What an operator does next when an operation fails. */
 public final class Remedies {
-    private static final Help AGAIN = Help.of(", then ", Remedy.RETRY.as("apply again (finished steps are not repeated)"));
+    private static final Help AGAIN =
+            Help.of(", then ", Remedy.RETRY.as("apply again (finished steps are not repeated)"));
     private static final Help SHOWN = Help.manual("fix the cause shown above");
 
     /** For a plan that is out of date. */
@@ -98,7 +99,8 @@ public final class Remedies {
                 ". The command keeps running for some minutes, and rolls back its change if the cause remains. Wait until ",
                 Help.command(host, "systemctl is-active " + cause.running()),
                 " says inactive on the host");
-        return first(host, op, result, cause, cluster).and(running.when(!cause.running().isEmpty()), AGAIN);
+        return first(host, op, result, cause, cluster)
+                .and(running.when(!cause.running().isEmpty()), AGAIN);
     }
 
     /** kubectl has one exit status for all failures of a drain, so only its output tells of a PDB. */
@@ -106,7 +108,8 @@ public final class Remedies {
         if ((result.err() + result.out()).contains(PDB_REFUSES)) {
             return ErrorCode.DRAIN_BLOCKED;
         }
-        if (op instanceof Op.Install && PackageRemedies.of(host, result.err() + result.out()).isPresent()) {
+        if (op instanceof Op.Install
+                && PackageRemedies.of(host, result.err() + result.out()).isPresent()) {
             return ErrorCode.OPERATION_FAILED; // whatever else has failed for the moment
         }
         var code = ErrorCodes.ofFailed(op, result);
@@ -137,7 +140,9 @@ public final class Remedies {
         if (op instanceof Op.Install) {
             // The repository that failed may not be the package's.
             var misspelt = Help.manual("or correct the package's name").when(said.contains("Unable to locate package"));
-            return PackageRemedies.of(host, said).or(() -> known.map(it -> it.or(misspelt))).orElse(PackageRemedies.USUAL);
+            return PackageRemedies.of(host, said)
+                    .or(() -> known.map(it -> it.or(misspelt)))
+                    .orElse(PackageRemedies.USUAL);
         }
         if (cause.sure() || known.isPresent()) {
             return known.orElseGet(() -> logged(cause.text()));
@@ -157,15 +162,20 @@ public final class Remedies {
         if (op instanceof Op.AwaitCondition) {
             return Help.manual("check the objects named above with `kubectl describe`");
         }
-        var unknown = Help.manual("kha found no cause: look for it in the host's logs, which ").and(Remedy.DIAGNOSE, " collects");
+        var unknown = Help.manual("kha found no cause: look for it in the host's logs, which ")
+                .and(Remedy.DIAGNOSE, " collects");
         if ((result.exit() == 137 || GAVE_UP.matcher(said).find())
                 && TOO_SLOW.matcher(cause.text()).find()) {
             long now = cluster.kubeadm().timeout().orElse(Duration.ZERO).toMinutes();
             long minutes = Math.min(30, Math.max(15, 2 * now)); // a definition takes at most 30
             var longer = Help.of("or let kubeadm wait longer, for example with ", Remedy.KUBEADM_TIMEOUT.of(minutes))
                     .when(minutes > now && new Release(cluster.kubernetes()).hasTimeouts());
-            return Help.manual("no component has failed, but the logs show timeouts, so the host may be too slow or overloaded: give it more CPU, memory or a faster disk")
-                    .orAfter(", ", longer.when(op instanceof Op.Exec exec && exec.argv().contains("kubeadm")));
+            return Help.manual(
+                            "no component has failed, but the logs show timeouts, so the host may be too slow or overloaded: give it more CPU, memory or a faster disk")
+                    .orAfter(
+                            ", ",
+                            longer.when(
+                                    op instanceof Op.Exec exec && exec.argv().contains("kubeadm")));
         }
         if (result.exit() == 137) {
             return Help.of("the command was stopped after " + op.timeout().toSeconds() + " s, and ", unknown);

@@ -86,13 +86,13 @@ final class SavedPlanCheck {
                 .flatMap(step -> planner.ops(step).stream()
                         .filter(needed -> needed.stream().anyMatch(Op::changes)) // to wait is always allowed
                         .flatMap(needed -> held.whyNot(step, needed, planner.digests()).stream())
-                        .map(why -> Refusal.of(ErrorCode.STALE_PLAN, step.host(), step.id(), why, "").helped(Remedies.REVIEW, wording)))
+                        .map(why -> Refusal.of(ErrorCode.STALE_PLAN, step.host(), step.id(), why, "")
+                                .helped(Remedies.REVIEW, wording)))
                 .findFirst()
                 .or(() -> LossBounds.refusal(saved, now.steps()))
                 .map(why -> why.worded(
-                        why.code(),
-                        otherBuild(saved) + why.failure().said(),
-                        "").with(why.diagnostics().get(0)));
+                                why.code(), otherBuild(saved) + why.failure().said(), "")
+                        .with(why.diagnostics().get(0)));
     }
 
     /** A plan lacks its definition, but one with steps has that definition's edits since the last apply. */

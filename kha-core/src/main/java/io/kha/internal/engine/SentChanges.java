@@ -28,7 +28,9 @@ public final class SentChanges {
         var batch = Objects.requireNonNull(submitted.remove(host));
         long started = reply == null
                 ? batch.current() + 1L
-                : reply.results().stream().filter(it -> it.exit() != OpResult.FENCED).count();
+                : reply.results().stream()
+                        .filter(it -> it.exit() != OpResult.FENCED)
+                        .count();
         for (int i = 0; i < batch.ops.size(); i++) {
             if (batch.ops.get(i).changes() && (i < started || reply == null)) {
                 hosts.add(host.name());

@@ -43,7 +43,8 @@ final class SkippedSteps {
     }
 
     private static Placement withoutLeftHosts(Placement p, Set<String> postponed, Cluster cluster) {
-        var hosts = new ArrayList<Host>(postponed.isEmpty() ? List.of() : p.where().apply(cluster));
+        var hosts =
+                new ArrayList<Host>(postponed.isEmpty() ? List.of() : p.where().apply(cluster));
         return hosts.removeIf(host -> postponed.contains(Agenda.on(p.step().id(), host)))
                 ? new Placement(p.step(), any -> hosts, p.after(), p.rolling(), p.gate())
                 : p;

@@ -97,7 +97,8 @@ final class UnfitWorkers {
         unfit.forEach((host, error) -> facts.leaveOut(
                 host,
                 facts.helped(
-                        Problem.warning(host.name(), "the worker answers, but is left out as requested: " + error.what(), ""),
+                        Problem.warning(
+                                host.name(), "the worker answers, but is left out as requested: " + error.what(), ""),
                         facts.help(error),
                         cluster.wording())));
         return !unfit.isEmpty();
@@ -118,7 +119,8 @@ final class UnfitWorkers {
         var names = Stream.concat(workers.stream().limit(NAMED), Stream.of(".."))
                 .limit(workers.size())
                 .toList();
-        var way = Help.of("or leave the worker out for now: ", advice.call().of(names).on(workers));
+        var way = Help.of(
+                "or leave the worker out for now: ", advice.call().of(names).on(workers));
         return problems.stream()
                 .map(problem -> problem.severity() != Problem.Severity.ERROR
                         ? problem

@@ -121,7 +121,8 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 .map(it -> it.finding().host())
                 .filter(host -> unjoined.contains(host) && !hasJoined(host))
                 .collect(Collectors.toSet());
-        var running = checks.stream().filter(NeedsControlPlane::is).map(Check::id).toList();
+        var running =
+                checks.stream().filter(NeedsControlPlane::is).map(Check::id).toList();
         return found.stream()
                 .filter(it -> it.is(Sign.NO_NODE)
                         || !hosts.contains(it.finding().host())
@@ -196,7 +197,9 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
             try {
                 readFurther(check, fleet);
                 Symptom.in(check.findings(fleet)).stream()
-                        .map(it -> it.remedies().isEmpty() ? it.with(facts.reports.of(it.diagnostic().problem(), it.code())) : it)
+                        .map(it -> it.remedies().isEmpty()
+                                ? it.with(facts.reports.of(it.diagnostic().problem(), it.code()))
+                                : it)
                         .forEach(it -> findings.add(Harmless.isOwn(check) ? it : it.coded(ErrorCode.CUSTOM)));
                 return;
             } catch (UnknownRead u) {

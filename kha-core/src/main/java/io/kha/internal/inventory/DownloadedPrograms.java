@@ -131,8 +131,9 @@ public final class DownloadedPrograms {
             }
         }
         if (!lacking.isEmpty()) {
-            throw ErrorCode.INVALID_FILE.exception("the archive " + file.id() + " has no binary "
-                    + String.join(", ", lacking), "check that the mirror has the original file, or set another version of " + file.artifact());
+            throw ErrorCode.INVALID_FILE.exception(
+                    "the archive " + file.id() + " has no binary " + String.join(", ", lacking),
+                    "check that the mirror has the original file, or set another version of " + file.artifact());
         }
     }
 }

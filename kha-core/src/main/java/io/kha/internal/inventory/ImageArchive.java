@@ -111,8 +111,10 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
         for (var image : manifest) {
             for (var layer : image.path("Layers")) {
                 if (!entries.containsKey(plain(layer.asText()))) {
-                    throw ErrorCode.INVALID_FILE.exception(path + " lacks the layer " + Shown.plain(layer.asText())
-                            + ", so it is cut off or incomplete", "create the archive again");
+                    throw ErrorCode.INVALID_FILE.exception(
+                            path + " lacks the layer " + Shown.plain(layer.asText())
+                                    + ", so it is cut off or incomplete",
+                            "create the archive again");
                 }
             }
             var machine = entries.getOrDefault(plain(image.path("Config").asText()), "");
@@ -125,8 +127,8 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
         }
         if (names.isEmpty()) {
             throw ErrorCode.INVALID_FILE.exception(
-                    path + " contains no image with a name, so hosts could not find its images", "create the archive with"
-                            + " `docker save NAME:TAG`, not with the image's ID");
+                    path + " contains no image with a name, so hosts could not find its images",
+                    "create the archive with" + " `docker save NAME:TAG`, not with the image's ID");
         }
         machines.values().removeIf(String::isEmpty);
         return new ImageArchive(List.copyOf(names), Map.copyOf(machines));

@@ -55,7 +55,8 @@ public final class InventoryReader implements AutoCloseable {
         cache.requireOpen();
         if (Draft.of(cluster).forRenewal()) {
             throw ErrorCode.INVALID_CALL.exception(
-                    "the definition was read for a certificate renewal, and may lack files that this call needs", "read it with DefinitionFiles.read()");
+                    "the definition was read for a certificate renewal, and may lack files that this call needs",
+                    "read it with DefinitionFiles.read()");
         }
         try {
             var all = programs(cluster);
@@ -221,8 +222,9 @@ public final class InventoryReader implements AutoCloseable {
                     }
                 }
                 if (all.size() == found) {
-                    throw ErrorCode.INVALID_FILE.exception("the directory " + path
-                            + " contains no image archive", "create one with" + " `docker save -o NAME.tar NAME:TAG`");
+                    throw ErrorCode.INVALID_FILE.exception(
+                            "the directory " + path + " contains no image archive",
+                            "create one with" + " `docker save -o NAME.tar NAME:TAG`");
                 }
             } else {
                 all.add(path);

@@ -22,7 +22,8 @@ final class MixedInventory {
         each.forEach(
                 (architecture, its) -> its.release("etcd").ifPresent(release -> releases.put(architecture, release)));
         if (releases.values().stream().distinct().count() > 1) {
-            throw ErrorCode.VERSION_SKEW.exception("the architectures have different releases of etcd, " + releases, "give the same release for all");
+            throw ErrorCode.VERSION_SKEW.exception(
+                    "the architectures have different releases of etcd, " + releases, "give the same release for all");
         }
         var programs = new TreeMap<String, Content.Local>();
         var machines = new TreeMap<String, String>();

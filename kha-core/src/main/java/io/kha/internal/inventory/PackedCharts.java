@@ -49,8 +49,9 @@ final class PackedCharts implements AutoCloseable {
                 entry.setModTime(0);
                 entry.setUserName("");
                 if (bytes.size() + Files.size(file.getValue()) > LIMIT) {
-                    throw ErrorCode.INVALID_FILE.exception("the chart's directory " + folder + " has more than "
-                            + (LIMIT >> 20) + " MiB", "make an archive with `helm package`, and give that");
+                    throw ErrorCode.INVALID_FILE.exception(
+                            "the chart's directory " + folder + " has more than " + (LIMIT >> 20) + " MiB",
+                            "make an archive with `helm package`, and give that");
                 }
                 var content = LineEndings.toLf(Files.readAllBytes(file.getValue()));
                 entry.setSize(content.length);

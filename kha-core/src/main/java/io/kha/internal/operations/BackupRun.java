@@ -118,11 +118,12 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
                             StepId.BACKUP_SNAPSHOT.id(),
                             "the backup was made, but " + alarm.what() + ": " + alarm.remedy())));
             if (!new RunningSettings(from.master(), cluster).known()) {
-                warnings.add(new Event.Warned(
-                        from.master().host().name(),
-                        StepId.BACKUP_SNAPSHOT.id(),
-                        "the backup was made, but the master has lost kube-apiserver's flags, so those of the definition"
-                                + " were assumed: if the cluster used an encryption file that the definition does not name, save it too"));
+                warnings.add(
+                        new Event.Warned(
+                                from.master().host().name(),
+                                StepId.BACKUP_SNAPSHOT.id(),
+                                "the backup was made, but the master has lost kube-apiserver's flags, so those of the definition"
+                                        + " were assumed: if the cluster used an encryption file that the definition does not name, save it too"));
             }
             return take(part, fleet, from.master(), from.member(), from.work());
         });

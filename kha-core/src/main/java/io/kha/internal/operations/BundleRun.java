@@ -51,8 +51,8 @@ public final class BundleRun {
                 throw new InterruptedException();
             }
             throw ErrorCode.LOCAL_IO.exception(
-                    "cannot try the downloads (" + e
-                            + ")", "make sure that the temporary directory has room and can be written",
+                    "cannot try the downloads (" + e + ")",
+                    "make sure that the temporary directory has room and can be written",
                     e);
         }
     }
@@ -83,8 +83,8 @@ public final class BundleRun {
                 throw new InterruptedException();
             }
             throw ErrorCode.LOCAL_IO.exception(
-                    "no bundle was written to " + file + " (" + e
-                            + ")", "make sure that its directory and the temporary one have room and can be written",
+                    "no bundle was written to " + file + " (" + e + ")",
+                    "make sure that its directory and the temporary one have room and can be written",
                     e);
         }
     }

@@ -119,12 +119,14 @@ public record ClusterJob(
                 : Help.alternative("; ", "if it is lost for good, ", Remedy.PLAN, " shows how to continue");
         return switch (name.get(0)) {
             case APPLY ->
-                Help.alternative(", ", "or plan without it: ", Remedy.PLAN_WITHOUT.of(List.of(host)), lost.when(canLeave));
+                Help.alternative(
+                        ", ", "or plan without it: ", Remedy.PLAN_WITHOUT.of(List.of(host)), lost.when(canLeave));
             case RENEW ->
                 Help.alternative("; ", "or continue without it: ", Remedy.RENEW_WITHOUT.of(List.of(host)))
                         .when(canLeave)
                         .and(lost);
-            case RESET_CLUSTER -> Help.alternative(", ", "or leave it as it is: ", Remedy.RESET_WITHOUT.of(List.of(host)));
+            case RESET_CLUSTER ->
+                Help.alternative(", ", "or leave it as it is: ", Remedy.RESET_WITHOUT.of(List.of(host)));
             case RESTORE ->
                 Help.alternative(
                         "; ",

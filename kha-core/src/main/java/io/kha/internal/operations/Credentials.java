@@ -141,20 +141,24 @@ public record Credentials(Engine engine, Cluster cluster) {
     public JoinToken joinToken(Duration life) throws InterruptedException {
         if (cluster.binaries().isPresent()) {
             throw ErrorCode.UNSUPPORTED.exception(
-                    "there is no join command, because a cluster whose definition sets `binaries` has no kubeadm to join with", "add the host to the definition's workers");
+                    "there is no join command, because a cluster whose definition sets `binaries` has no kubeadm to join with",
+                    "add the host to the definition's workers");
         }
         if (Balancer.onEveryNode(cluster)) {
             throw ErrorCode.UNSUPPORTED.exception(
                     "the endpoint of " + cluster.name()
-                            + " is a proxy on every node, and a host that joins by a command has none", "add the host to the definition's workers");
+                            + " is a proxy on every node, and a host that joins by a command has none",
+                    "add the host to the definition's workers");
         }
         if (cluster.cloudProvider().isPresent()) {
             throw ErrorCode.UNSUPPORTED.exception(
-                    "the cluster has a cloudProvider, and a host that joins by a command would lack the kubelet's flags for it", "add the host to the definition's workers");
+                    "the cluster has a cloudProvider, and a host that joins by a command would lack the kubelet's flags for it",
+                    "add the host to the definition's workers");
         }
         if (KubeletServing.isOn(cluster)) {
             throw ErrorCode.UNSUPPORTED.exception(
-                    "the cluster's kubelets need serving certificates from kha, and a host that joins by a command would have none", "add the host to the definition's workers");
+                    "the cluster's kubelets need serving certificates from kha, and a host that joins by a command would have none",
+                    "add the host to the definition's workers");
         }
         var token = JoinToken.create(engine.source(), life);
         var recipe = Recipe.of(List.of(Placement.onApi(token)));
@@ -167,7 +171,10 @@ public record Credentials(Engine engine, Cluster cluster) {
     public List<Path> requests(String... absent) throws InterruptedException {
         if (cluster.binaries().flatMap(Binaries::signedIn).isEmpty()) {
             throw Help.of("to get signing requests for an external CA, set ", Remedy.SIGNED_IN)
-                    .exception(ErrorCode.UNSUPPORTED, cluster.wording(), "kha signs the certificates of " + cluster.name() + " itself");
+                    .exception(
+                            ErrorCode.UNSUPPORTED,
+                            cluster.wording(),
+                            "kha signs the certificates of " + cluster.name() + " itself");
         }
         var names = HostNames.of(cluster, absent);
         engine.carryOut(

@@ -75,7 +75,9 @@ public final class DeepVerification {
                         CheckIds.leaders(plain.checks()),
                         CheckIds.verdict(plain.checks()),
                         Lists.concat(CheckIds.symptoms(plain.checks()), deep.findings.all(), stopped)),
-                Lists.concat(plain.findings(), deep.findings.all().stream().map(Symptom::finding).toList()));
+                Lists.concat(
+                        plain.findings(),
+                        deep.findings.all().stream().map(Symptom::finding).toList()));
     }
 
     private void run() throws InterruptedException {

@@ -93,17 +93,21 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                         || !later.form().matches(form))
                 .findFirst()
                 .map(later -> Refusal.of(
-                        ErrorCode.STALE_PLAN,
-                        History.keepers(fleet).get(0).name(),
-                        "plan",
-                        Shown.visible("the cluster has changed since the plan was "
-                                + (plan.saved() ? "saved" : "made")
-                                + ": revision " + later.number()
-                                + (isRunOf(plan, later) ? ", the plan's own run, was " : " was ")
-                                + (later.ended() ? "applied" : "begun")
-                                + " by " + later.author() + " at " + later.began()),
-                        "")
-                        .helped(Help.of(Remedy.RETRY, " with the current definition, review the difference, then apply the new plan"), plan.cluster().wording()));
+                                ErrorCode.STALE_PLAN,
+                                History.keepers(fleet).get(0).name(),
+                                "plan",
+                                Shown.visible("the cluster has changed since the plan was "
+                                        + (plan.saved() ? "saved" : "made")
+                                        + ": revision " + later.number()
+                                        + (isRunOf(plan, later) ? ", the plan's own run, was " : " was ")
+                                        + (later.ended() ? "applied" : "begun")
+                                        + " by " + later.author() + " at " + later.began()),
+                                "")
+                        .helped(
+                                Help.of(
+                                        Remedy.RETRY,
+                                        " with the current definition, review the difference, then apply the new plan"),
+                                plan.cluster().wording()));
     }
 
     /**

@@ -88,8 +88,14 @@ public final class HostCheckRun {
         for (var host : cluster.hosts()) {
             if (cluster.outForRepair().contains(host)) {
                 untried.add(host);
-                warn(ErrorCode.HOST_LEFT_OUT, host.name(), "the host is out for repair, so it was not checked",
-                        Help.of("to check it before it comes back, ", Remedy.END_REPAIR.of("it").on(host), " and check before you apply"));
+                warn(
+                        ErrorCode.HOST_LEFT_OUT,
+                        host.name(),
+                        "the host is out for repair, so it was not checked",
+                        Help.of(
+                                "to check it before it comes back, ",
+                                Remedy.END_REPAIR.of("it").on(host),
+                                " and check before you apply"));
                 continue;
             }
             try {
@@ -128,7 +134,8 @@ public final class HostCheckRun {
     }
 
     private void warn(ErrorCode code, String host, String what, Help help) {
-        var it = new Symptom(new Finding(Severity.WARNING, LinkFaults.PORTS, host, what, "")).helped(help, cluster.wording());
+        var it = new Symptom(new Finding(Severity.WARNING, LinkFaults.PORTS, host, what, ""))
+                .helped(help, cluster.wording());
         findings.add(it.finding());
         coded.add(it.coded(code));
     }
@@ -180,7 +187,9 @@ public final class HostCheckRun {
         }
         findings.addAll(faults.findings());
         if (!closed.isEmpty()) {
-            warn(ErrorCode.NETWORK_PROBLEM, closed.size() == 1 ? closed.get(0).name() : "",
+            warn(
+                    ErrorCode.NETWORK_PROBLEM,
+                    closed.size() == 1 ? closed.get(0).name() : "",
                     "connectivity was tested only up to the firewall of " + LinkFaults.names(closed)
                             + ", which kha has yet to open",
                     Remedy.APPLY.as("apply the definition").and(AGAIN));

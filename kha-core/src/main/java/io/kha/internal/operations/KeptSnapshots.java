@@ -26,7 +26,8 @@ import java.util.function.Consumer;
 /** Finds the snapshots that masters and members keep, and plans a restore from one. */
 public record KeptSnapshots(Engine engine, Cluster cluster) {
     /** The snapshots on the cluster's hosts that answer, also on leaving ones: a replaced master may have the only way back. */
-    public <T> List<T> list(BiFunction<Host, SnapshotName, T> as, Consumer<RunEvent> listener) throws InterruptedException {
+    public <T> List<T> list(BiFunction<Host, SnapshotName, T> as, Consumer<RunEvent> listener)
+            throws InterruptedException {
         var hosts = Lists.concat(Where.mastersAndEtcd(cluster), cluster.leaving());
         var fleet =
                 engine.read(cluster, hosts, host -> Lists.with(Ownership.READS, SnapshotName.LIST, TimerFiles.FOLDERS));
@@ -57,7 +58,8 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
             var skipped = "the host does not answer or is left out, so its snapshots are not listed";
             hosts.stream()
                     .filter(host -> !fleet.answers(host))
-                    .forEach(host -> engine.tell(cluster, listener, new Event.Warned(host.name(), "snapshots", skipped)));
+                    .forEach(host ->
+                            engine.tell(cluster, listener, new Event.Warned(host.name(), "snapshots", skipped)));
             return all;
         } catch (UnknownRead e) {
             throw ErrorCode.UNREADABLE_STATE.exception("the kept snapshots cannot be listed: " + e.getMessage(), e);

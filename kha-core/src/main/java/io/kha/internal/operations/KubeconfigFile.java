@@ -142,9 +142,9 @@ public final class KubeconfigFile {
                         && Stream.of("server", "certificate-authority-data")
                                 .noneMatch(key -> field(field(other, "cluster"), key)
                                         .equals(field(field(cluster, "cluster"), key))))) {
-            throw ErrorCode.OTHER_CLUSTER.exception(file + " has another cluster named " + name
-                    + ", and was not changed", "name another file, or first run `kubectl config delete-cluster " + name
-                    + "`");
+            throw ErrorCode.OTHER_CLUSTER.exception(
+                    file + " has another cluster named " + name + ", and was not changed",
+                    "name another file, or first run `kubectl config delete-cluster " + name + "`");
         }
         all.putIfAbsent("apiVersion", "v1");
         all.putIfAbsent("kind", "Config");

@@ -77,7 +77,9 @@ final class ProbeFindings {
                         SIGNALS,
                         node,
                         "a process in a pod cannot signal its own child: " + result,
-                        Help.of("look for a denial by AppArmor or SELinux in `journalctl -k` on the host, and ", Remedy.APPLY.as("apply a plan"))));
+                        Help.of(
+                                "look for a denial by AppArmor or SELinux in `journalctl -k` on the host, and ",
+                                Remedy.APPLY.as("apply a plan"))));
         network(pod, peer, probe.out());
         services(node, probe.out());
     }
@@ -108,7 +110,9 @@ final class ProbeFindings {
                     node,
                     "a new pod has an MTU of " + mtu + ", but its node only " + pod.mtu()
                             + ", so large answers from outside the cluster can be lost",
-                    Remedy.APPLY.as("apply a plan").orAfter(", ", "or lower the MTU in the settings of the pod network"));
+                    Remedy.APPLY
+                            .as("apply a plan")
+                            .orAfter(", ", "or lower the MTU in the settings of the pod network"));
         }
     }
 
@@ -165,7 +169,8 @@ final class ProbeFindings {
                     "pods cannot look up names outside the cluster: its DNS gets no answer from the upstream name servers (asked on "
                             + withoutUpstream.get(0)
                             + (withoutUpstream.size() > 1 ? " and " + (withoutUpstream.size() - 1) + " more)" : ")"),
-                    Help.of("let pods reach the servers in the nodes' resolv.conf").orAfter(", ", "or name others in ", Remedy.DNS_UPSTREAM)));
+                    Help.of("let pods reach the servers in the nodes' resolv.conf")
+                            .orAfter(", ", "or name others in ", Remedy.DNS_UPSTREAM)));
         }
         return found;
     }

@@ -28,10 +28,12 @@ public final class RecordedAddresses {
         var asked = witnesses(engine, cluster, cluster.masters());
         var witnesses = asked.isEmpty() ? witnesses(engine, cluster, cluster.hosts()) : asked;
         var history = History.merged(witnesses.stream().map(History::on).toList());
-        var taken = Where.withLeaving(cluster).stream().map(Host::address).collect(Collectors.toCollection(HashSet::new));
+        var taken =
+                Where.withLeaving(cluster).stream().map(Host::address).collect(Collectors.toCollection(HashSet::new));
         var found = new HashMap<String, String>();
         for (var host : missing) {
-            var files = witnesses.stream().map(seen -> HostsFile.byName(Known.orElse(() -> seen.text(Names.ETC_HOSTS), "")));
+            var files = witnesses.stream()
+                    .map(seen -> HostsFile.byName(Known.orElse(() -> seen.text(Names.ETC_HOSTS), "")));
             Stream.concat(history.newest().map(History.Entry::addresses).stream(), files)
                     .flatMap(addresses -> Stream.ofNullable(addresses.get(host.name())))
                     .findFirst()

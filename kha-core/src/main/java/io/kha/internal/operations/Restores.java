@@ -107,9 +107,8 @@ public final class Restores implements AutoCloseable {
             return plan(restore, members, apply);
         } catch (IOException e) {
             throw ErrorCode.INVALID_FILE.exception(
-                    BackupFile.name(backup) + " cannot be restored ("
-                            + BackupFile.cause(e)
-                            + ")", BackupFile.remedy(e),
+                    BackupFile.name(backup) + " cannot be restored (" + BackupFile.cause(e) + ")",
+                    BackupFile.remedy(e),
                     e);
         }
     }

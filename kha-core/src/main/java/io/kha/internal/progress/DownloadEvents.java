@@ -43,7 +43,8 @@ public final class DownloadEvents implements Watcher {
     @Override
     public void progress(String name, long done, long total) {
         current = new Part(name, done, total);
-        if (!current.equals(last) && (!name.equals(last.file()) || done == total || done / PART != last.bytes() / PART)) {
+        if (!current.equals(last)
+                && (!name.equals(last.file()) || done == total || done / PART != last.bytes() / PART)) {
             last = current;
             tell(current.toString());
         }

@@ -49,7 +49,8 @@ final class AddonsReview {
                         step,
                         "the add-on " + addon.name()
                                 + " was changed by hand, and kha leaves it unchanged while hosts join",
-                        Help.of("to keep the change, put it into the add-on").or("to undo it, apply ", Remedy.NEW_PLAN, " afterwards, and confirm that loss"));
+                        Help.of("to keep the change, put it into the add-on")
+                                .or("to undo it, apply ", Remedy.NEW_PLAN, " afterwards, and confirm that loss"));
             }
         }
         return List.of();
@@ -83,7 +84,9 @@ final class AddonsReview {
                                 + Lists.few(pods.stream()
                                         .map(pod -> hook(pod, excuse))
                                         .toList()),
-                        Help.of("if a hook needs the node, leave the add-on unchanged until the host is back, then ", Remedy.END_REPAIR.of(Lists.few(names)).on(names)))));
+                        Help.of(
+                                "if a hook needs the node, leave the add-on unchanged until the host is back, then ",
+                                Remedy.END_REPAIR.of(Lists.few(names)).on(names)))));
         return warnings;
     }
 

@@ -54,7 +54,8 @@ final class Availability {
         apiservers = new HashSet<>(apiservers(fleet));
         hasApi = !apiservers.isEmpty();
         apiservers.stream()
-                .filter(master -> cluster.binaries().isEmpty() && !Known.orElse(() -> Apiservers.runs(master, fleet), true))
+                .filter(master ->
+                        cluster.binaries().isEmpty() && !Known.orElse(() -> Apiservers.runs(master, fleet), true))
                 .forEach(notServing::add);
         for (var member : cluster.etcdMembers()) {
             if (!fleet.answers(member)) {
@@ -120,8 +121,10 @@ final class Availability {
         int others = alive.size() - (alive.contains(peer(host)) ? 1 : 0);
         return hasApi
                 && switch (outage) {
-                    case APISERVER_RESTART -> apiservers.contains(host)
-                            && apiservers.stream().allMatch(master -> master.equals(host) || notServing.contains(master));
+                    case APISERVER_RESTART ->
+                        apiservers.contains(host)
+                                && apiservers.stream()
+                                        .allMatch(master -> master.equals(host) || notServing.contains(master));
                     case ETCD_RESTART, ETCD_DEFRAGMENTED -> 2 * others <= voters.size();
                     default -> false;
                 };

@@ -63,7 +63,8 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
         return !member.mayServe(seen)
                 && seen.file(Notes.ETCD_FORMED).exists()
                 && seen.get(member.statusRead()).ok()
-                && !EtcdMember.healthyAmong(fleet.cluster().etcdMembers(), fleet).isEmpty()
+                && !EtcdMember.healthyAmong(fleet.cluster().etcdMembers(), fleet)
+                        .isEmpty()
                 && disruptions.stream().anyMatch(it -> it.outage() == Outage.ETCD_RESTART);
     }
 
@@ -87,17 +88,22 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
                 .filter(it -> it.host().equals(host) || (stopsEtcd && isCentral(it.host())))
                 .map(Availability.Disruption::step);
         var waits = plan.steps().stream()
-                .filter(step -> stopsEtcd && (step.host().equals(host.name()) || step.host().equals(Fleet.API.name())))
+                .filter(step -> stopsEtcd
+                        && (step.host().equals(host.name()) || step.host().equals(Fleet.API.name())))
                 .filter(step -> plan.ops().apply(step).stream().noneMatch(Op::changes))
                 .map(PlannedStep::id);
-        var members = plan.steps().stream().filter(step -> stopsEtcd && needsAllMembers(step)).map(PlannedStep::id);
-        Stream.concat(Stream.concat(members, restarts), waits).forEach(step -> plan.postpone(step, "on " + host + " " + fault, help));
+        var members = plan.steps().stream()
+                .filter(step -> stopsEtcd && needsAllMembers(step))
+                .map(PlannedStep::id);
+        Stream.concat(Stream.concat(members, restarts), waits)
+                .forEach(step -> plan.postpone(step, "on " + host + " " + fault, help));
     }
 
     /** No member is added beside one that is down, and the restart of a member's runtime waits for the others. */
     private boolean needsAllMembers(PlannedStep step) {
         return Trait.CHANGES_MEMBERS.isOf(step.id())
-                || (StepId.RUNTIME_ACCESS_CHANGED.is(step) && plan.ops().apply(step).stream().anyMatch(Op.Await.class::isInstance));
+                || (StepId.RUNTIME_ACCESS_CHANGED.is(step)
+                        && plan.ops().apply(step).stream().anyMatch(Op.Await.class::isInstance));
     }
 
     private boolean isCentral(Host host) {

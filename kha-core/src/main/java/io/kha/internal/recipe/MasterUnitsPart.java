@@ -80,7 +80,8 @@ final class MasterUnitsPart implements HealthPart {
                 status.instance(APISERVER, name, answer.ok());
             }
         }
-        if (KubeadmRenewed.masters(cluster).contains(seen.host()) && !seen.get(StaleProcesses.READ).ok()) {
+        if (KubeadmRenewed.masters(cluster).contains(seen.host())
+                && !seen.get(StaleProcesses.READ).ok()) {
             throw CommandOutput.unknown(seen, StaleProcesses.READ);
         }
     }

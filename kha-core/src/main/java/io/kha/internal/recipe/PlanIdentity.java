@@ -31,7 +31,11 @@ public final class PlanIdentity {
                         .noneMatch(problem ->
                                 problem.what().equals(why.what()) && problem.severity() == Problem.Severity.ERROR))
                 .map(why -> Reported.help(fleet, why)
-                        .error(ErrorCode.OTHER_CLUSTER, plan.cluster().wording(), "", "not reset, because " + why.what())
+                        .error(
+                                ErrorCode.OTHER_CLUSTER,
+                                plan.cluster().wording(),
+                                "",
+                                "not reset, because " + why.what())
                         .as(Problem.Severity.WARNING, why.where()))
                 .toList();
         return plan.plus(warnings)

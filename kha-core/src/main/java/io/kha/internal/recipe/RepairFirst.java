@@ -202,7 +202,11 @@ record RepairFirst(Draft plan, Fleet fleet) {
                         upgrade,
                         "the upgrade would stop the API while etcd has only two members. Until the upgrade, a master can join only with Kubernetes "
                                 + stored,
-                        Help.of("apply the definition with ", Remedy.SET_VERSION.of(stored), " first, and upgrade afterwards", Remedy.APPLY.as("")));
+                        Help.of(
+                                "apply the definition with ",
+                                Remedy.SET_VERSION.of(stored),
+                                " first, and upgrade afterwards",
+                                Remedy.APPLY.as("")));
             }
         });
     }
@@ -219,7 +223,8 @@ record RepairFirst(Draft plan, Fleet fleet) {
                                 "kubernetes",
                                 "an upgrade to " + stored + " has begun, so no host can join with "
                                         + fleet.cluster().kubernetes(),
-                                Help.of("finish the upgrade with ", Remedy.SET_VERSION.of(stored)).or("or roll it back with ", Remedy.RESTORE)))
+                                Help.of("finish the upgrade with ", Remedy.SET_VERSION.of(stored))
+                                        .or("or roll it back with ", Remedy.RESTORE)))
                 : Optional.empty();
     }
 

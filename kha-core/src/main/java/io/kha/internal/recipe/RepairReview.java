@@ -46,12 +46,21 @@ record RepairReview(Draft plan, Fleet fleet) {
             return Optional.empty();
         }
         if (2 * fleet.answering(members).size() <= members.size()) {
-            var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet).stream().filter(it -> !out.contains(it)).toList();
+            var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet).stream()
+                    .filter(it -> !out.contains(it))
+                    .toList();
             return Optional.of(Reported.error(
                     fleet,
                     WHERE,
                     "etcd has too few reachable members for a quorum while these hosts are out for repair: " + out,
-                    Remedy.REACH.on(silent).as("bring back the members that do not answer").orAfter(", ", "or remove a working host from ", Remedy.OUT_FOR_REPAIR.mention(), Remedy.END_REPAIR.on(out).as(""))));
+                    Remedy.REACH
+                            .on(silent)
+                            .as("bring back the members that do not answer")
+                            .orAfter(
+                                    ", ",
+                                    "or remove a working host from ",
+                                    Remedy.OUT_FOR_REPAIR.mention(),
+                                    Remedy.END_REPAIR.on(out).as(""))));
         }
         var down = fleet.answering(members).stream()
                 .filter(host -> !Known.orElse(() -> EtcdMember.of(host, fleet).mayServe(fleet.seen(host)), true))
@@ -72,7 +81,8 @@ record RepairReview(Draft plan, Fleet fleet) {
     private List<Problem> drains() {
         var beginning = Known.asked(() -> Repairs.beginning(fleet));
         if (beginning.isEmpty()) {
-            var what = "the Kubernetes API does not answer, so this plan cannot drain the hosts that are out for repair";
+            var what =
+                    "the Kubernetes API does not answer, so this plan cannot drain the hosts that are out for repair";
             var help = Help.of("before you switch a host off, apply ", Remedy.NEW_PLAN);
             // A restore drains nothing, and a new cluster has no pods.
             boolean due = !Trait.ENDS_RESTORE.isIn(plan.recipe()) && !StepId.KUBEADM_INIT.isAmong(plan.steps());
@@ -84,7 +94,10 @@ record RepairReview(Draft plan, Fleet fleet) {
                     fleet,
                     WHERE,
                     "this plan cannot drain " + drained,
-                    Help.of(Remedy.END_REPAIR.on(drained).as("remove the host from "), Remedy.OUT_FOR_REPAIR.mention(), " for this plan, and list it there again for an ordinary apply afterwards")));
+                    Help.of(
+                            Remedy.END_REPAIR.on(drained).as("remove the host from "),
+                            Remedy.OUT_FOR_REPAIR.mention(),
+                            " for this plan, and list it there again for an ordinary apply afterwards")));
         }
         var problems = new ArrayList<Problem>();
         if (drained.size() > 1) {
@@ -92,7 +105,12 @@ record RepairReview(Draft plan, Fleet fleet) {
                     fleet,
                     WHERE,
                     "these nodes would lose their pods at the same time: " + drained,
-                    Help.of(Remedy.END_REPAIR.on(drained.subList(1, drained.size())).as("add one host to "), Remedy.OUT_FOR_REPAIR.mention(), " in each apply")));
+                    Help.of(
+                            Remedy.END_REPAIR
+                                    .on(drained.subList(1, drained.size()))
+                                    .as("add one host to "),
+                            Remedy.OUT_FOR_REPAIR.mention(),
+                            " in each apply")));
         } else if (!drained.isEmpty() && StepId.REPAIR_ENDED.isAmong(plan.steps())) {
             problems.add(Problem.error(
                     WHERE,

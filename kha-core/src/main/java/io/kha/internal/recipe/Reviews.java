@@ -92,7 +92,7 @@ public final class Reviews {
                 RenewalRecipe.is(plan.recipe())
                         ? List.of(
                                 new Review(Topic.REPAIR, FilesFirst::ofRenewal),
-            new Review(Topic.ROOT_CAUSE, ErrorCode.HOST_UNFIT, DamagedHosts::review),
+                                new Review(Topic.ROOT_CAUSE, ErrorCode.HOST_UNFIT, DamagedHosts::review),
                                 new Review(Topic.FILES_OF_FLAGS, ErrorCode.DRIFT, DriftReview::shadowed),
                                 new Review(Topic.DISRUPTION, Outages::warnings))
                         : OF_EVERY_PLAN);

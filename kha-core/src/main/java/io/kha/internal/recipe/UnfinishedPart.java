@@ -97,11 +97,18 @@ final class UnfinishedPart implements StatusPart {
         var stale = StaleMasters.names(fleet);
         if (!stale.isEmpty()) {
             status.unfinished(
-                    "removal", stale, StaleMasters.WHAT, StaleMasters.remedy(stale).text(cluster.wording()));
+                    "removal",
+                    stale,
+                    StaleMasters.WHAT,
+                    StaleMasters.remedy(stale).text(cluster.wording()));
             return; // its markers and its version are out of date too
         }
         RotationNote.of(fleet)
-                .ifPresent(note -> status.unfinished("rotation", List.of(), note.state(fleet), note.remedy(cluster).text(cluster.wording())));
+                .ifPresent(note -> status.unfinished(
+                        "rotation",
+                        List.of(),
+                        note.state(fleet),
+                        note.remedy(cluster).text(cluster.wording())));
         var versions = VersionsCheck.running(fleet);
         for (var work : ALL) {
             var hosts = fleet.answering(cluster.hosts()).stream()
@@ -112,7 +119,9 @@ final class UnfinishedPart implements StatusPart {
                     .map(Host::name)
                     .toList();
             if (!hosts.isEmpty()) {
-                var remedy = work.equals(RENEWAL) ? Remedy.RENEW.applied(cluster) : VersionsCheck.remedy(fleet).text(cluster.wording());
+                var remedy = work.equals(RENEWAL)
+                        ? Remedy.RENEW.applied(cluster)
+                        : VersionsCheck.remedy(fleet).text(cluster.wording());
                 var what = work.equals(UPGRADE) ? target(versions, cluster) + " " + work.what : work.what;
                 status.unfinished(work.kind, hosts, what, remedy);
             }
@@ -121,7 +130,10 @@ final class UnfinishedPart implements StatusPart {
                 .newest()
                 .filter(last -> !last.ended())
                 .ifPresent(last -> status.unfinished(
-                        "apply", List.of(), Highlights.named(last) + " has not finished", VersionsCheck.remedy(fleet).text(fleet.cluster().wording())));
+                        "apply",
+                        List.of(),
+                        Highlights.named(last) + " has not finished",
+                        VersionsCheck.remedy(fleet).text(fleet.cluster().wording())));
     }
 
     /** The definition may have been reverted, and no control plane may have the new version yet. */

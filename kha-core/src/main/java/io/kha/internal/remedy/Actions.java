@@ -47,7 +47,8 @@ final class Actions {
             case IGNORE_PREFLIGHT -> edit("add", "kubeadm.ignorePreflight", json(names(first)));
             case MERGE_SETTINGS -> text.contains(SecretRule.MASK) ? edit("merge", "") : edit("merge", "", text);
             case SET_VERSION -> set("kubernetes", text);
-            case DOWNLOAD_VERSION -> set("downloads.versions." + text, arguments.get(1).toString());
+            case DOWNLOAD_VERSION ->
+                set("downloads.versions." + text, arguments.get(1).toString());
             case CONTAINERD -> set("runtime", "containerd");
             case DOCKER -> set("runtime", "docker");
             case ETCD_UNIT -> set("etcd.mode", "unit");
@@ -58,7 +59,8 @@ final class Actions {
             case KUBEADM_TIMEOUT -> set("kubeadm.timeout", text + "m");
             case ETCD_IMAGE -> set("etcd.image", text);
             case SET_ETCD_MODE -> set("etcd.mode", text);
-            case ETCD_FLAG -> set("etcd.extraArgs." + arguments.get(1), arguments.get(2).toString());
+            case ETCD_FLAG ->
+                set("etcd.extraArgs." + arguments.get(1), arguments.get(2).toString());
             case DEFINE_STACKED -> set("etcd.stacked", true);
             case PROGRAMS_PRESENT, SET_PRESENT -> set("programs", "present");
             case PROGRAMS_APT -> edit("remove", "programs");

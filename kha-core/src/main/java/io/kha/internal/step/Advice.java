@@ -20,11 +20,17 @@ public enum Advice implements CommandNote {
 
     /** What follows the remedy of a failure with this output. */
     public Optional<Help> after(String output, Wording wording) {
-        var found = value.matcher(output).results().map(MatchResult::group).distinct().toList();
+        var found = value.matcher(output)
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
         if (found.isEmpty()) {
             return Optional.empty();
         }
-        var checks = Remedy.IGNORE_PREFLIGHT.mention(String.join(", ", found)).and(Remedy.IGNORE_PREFLIGHT.of(found).as(""));
+        var checks = Remedy.IGNORE_PREFLIGHT
+                .mention(String.join(", ", found))
+                .and(Remedy.IGNORE_PREFLIGHT.of(found).as(""));
         var help = this == LARGER_QUOTA
                 ? Help.of(" (", Remedy.ETCD_FLAG.of("", "quota-backend-bytes", found.get(0)), ")")
                 : Help.alternative(", ", "or add to the definition ", checks);

@@ -18,7 +18,8 @@ import java.util.function.UnaryOperator;
  * @param found the headline and details, without the consequences
  * @param consequences how many findings and failed checks it explains
  */
-public record Brief(Rank rank, List<String> hosts, String cause, String next, List<Fix> fixes, Diagnostic found, int consequences) {
+public record Brief(
+        Rank rank, List<String> hosts, String cause, String next, List<Fix> fixes, Diagnostic found, int consequences) {
     /** The kinds of root cause, in the order in which to deal with them. */
     public enum Rank {
         /** An unfinished operation, which has stopped things on purpose. */
@@ -39,7 +40,14 @@ public record Brief(Rank rank, List<String> hosts, String cause, String next, Li
 
     static Brief of(Finding finding) {
         var hosts = finding.host().isEmpty() ? List.<String>of() : List.of(finding.host());
-        return new Brief(Rank.NONE, hosts, finding.what(), finding.remedy(), List.of(), Diagnostic.of(ErrorCode.UNKNOWN, Problem.error("", finding.what(), "")), 0);
+        return new Brief(
+                Rank.NONE,
+                hosts,
+                finding.what(),
+                finding.remedy(),
+                List.of(),
+                Diagnostic.of(ErrorCode.UNKNOWN, Problem.error("", finding.what(), "")),
+                0);
     }
 
     public String detail() {
@@ -48,12 +56,15 @@ public record Brief(Rank rank, List<String> hosts, String cause, String next, Li
 
     /** Takes the headline and details of a diagnostic that has any. */
     Brief detailed(Diagnostic it) {
-        return it.details().isEmpty() ? this : new Brief(rank, hosts, cause, next, fixes, found.withText(it.headline(), it.details()), consequences);
+        return it.details().isEmpty()
+                ? this
+                : new Brief(rank, hosts, cause, next, fixes, found.withText(it.headline(), it.details()), consequences);
     }
 
     Brief redacted(UnaryOperator<String> mask) {
         var help = found.withRemedies(next, fixes).redacted(mask);
-        return new Brief(rank, hosts, mask.apply(cause), help.remedy(), help.remedies(), found.redacted(mask), consequences);
+        return new Brief(
+                rank, hosts, mask.apply(cause), help.remedy(), help.remedies(), found.redacted(mask), consequences);
     }
 
     Brief explaining(int more) {

@@ -103,8 +103,10 @@ public final class ErrorCodes {
 
     /** Fails if something was not found while one of the hosts that may have it could not be asked. */
     public static void requireAnswers(Fleet fleet, List<Host> hosts, String what) {
-        if (fleet instanceof PlannedFleet read && hosts.stream().anyMatch(host -> read.trouble(host).isPresent())) {
-            throw lacking(fleet, hosts, ErrorCode.HOST_UNREACHABLE, what + ": make these hosts reachable, then try again");
+        if (fleet instanceof PlannedFleet read
+                && hosts.stream().anyMatch(host -> read.trouble(host).isPresent())) {
+            throw lacking(
+                    fleet, hosts, ErrorCode.HOST_UNREACHABLE, what + ": make these hosts reachable, then try again");
         }
     }
 
@@ -112,7 +114,9 @@ public final class ErrorCodes {
     public static KhaException noMasterHas(Fleet fleet, String thing) {
         var cluster = fleet.cluster();
         boolean some = cluster.masters().stream().anyMatch(fleet::answers);
-        var help = some ? Remedy.APPLY.as("apply a plan first").orAfter(", ", "or check the masters") : Help.of("make one reachable, then try again");
+        var help = some
+                ? Remedy.APPLY.as("apply a plan first").orAfter(", ", "or check the masters")
+                : Help.of("make one reachable, then try again");
         var what = "no master of " + cluster.name() + (some ? " that answers has " + thing : " answers");
         return lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, what, help);
     }

@@ -56,7 +56,8 @@ public final class Reported {
 
     public static Finding finding(
             Fleet fleet, Finding.Severity severity, String check, String host, String what, Help help) {
-        return new Finding(severity, check, host, what, error(fleet, host, what, help).remedy());
+        return new Finding(
+                severity, check, host, what, error(fleet, host, what, help).remedy());
     }
 
     /** The help of a refusal, to pass it on with other words or for another place. */
@@ -73,7 +74,9 @@ public final class Reported {
     }
 
     public static Diagnostic diagnostic(Fleet fleet, Problem it, ErrorCode otherwise) {
-        return fleet instanceof PlannedFleet planned ? planned.reports().of(it, otherwise) : Diagnostic.of(otherwise, it);
+        return fleet instanceof PlannedFleet planned
+                ? planned.reports().of(it, otherwise)
+                : Diagnostic.of(otherwise, it);
     }
 
     private static Diagnostic diagnostic(Fleet fleet, String where, String what, Help help) {
@@ -101,7 +104,8 @@ public final class Reported {
 
         public Diagnostic of(Decision.Refused it, ErrorCode otherwise) {
             return of(
-                    Problem.error(it.where(), it.what(), it.remedy()), isPostponed(it) ? ErrorCode.POSTPONED : otherwise);
+                    Problem.error(it.where(), it.what(), it.remedy()),
+                    isPostponed(it) ? ErrorCode.POSTPONED : otherwise);
         }
 
         private static Problem key(Problem it) {

@@ -133,7 +133,12 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
     public Symptom with(Diagnostic it) {
         var worded = worded(it.what(), it.remedy()).finding;
         return new Symptom(
-                worded, sign, cause, (brief.equals(Brief.of(finding)) ? Brief.of(worded) : brief).detailed(it), code, it.remedies());
+                worded,
+                sign,
+                cause,
+                (brief.equals(Brief.of(finding)) ? Brief.of(worded) : brief).detailed(it),
+                code,
+                it.remedies());
     }
 
     /** The symptom as a report keeps it. */
@@ -146,7 +151,9 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
     public Diagnostic diagnostic() {
         var severity = Problem.Severity.valueOf(finding.severity().name());
         var it = Diagnostic.of(code, new Problem(severity, finding.host(), finding.what(), finding.remedy()))
-                .withHosts(brief.hosts().stream().filter(host -> !host.equals(Fleet.API.name())).toList());
+                .withHosts(brief.hosts().stream()
+                        .filter(host -> !host.equals(Fleet.API.name()))
+                        .toList());
         if (brief.detail().equals(it.what())) { // unless the finding also lists its consequences
             it = it.withText(brief.found().headline(), brief.found().details());
         }
@@ -172,7 +179,12 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
 
     private Symptom root(Rank rank, List<String> hosts, String what, String next, List<Fix> fixes) {
         return new Symptom(
-                finding, sign, cause, new Brief(rank, hosts, what, next, fixes, brief.found(), brief.consequences()), code, remedies);
+                finding,
+                sign,
+                cause,
+                new Brief(rank, hosts, what, next, fixes, brief.found(), brief.consequences()),
+                code,
+                remedies);
     }
 
     /** Counts more consequences. */

@@ -118,7 +118,8 @@ public final class LazySchemas {
                     var all = Objects.requireNonNullElseGet(parsed.get(), parents);
                     if (all.size() <= index) {
                         throw ErrorCode.UNSUPPORTED.exception(
-                                "the schema of an add-on's CRD is too large or too deep to read", "install that CRD without kha");
+                                "the schema of an add-on's CRD is too large or too deep to read",
+                                "install that CRD without kha");
                     }
                     parsed = new SoftReference<>(all);
                     return all.get(index).path(KEY).properties();

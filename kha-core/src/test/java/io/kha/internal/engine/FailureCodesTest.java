@@ -20,9 +20,14 @@ class FailureCodesTest {
         var bench = new Bench();
         var said = "W: Failed to fetch a  Could not resolve 'a'\nE: Unable to locate package x";
         bench.fleet.failAt(point -> point.is(Op.Install.class), Fault.exit(100, said));
-        var step = step("fails", List.of(), (seen, fleet) -> Decision.change("due", Distribution.of(seen).install(List.of("x"))));
+        var step = step(
+                "fails",
+                List.of(),
+                (seen, fleet) -> Decision.change("due", Distribution.of(seen).install(List.of("x"))));
         try (var kha = bench.kha(on("m1", step))) {
-            var remedy = assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(bench.cluster))).failure().remedy();
+            var remedy = assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(bench.cluster)))
+                    .failure()
+                    .remedy();
             assertTrue(remedy.contains("DNS servers; or correct the package's name"), remedy);
         }
     }

@@ -67,10 +67,13 @@ class HeartbeatTest {
     private static String outputOfStalledDownload(Path folder) throws IOException {
         var out = new StringBuilder();
         var cancellation = Cancellation.create();
-        var events = new DownloadEvents(event -> {
-            out.append(event);
-            cancellation.cancel();
-        }, cancellation, Watcher.NONE.wording());
+        var events = new DownloadEvents(
+                event -> {
+                    out.append(event);
+                    cancellation.cancel();
+                },
+                cancellation,
+                Watcher.NONE.wording());
         try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var file = Wanted.pinned(URI.create("http://localhost:" + silent.getLocalPort() + "/a"), "0".repeat(64));
             assertThrows(KhaException.class, () -> new DownloadCache(folder, Network.direct(), events).fetch(file));
@@ -103,14 +106,16 @@ class HeartbeatTest {
             }
         };
         var out = new ByteArrayOutputStream();
-        var listener = Progress.to(new PrintStream(out, true, StandardCharsets.UTF_8)).andThen(event -> {
-            if ("waiting".equals(event.toMap().get("type"))) {
-                told.countDown();
-            }
-        });
+        var listener = Progress.to(new PrintStream(out, true, StandardCharsets.UTF_8))
+                .andThen(event -> {
+                    if ("waiting".equals(event.toMap().get("type"))) {
+                        told.countDown();
+                    }
+                });
         try (var planner = bench.kha(step);
                 var kha = Kha.over(stalling, o -> o.recipe(planner.recipe()))) {
-            kha.apply(Plan.read(bench.cluster, planner.plan(bench.cluster).toJson()), listener).orThrow();
+            kha.apply(Plan.read(bench.cluster, planner.plan(bench.cluster).toJson()), listener)
+                    .orThrow();
         }
         return out.toString(StandardCharsets.UTF_8);
     }
@@ -120,10 +125,12 @@ class HeartbeatTest {
         var cancellation = Cancellation.create();
         var events = new DownloadEvents(event -> cancellation.cancel(), cancellation, Watcher.NONE.wording());
         var cache = new DownloadCache(folder, Network.direct(), events);
-        var stopped = assertThrows(KhaException.class, () -> cache.take("a", "0".repeat(64), 1, out -> {
-            out.write(new byte[1]);
-            return true;
-        }));
+        var stopped = assertThrows(
+                KhaException.class,
+                () -> cache.take("a", "0".repeat(64), 1, out -> {
+                    out.write(new byte[1]);
+                    return true;
+                }));
         assertEquals(ErrorCode.CANCELLED, stopped.code());
     }
 

@@ -131,7 +131,11 @@ class LookoutTest implements Transport {
     void aCopyOfACommandHasItsAdvice() {
         var upgrade = Advice.IGNORE_PREFLIGHT.on(HostScript.of("upgrade").detached(Duration.ofMinutes(1), Map.of()));
         var result = new OpResult(1, "", "[ERROR Mem]: too little\n[ERROR NumCPU]: too few");
-        var cluster = Cluster.builder("prod").kubernetes("1.36.2").masters(Host.of("10.0.0.1")).network(bench.cluster.network()).build(Wording.COMMAND);
+        var cluster = Cluster.builder("prod")
+                .kubernetes("1.36.2")
+                .masters(Host.of("10.0.0.1"))
+                .network(bench.cluster.network())
+                .build(Wording.COMMAND);
         var remedy = Remedies.of(Host.of("10.0.0.1"), Copying.copy(upgrade), result, Cause.NONE, cluster)
                 .text(Wording.COMMAND);
         assertTrue(remedy.contains("ignorePreflight: [Mem, NumCPU]"), remedy);

@@ -44,7 +44,8 @@ class SentChangesTest {
             assertTrue(text.endsWith("3 remain (1 started but not verified); changes were sent to m1"), text);
 
             var again = kha.apply(failed.remaining(), event -> {}, Cancellation.after(Duration.ZERO));
-            assertEquals(List.of(), assertInstanceOf(Outcome.Cancelled.class, again).changedHosts());
+            assertEquals(
+                    List.of(), assertInstanceOf(Outcome.Cancelled.class, again).changedHosts());
             assertEquals(3, kha.apply(failed.remaining()).orThrow().changes());
         }
     }
@@ -78,7 +79,8 @@ class SentChangesTest {
                         return false;
                     }
                     stop.cancel();
-                    return released.completeOnTimeout(false, 3, TimeUnit.SECONDS).join();
+                    return released.completeOnTimeout(false, 3, TimeUnit.SECONDS)
+                            .join();
                 },
                 Fault.silence());
         var recipe = Recipe.of(List.of(everywhere(file("/opt/a", "x"))));

@@ -62,7 +62,8 @@ class DamageScriptsTest {
             process 1 kube-controller 3001; process 2 kube-scheduler 3000
             written() { touch -d "$2" etc/kubernetes/$1.conf; }
             """;
-        assertEquals("", run("stale-processes", minuteOld + "written scheduler -2min; written controller-manager 1hour"));
+        assertEquals(
+                "", run("stale-processes", minuteOld + "written scheduler -2min; written controller-manager 1hour"));
         var renewed = minuteOld + "written scheduler -9sec; written controller-manager -9sec; echo Unauthorized >$log";
         assertEquals("stale kube-controller-manager\nrejected kube-scheduler\n", run("stale-processes", renewed));
         assertEquals(

@@ -53,8 +53,7 @@ final class HostSession implements AutoCloseable {
         try {
             wire.send(new Messages.Answer(carryOut(request), fleet.clock().instant()));
         } catch (TransportException e) {
-            wire.send(new Messages.Refusal(
-                    e.kind(), e.reason()));
+            wire.send(new Messages.Refusal(e.kind(), e.reason()));
         }
     }
 

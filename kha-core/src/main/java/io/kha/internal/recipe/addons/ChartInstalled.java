@@ -164,9 +164,15 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
                     fleet,
                     "addons",
                     release + " has the status " + foreign.status() + ", left by a Helm command that kha did not start",
-                    Help.of("wait until that Helm command has finished").or("if it was killed, run ", Help.command(List.of(), "kubectl -n "
-                            + chart.namespace() + " delete secret sh.helm.release.v1." + chart.name() + ".v"
-                            + foreign.number())));
+                    Help.of("wait until that Helm command has finished")
+                            .or(
+                                    "if it was killed, run ",
+                                    Help.command(
+                                            List.of(),
+                                            "kubectl -n "
+                                                    + chart.namespace() + " delete secret sh.helm.release.v1."
+                                                    + chart.name() + ".v"
+                                                    + foreign.number())));
         }
         var changes = String.join("; ", ChartState.changes(foreign, chart, fleet));
         return change("the release is taken over: " + changes, List.of(foreign), seen, fleet);

@@ -10,7 +10,6 @@ import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NamedCheck;
-import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;

@@ -78,10 +78,13 @@ public final class RefusedPods {
                 }));
         return refused.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Reported.refused(fleet,
+                : Optional.of(Reported.refused(
+                        fleet,
                         "add-on " + chart.name(),
                         "Helm has not run for the chart " + chart.name()
-                                + ", because pod security would refuse its pods", String.join("; ", refused), Help.of("change the chart's values, or " + REMEDY)));
+                                + ", because pod security would refuse its pods",
+                        String.join("; ", refused),
+                        Help.of("change the chart's values, or " + REMEDY)));
     }
 
     public static List<Problem> warnings(Reviewer.Draft plan) {

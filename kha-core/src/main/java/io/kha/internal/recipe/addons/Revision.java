@@ -390,8 +390,9 @@ final class Revision {
             var packed = base64.decode(base64.decode(secret.at("/data/release").asText()));
             return JSON.readValue(new GZIPInputStream(new ByteArrayInputStream(packed), 1 << 16), ObjectNode.class);
         } catch (IOException | IllegalArgumentException e) { // its message may quote values
-            throw ErrorCode.UNREADABLE_STATE.exception("the Secret " + ObjectConditions.name(secret)
-                    + " is not a Helm release record that kha can read", "delete that Secret");
+            throw ErrorCode.UNREADABLE_STATE.exception(
+                    "the Secret " + ObjectConditions.name(secret) + " is not a Helm release record that kha can read",
+                    "delete that Secret");
         }
     }
 

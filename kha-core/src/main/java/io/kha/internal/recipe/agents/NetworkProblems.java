@@ -80,7 +80,11 @@ public final class NetworkProblems {
                                 "network",
                                 "Cilium would assign pod addresses from " + pool + ", which would make " + host.name()
                                         + " unreachable",
-                                Help.of("write {podSubnet} in the list ipam.operator.clusterPoolIPv4PodCIDRList").or("or select Cilium by name, so that kha sets this value: ", Remedy.NETWORK_CILIUM.mention(), Help.set("network.cilium")))));
+                                Help.of("write {podSubnet} in the list ipam.operator.clusterPoolIPv4PodCIDRList")
+                                        .or(
+                                                "or select Cilium by name, so that kha sets this value: ",
+                                                Remedy.NETWORK_CILIUM.mention(),
+                                                Help.set("network.cilium")))));
     }
 
     /** Cilium gives the nodes their shares from the start of its pool. */

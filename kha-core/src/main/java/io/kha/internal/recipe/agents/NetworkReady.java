@@ -179,7 +179,11 @@ public final class NetworkReady extends NamedStep {
                             fleet,
                             "",
                             "the pod network is not ready: " + line,
-                            Help.of(stalled, Remedy.APPLY.as("apply the definition")).or("if that does not help, run `kubectl -n ", line.replaceFirst("(?s)/.*", ""), " get pods,events`")))
+                            Help.of(stalled, Remedy.APPLY.as("apply the definition"))
+                                    .or(
+                                            "if that does not help, run `kubectl -n ",
+                                            line.replaceFirst("(?s)/.*", ""),
+                                            " get pods,events`")))
                     .toList();
         }
     }

@@ -74,7 +74,9 @@ public final class BackupAllowed {
         if (!problems.isEmpty()) {
             throw KhaException.listing(
                     "no backup was made",
-                    problems.stream().map(it -> Reported.diagnostic(fleet, it, code).withCode(code)).toList());
+                    problems.stream()
+                            .map(it -> Reported.diagnostic(fleet, it, code).withCode(code))
+                            .toList());
         }
     }
 }

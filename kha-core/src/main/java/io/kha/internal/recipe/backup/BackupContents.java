@@ -172,8 +172,14 @@ public record BackupContents(
                     ErrorCode.NOT_BUILT,
                     "no backup was made, because no master of " + cluster.name()
                             + " that answers has the cluster's keys and kube-apiserver settings",
-                    Help.of("check the masters").orAfter(", ", Remedy.APPLY.as("or apply a plan first"))
-                            .orAfter(". ", Help.of("If the cluster was never built completely, or its reset was interrupted, restore a backup or finish with ", Remedy.RESET).when(ControlPlane.allAnswer(fleet))));
+                    Help.of("check the masters")
+                            .orAfter(", ", Remedy.APPLY.as("or apply a plan first"))
+                            .orAfter(
+                                    ". ",
+                                    Help.of(
+                                                    "If the cluster was never built completely, or its reset was interrupted, restore a backup or finish with ",
+                                                    Remedy.RESET)
+                                            .when(ControlPlane.allAnswer(fleet))));
         }
         var first = masters.get(0);
         if (new RunningSettings(first, cluster).binaries() != cluster.binaries().isPresent()) {

@@ -108,7 +108,8 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
                                 SurvivingMembers.repair(fleet)
                                         .map(repair -> repair.or(
                                                 "or save a member's data as it is, with ",
-                                                Remedy.BACKUP_FROM.of(SurvivingMembers.of(fleet).get(0))))
+                                                Remedy.BACKUP_FROM.of(SurvivingMembers.of(fleet)
+                                                        .get(0))))
                                         .orElseGet(() -> SurvivingMembers.recovery(fleet)))));
     }
 

@@ -141,7 +141,9 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
         var masters = known.stream()
                 .filter(master -> keys(fleet.seen(master), cluster).size() == most)
                 .toList();
-        var holders = known.stream().filter(master -> has(operation.get(), fleet.seen(master), fleet)).toList();
+        var holders = known.stream()
+                .filter(master -> has(operation.get(), fleet.seen(master), fleet))
+                .toList();
         if (masters.isEmpty() || holders.size() >= occasion.copies() || holders.containsAll(masters)) {
             return Decision.satisfied();
         }
@@ -175,9 +177,10 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                     fleet,
                     "snapshot",
                     "kha keeps a snapshot of etcd on a master before the " + occasion.kind() + ", which needs " + needed
-                            + " MiB in /var/lib/kha, but the disks are too full", able.stream()
-                                    .map(master -> master + " has " + SPACE.mib(fleet.seen(master)) + " MiB free")
-                                    .collect(Collectors.joining(", ")),
+                            + " MiB in /var/lib/kha, but the disks are too full",
+                    able.stream()
+                            .map(master -> master + " has " + SPACE.mib(fleet.seen(master)) + " MiB free")
+                            .collect(Collectors.joining(", ")),
                     Help.manual("free disk space on one of these masters. Earlier snapshots are in " + Notes.SNAPSHOTS)
                             .and(". To save one before you delete its directory, use ", Remedy.COPY_SNAPSHOT));
         }
@@ -197,8 +200,14 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
         return new Review(Topic.UPGRADE, ErrorCode.BACKUP_PROBLEM, plan -> {
             boolean applies = !plan.steps().isEmpty()
                     && plan.recipe().placements().stream().anyMatch(it -> equals(it.step()));
-            var takers = plan.steps().stream().filter(occasion.step()::is).map(PlannedStep::host).toList();
-            return applies ? Known.orEmpty(() -> warning(takers, plan.fleet())).stream().toList() : List.of();
+            var takers = plan.steps().stream()
+                    .filter(occasion.step()::is)
+                    .map(PlannedStep::host)
+                    .toList();
+            return applies
+                    ? Known.orEmpty(() -> warning(takers, plan.fleet())).stream()
+                            .toList()
+                    : List.of();
         });
     }
 
@@ -206,10 +215,14 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
         var names = occasion.due(fleet).stream()
                 .flatMap(which -> BackupContents.masters(fleet).stream()
                         .flatMap(master -> SnapshotName.on(fleet.seen(master)).stream()
-                                .filter(name -> isFresh(name, fleet) && name.operation().equals(occasion.kind() + "-" + which))
+                                .filter(name ->
+                                        isFresh(name, fleet) && name.operation().equals(occasion.kind() + "-" + which))
                                 .map(name -> master + ":" + name)))
                 .toList();
-        if (takers.size() == 1 && names.isEmpty() && occasion.copies() > 1 && BackupContents.masters(fleet).size() > 1) {
+        if (takers.size() == 1
+                && names.isEmpty()
+                && occasion.copies() > 1
+                && BackupContents.masters(fleet).size() > 1) {
             return Optional.of(Problem.warning(
                     "snapshot",
                     "only " + takers.get(0) + " keeps a snapshot before the " + occasion.kind()
@@ -218,7 +231,8 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
         }
         return Optional.of(Problem.warning(
                         "snapshot",
-                        "the " + occasion.kind() + " reuses the snapshot of an earlier attempt: " + String.join(", ", names),
+                        "the " + occasion.kind() + " reuses the snapshot of an earlier attempt: "
+                                + String.join(", ", names),
                         "to be able to roll back to what was written since, make a backup first"))
                 .filter(any -> takers.isEmpty() && !names.isEmpty());
     }
@@ -229,12 +243,12 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
 
     /** Whether a master has a fresh snapshot for the operation, or gets one in this plan, or has just tried in vain. */
     private boolean has(String operation, Seen master, Fleet fleet) {
-        return Settled.unlessPending(
-                        () -> SnapshotName.on(master).stream().filter(name -> isFresh(name, fleet)).anyMatch(name -> name.operation()
-                                        .equals(operation))
-                                || SnapshotName.failedOn(master).stream()
-                                        .filter(name -> isFresh(name, fleet))
-                                        .anyMatch(name -> isAttempt(name, operation)))
+        return Settled.unlessPending(() -> SnapshotName.on(master).stream()
+                                .filter(name -> isFresh(name, fleet))
+                                .anyMatch(name -> name.operation().equals(operation))
+                        || SnapshotName.failedOn(master).stream()
+                                .filter(name -> isFresh(name, fleet))
+                                .anyMatch(name -> isAttempt(name, operation)))
                 .orElse(true);
     }
 

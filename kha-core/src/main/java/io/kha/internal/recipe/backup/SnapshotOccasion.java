@@ -144,8 +144,9 @@ public interface SnapshotOccasion {
                     fleet,
                     "etcd",
                     "kha keeps a snapshot before an upgrade, but no etcd member is healthy",
-                    version.and(Remedy.APPLY.as(
-                            "first apply the definition with the version that the cluster has, and upgrade when verify finds etcd healthy")));
+                    version.and(
+                            Remedy.APPLY.as(
+                                    "first apply the definition with the version that the cluster has, and upgrade when verify finds etcd healthy")));
         }
     }
 
@@ -184,7 +185,9 @@ public interface SnapshotOccasion {
                     fleet,
                     "etcd",
                     "kha keeps a snapshot before a rotation, but no etcd member is healthy",
-                    Remedy.APPLY.as("apply the definition first, and ").and(Remedy.RETRY.as("rotate when verify finds etcd healthy")));
+                    Remedy.APPLY
+                            .as("apply the definition first, and ")
+                            .and(Remedy.RETRY.as("rotate when verify finds etcd healthy")));
         }
     }
 

@@ -112,7 +112,10 @@ public final class TimerCheck extends NamedCheck implements NeedsControlPlane {
         var said = seen.get(SAID).out().strip();
         var what = state + ", and the timer's last run has failed" + (said.isEmpty() ? "" : ": " + said);
         var remedy = Help.manual("fix the cause, which ")
-                .and(Help.command(host, "journalctl -u " + SERVICE), " shows in full. Then wait for the timer, or ", again);
+                .and(
+                        Help.command(host, "journalctl -u " + SERVICE),
+                        " shows in full. Then wait for the timer, or ",
+                        again);
         return Optional.of(recent ? warning(fleet, host, what, remedy) : error(fleet, host, what, remedy));
     }
 }

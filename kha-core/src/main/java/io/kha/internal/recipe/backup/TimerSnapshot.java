@@ -93,7 +93,11 @@ public record TimerSnapshot(SnapshotName name, Host member) {
         if (kept.isEmpty() && !seen.text(file("rotations").path()).equals(seen.text(TimerFiles.ROTATIONS.path()))) {
             throw Help.manual("choose a later snapshot, or the one that kha saved with the keys before that rotation. ")
                     .and(Remedy.SNAPSHOTS, " lists the snapshots")
-                    .exception(ErrorCode.BACKUP_PROBLEM, fleet.cluster().wording(), unusable("it contains no copy of the cluster's cryptographic keys, and the keys that it needs have since been rotated"));
+                    .exception(
+                            ErrorCode.BACKUP_PROBLEM,
+                            fleet.cluster().wording(),
+                            unusable(
+                                    "it contains no copy of the cluster's cryptographic keys, and the keys that it needs have since been rotated"));
         }
         var keys = !kept.isEmpty() ? kept : BackupContents.of(master, fleet).keys();
         var status = EtcdStatus.of(new CommandAnswer(0, seen.text(file("status").path()), ""));

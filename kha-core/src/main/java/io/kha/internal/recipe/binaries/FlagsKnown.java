@@ -115,9 +115,12 @@ public record FlagsKnown(UnitProgram program) implements StepWithId {
             var question = read(scheduler, List.of("--" + FeatureGates.FLAG + "=" + gates.getValue()));
             var answer = CommandOutput.inTime(seen, question);
             if (!answer.ok()) {
-                return Reported.refused(fleet,
+                return Reported.refused(
+                        fleet,
                         gates.getKey(),
-                        "version " + fleet.cluster().kubernetes() + " does not accept its feature gates", complaint((answer.err() + answer.out()).strip()), Help.of("correct the feature gates in the definition"));
+                        "version " + fleet.cluster().kubernetes() + " does not accept its feature gates",
+                        complaint((answer.err() + answer.out()).strip()),
+                        Help.of("correct the feature gates in the definition"));
             }
         }
         return Decision.satisfied();

@@ -156,19 +156,26 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
 
     List<Op> startAsItIs(Seen seen) {
         return seen.unit(program.unit()).exists() && isOff(seen)
-                ? List.of(new Op.Unit(program.unit(), Op.Unit.Action.START), presentHealth(seen).await())
+                ? List.of(
+                        new Op.Unit(program.unit(), Op.Unit.Action.START),
+                        presentHealth(seen).await())
                 : List.of();
     }
 
     private Map<String, String> presentFiles(Seen seen) {
         var binary = ProgramsPlaced.path(program, cluster, inventory);
-        var files = new TreeMap<>(service(binary, NodeFlags.Found.NOTHING, List.of()).files());
+        var files = new TreeMap<>(
+                service(binary, NodeFlags.Found.NOTHING, List.of()).files());
         files.replaceAll((path, wanted) -> seen.text(path));
         return files;
     }
 
     private UnitHealth presentHealth(Seen seen) {
-        return new UnitHealth(program, host, cluster, Optional.of(String.join("\n", presentFiles(seen).values())));
+        return new UnitHealth(
+                program,
+                host,
+                cluster,
+                Optional.of(String.join("\n", presentFiles(seen).values())));
     }
 
     /** The texts that kha wrote last, as their digest on the host proves; none if the definition has changed them since. */

@@ -124,7 +124,8 @@ public final class ProgramsPlaced extends NamedStep {
                     fleet,
                     seen.host().name(),
                     "the host lacks " + String.join(", ", missing),
-                    Help.of("install these binaries, list their packages under `binaries` in the definition").orAfter(", ", "or let kha send them: ", Remedy.PROGRAMS_FOLDER));
+                    Help.of("install these binaries, list their packages under `binaries` in the definition")
+                            .orAfter(", ", "or let kha send them: ", Remedy.PROGRAMS_FOLDER));
         }
         var ops = new ArrayList<Op>();
         var files = Machine.files(seen, fleet.inventory());

@@ -143,7 +143,17 @@ public final class SettingsKept extends NamedStep {
                 : Reported.refused(
                         fleet,
                         seen.host().name(),
-                        "the definition changes immutable settings of the node", String.join(", ", changed),
-                        Help.of("keep these settings").or("or reset first, with ", Remedy.RESET_HOSTS.on(seen.host()), " to change a host's role").orAfter(", ", "or with ", Remedy.RESET_CLUSTER, " to change any other immutable setting"));
+                        "the definition changes immutable settings of the node",
+                        String.join(", ", changed),
+                        Help.of("keep these settings")
+                                .or(
+                                        "or reset first, with ",
+                                        Remedy.RESET_HOSTS.on(seen.host()),
+                                        " to change a host's role")
+                                .orAfter(
+                                        ", ",
+                                        "or with ",
+                                        Remedy.RESET_CLUSTER,
+                                        " to change any other immutable setting"));
     }
 }

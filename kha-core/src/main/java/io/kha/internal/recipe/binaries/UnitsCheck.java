@@ -47,12 +47,21 @@ public final class UnitsCheck extends NamedCheck implements NeedsControlPlane {
                                             fleet,
                                             host.name(),
                                             program + " is " + state,
-                                            Help.of("read `journalctl -u ", program, "` on the host").or("or ", Remedy.APPLY.as("apply a plan"), ", which starts a stopped unit")),
+                                            Help.of("read `journalctl -u ", program, "` on the host")
+                                                    .or(
+                                                            "or ",
+                                                            Remedy.APPLY.as("apply a plan"),
+                                                            ", which starts a stopped unit")),
                                     follows ? Sign.NEEDS_QUORUM : Sign.NONE)
                             .root(program == UnitProgram.KUBELET ? Rank.KUBELET : Rank.COMPONENT));
                 } else if (!unit.enabled().equals("enabled")) {
                     findings.add(new Symptom(
-                            warning(fleet, host.name(), program + " would not start at boot", Remedy.APPLY.as("apply a plan")), Sign.NONE));
+                            warning(
+                                    fleet,
+                                    host.name(),
+                                    program + " would not start at boot",
+                                    Remedy.APPLY.as("apply a plan")),
+                            Sign.NONE));
                 }
             }
         }

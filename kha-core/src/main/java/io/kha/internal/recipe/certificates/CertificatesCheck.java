@@ -129,9 +129,8 @@ public final class CertificatesCheck extends NamedCheck {
         var stale = StaleProcesses.of(fleet.seen(host));
         var severity = stale.rejected().isEmpty() ? Severity.WARNING : Severity.ERROR;
         var help = Help.of("to restart the control plane, ", Remedy.RENEW.run());
-        return stale.what()
-                .map(what -> new Symptom(Reported.finding(fleet, severity, ID, host.name(), what, help))
-                        .root(Rank.CERTIFICATE));
+        return stale.what().map(what -> new Symptom(Reported.finding(fleet, severity, ID, host.name(), what, help))
+                .root(Rank.CERTIFICATE));
     }
 
     private Optional<Symptom> find(Host host, String path, String pem, Fleet fleet) {
@@ -160,18 +159,20 @@ public final class CertificatesCheck extends NamedCheck {
                         "the certificate in " + path + (ended ? " expired at " : " expires at ") + life.end(),
                         renewed
                                 ? renewal(fleet.cluster())
-                                        .and(". kha renews expired certificates over SSH, and needs no running API for that")
+                                        .and(
+                                                ". kha renews expired certificates over SSH, and needs no running API for that")
                                 : remedy(host, path, fleet.cluster())
-                                        .and(isEtcds(path) && !fleet.cluster().etcdMembers().stream().allMatch(fleet::answers)
-                                                ? ". While an etcd member does not answer, an apply postpones the renewal as long as it can"
-                                                : "")),
+                                        .and(
+                                                isEtcds(path)
+                                                                && !fleet.cluster().etcdMembers().stream()
+                                                                        .allMatch(fleet::answers)
+                                                        ? ". While an etcd member does not answer, an apply postpones the renewal as long as it can"
+                                                        : "")),
                 renewed ? Sign.EXPIRED : Sign.NONE));
     }
 
     static Help renewal(Cluster cluster) {
-        return cluster.binaries().isPresent() || Release.of(cluster).isMaintained()
-                ? Remedy.RENEW.run()
-                : APPLY;
+        return cluster.binaries().isPresent() || Release.of(cluster).isMaintained() ? Remedy.RENEW.run() : APPLY;
     }
 
     private static Duration soon(Lifetime life) {
@@ -202,7 +203,8 @@ public final class CertificatesCheck extends NamedCheck {
 
     private static Help remedy(Host host, String path, Cluster cluster) {
         if (isExisting(path, cluster)) {
-            return Help.of("get new credentials from etcd's owner, give them to ", Remedy.EXISTING_ETCD, ", and ", APPLY);
+            return Help.of(
+                    "get new credentials from etcd's owner, give them to ", Remedy.EXISTING_ETCD, ", and ", APPLY);
         }
         if (AUTHORITIES.contains(path)) {
             return Help.of(
@@ -217,7 +219,9 @@ public final class CertificatesCheck extends NamedCheck {
                 || isEtcds(path)
                 || path.equals(KubeletServing.FILE)
                 || (MASTER.contains(path) && Release.of(cluster).isMaintained())) {
-            return renewal(cluster) .and(". kha renews the certificate when less than " + cluster.pki().renewBefore().toDays() + " days are left");
+            return renewal(cluster)
+                    .and(". kha renews the certificate when less than "
+                            + cluster.pki().renewBefore().toDays() + " days are left");
         }
         var file = path.substring(path.lastIndexOf('/') + 1);
         var renew = Release.of(cluster).renewCertificate();
@@ -230,18 +234,26 @@ public final class CertificatesCheck extends NamedCheck {
                             Help.manual(", which makes a new one" + restart(file)),
                             ". Then ",
                             APPLY)
-                    : Help.manual("remove this file on the host and ").and(APPLY, ": the host joins with a new certificate");
+                    : Help.manual("remove this file on the host and ")
+                            .and(APPLY, ": the host joins with a new certificate");
         }
         if (path.equals(KUBELET) || path.equals(KUBELET_CONF)) {
             return Help.of("read in `journalctl -u kubelet` on the host why the kubelet does not renew it")
-                    .orAfter(". ", "If the certificate has expired, ", Release.of(cluster).isMaintained()
-                            ? APPLY.and(". kha gives the kubelet a new one")
-                            : "make a new " + KUBELET_CONF
-                                    + " on a master with `kubeadm alpha kubeconfig user --org system:nodes --client-name system:node:"
-                                    + host.name() + "`, copy it to the host and restart the kubelet");
+                    .orAfter(
+                            ". ",
+                            "If the certificate has expired, ",
+                            Release.of(cluster).isMaintained()
+                                    ? APPLY.and(". kha gives the kubelet a new one")
+                                    : "make a new " + KUBELET_CONF
+                                            + " on a master with `kubeadm alpha kubeconfig user --org system:nodes --client-name system:node:"
+                                            + host.name() + "`, copy it to the host and restart the kubelet");
         }
         var command = Help.command(host, renew + " " + file.replaceAll("\\.crt$", ""));
-        return Help.of("run ", command, " on the host", Help.manual(restart(file)).when(!restart(file).isEmpty()));
+        return Help.of(
+                "run ",
+                command,
+                " on the host",
+                Help.manual(restart(file)).when(!restart(file).isEmpty()));
     }
 
     /** The restart that makes a component read its new certificate. */

@@ -48,16 +48,22 @@ public final class ExpiredCertificates {
                 .map(symptom -> mayCause(symptom)
                         ? symptom.helped(
                                 Help.of(
-                                        "the cause may be the expired certificates that " + CertificatesCheck.ID + " reports: ",
+                                        "the cause may be the expired certificates that " + CertificatesCheck.ID
+                                                + " reports: ",
                                         CertificatesCheck.renewal(cluster),
                                         " first, then verify again"),
                                 cluster.wording())
                         : symptom);
         var what = expired.size() == 1 ? expired.get(0).what() : expired.size() + " certificates have expired";
-        var first = symptoms.stream().filter(it -> it.is(Sign.EXPIRED)).findFirst().orElseThrow();
+        var first =
+                symptoms.stream().filter(it -> it.is(Sign.EXPIRED)).findFirst().orElseThrow();
         var root = new Symptom(merged(), Sign.EXPIRED)
                 .helped(Help.of(first.diagnostic()), cluster.wording())
-                .root(Rank.CERTIFICATE, hosts, what, CertificatesCheck.renewal(cluster).text(cluster.wording()));
+                .root(
+                        Rank.CERTIFICATE,
+                        hosts,
+                        what,
+                        CertificatesCheck.renewal(cluster).text(cluster.wording()));
         return Stream.concat(Stream.of(root), others).toList();
     }
 

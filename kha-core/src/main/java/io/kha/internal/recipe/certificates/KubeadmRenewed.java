@@ -114,11 +114,12 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
             return Decision.satisfied();
         }
         var end = dueEnd(seen, fleet);
-        var reason = UNFINISHED.or(
-                seen, end.map(time -> "a certificate expires on " + LocalDate.ofInstant(time, ZoneOffset.UTC)))
+        var reason = UNFINISHED
+                .or(seen, end.map(time -> "a certificate expires on " + LocalDate.ofInstant(time, ZoneOffset.UTC)))
                 .or(() -> unrepaired.equals(Unrepaired.NONE) // only a renewal restarts for a file's time
                         ? Optional.empty()
-                        : StaleProcesses.of(PlannedFleet.advisory(fleet).seen(seen.host())).what());
+                        : StaleProcesses.of(PlannedFleet.advisory(fleet).seen(seen.host()))
+                                .what());
         return reason.map(it -> renewal(it, seen, fleet)).orElseGet(Decision::satisfied);
     }
 
@@ -130,9 +131,10 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
                 .renew(seen.host(), running(seen, fleet), atOnce)
                 .detached(Duration.ofMinutes(25), ApiLists.disturbedAnd(CHANGED));
         // Certificates that an earlier step of the plan renews have not expired by then.
-        Predicate<Host> expired = master -> Settled.unlessPending(
-                        () -> Expiry.passed(certificates(cluster), fleet.seen(master), fleet).isPresent())
-                .orElse(false);
+        Predicate<Host> expired =
+                master -> Settled.unlessPending(() -> Expiry.passed(certificates(cluster), fleet.seen(master), fleet)
+                                .isPresent())
+                        .orElse(false);
         var ops = new ArrayList<>(Components.inTurn(UNFINISHED, List.of(renew), seen, fleet, expired));
         cluster.masters().stream()
                 .filter(master -> unrepaired.stops(master, fleet))
@@ -169,7 +171,8 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
             return MaintenanceStep.super.bound(seen, fleet, unknown);
         }
         var now = PlannedFleet.advisory(fleet).seen(seen.host());
-        return Roles.isMaster(now) && dueEnd(now, fleet).filter(fleet.now()::isBefore).isPresent()
+        return Roles.isMaster(now)
+                        && dueEnd(now, fleet).filter(fleet.now()::isBefore).isPresent()
                 ? renewal("earlier steps may leave a certificate that expires soon", seen, fleet)
                 : Decision.satisfied();
     }

@@ -110,8 +110,13 @@ public final class KubectlUsers extends NamedStep {
             return Decision.satisfied(); // its join waits for the stage
         }
         return admin == null
-                ? Reported.refused(fleet, seen.host().name(), "the host has no " + Kubeconfig.ADMIN + " to copy to users",
-                        Help.of("make a new one on the host: ", Help.command(seen.host(), "kubeadm init phase kubeconfig admin")))
+                ? Reported.refused(
+                        fleet,
+                        seen.host().name(),
+                        "the host has no " + Kubeconfig.ADMIN + " to copy to users",
+                        Help.of(
+                                "make a new one on the host: ",
+                                Help.command(seen.host(), "kubeadm init phase kubeconfig admin")))
                 : decide(seen, fleet, fields(admin.revealText()), Content.of(admin));
     }
 

@@ -46,7 +46,9 @@ public final class PersonalKubeconfig {
     public static Secret of(LeafRequest request, Fleet fleet, Source source) {
         var cluster = fleet.cluster();
         if (OutsideAuthority.outside(cluster)) {
-            throw ErrorCode.UNSUPPORTED.exception("an external CA signs the certificates of " + cluster.name(), "ask that CA for the user's certificate");
+            throw ErrorCode.UNSUPPORTED.exception(
+                    "an external CA signs the certificates of " + cluster.name(),
+                    "ask that CA for the user's certificate");
         }
         for (var master : fleet.answering(cluster.masters())) {
             var key = fleet.seen(master).get(KEY).secret();

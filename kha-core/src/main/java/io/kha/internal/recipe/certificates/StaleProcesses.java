@@ -28,7 +28,8 @@ public record StaleProcesses(List<String> all, List<String> rejected) {
         var all = Stream.of("kube-controller-manager", "kube-scheduler")
                 .filter(it -> lines.contains("stale " + it) || lines.contains("rejected " + it))
                 .toList();
-        return new StaleProcesses(all, all.stream().filter(it -> lines.contains("rejected " + it)).toList());
+        return new StaleProcesses(
+                all, all.stream().filter(it -> lines.contains("rejected " + it)).toList());
     }
 
     Optional<String> what() {
@@ -37,7 +38,9 @@ public record StaleProcesses(List<String> all, List<String> rejected) {
                 ? Optional.empty()
                 : Optional.of(
                         rejected.isEmpty()
-                                ? "a new kubeconfig is not in use: " + names + " did not restart, and will fail when the old certificate expires"
-                                : "the API rejects the old certificate of " + names + ", which did not restart after a renewal");
+                                ? "a new kubeconfig is not in use: " + names
+                                        + " did not restart, and will fail when the old certificate expires"
+                                : "the API rejects the old certificate of " + names
+                                        + ", which did not restart after a renewal");
     }
 }

@@ -109,9 +109,17 @@ public record UnitsRestarted(StepId stepId, String title, List<UnitProgram> prog
             Predicate<Host> well =
                     master -> new UnitHealth(UnitProgram.APISERVER, master, fleet.cluster()).isWell(fleet.seen(master));
             if (masters.size() > 1 && masters.stream().filter(well).toList().equals(List.of(seen.host()))) {
-                return Reported.refused(fleet, seen.host().name(), "the only apiserver that is ready would restart",
-                        Help.of("run ", Help.command(masters.stream().filter(well.negate()).toList(), "systemctl stop kube-apiserver"),
-Remedy.APPLY.as(" on the other masters. An apply starts stopped units first, with the definition's settings")));
+                return Reported.refused(
+                        fleet,
+                        seen.host().name(),
+                        "the only apiserver that is ready would restart",
+                        Help.of(
+                                "run ",
+                                Help.command(
+                                        masters.stream().filter(well.negate()).toList(),
+                                        "systemctl stop kube-apiserver"),
+                                Remedy.APPLY.as(
+                                        " on the other masters. An apply starts stopped units first, with the definition's settings")));
             }
             ops.addAll(Components.awaitOthers(seen, fleet, well.negate()));
         }

@@ -44,7 +44,11 @@ public final class DriftReview {
     public static List<Problem> shadowed(Reviewer.Draft plan) {
         return each(plan, (seen, ops) -> Patches.TARGETS.stream()
                 .flatMap(pod -> LostFiles.shadows(pod, seen).stream().filter(any -> changes(pod, ops)))
-                .map(it -> Reported.error(plan.fleet(), seen.host().name(), it.sentence(), it.remedy().and(", and ", Remedy.RETRY))));
+                .map(it -> Reported.error(
+                        plan.fleet(),
+                        seen.host().name(),
+                        it.sentence(),
+                        it.remedy().and(", and ", Remedy.RETRY))));
     }
 
     private static boolean changes(String pod, List<Op> ops) {

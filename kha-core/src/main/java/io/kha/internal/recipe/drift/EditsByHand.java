@@ -92,7 +92,7 @@ final class EditsByHand implements Comparison {
                                 edit.path(),
                                 Drift.Kind.EDITED,
                                 "is edited: " + edit.name() + " " + edit.verb(),
-                                edit.howToKeep(fleet) .or("otherwise undo the edit in the file")))
+                                edit.howToKeep(fleet).or("otherwise undo the edit in the file")))
                         .toList();
         var invalid = new Drift(
                 NodeFile.CONFIG,

@@ -58,7 +58,8 @@ public final class FilesFirst {
     private FilesFirst() {}
 
     private static Optional<DiskFault> badDisk(Host host, Fleet fleet) {
-        return DiskFault.of(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()).stream().findFirst();
+        return DiskFault.of(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()).stream()
+                .findFirst();
     }
 
     private static List<String> lostCredentials(Seen seen, Cluster cluster) {
@@ -81,14 +82,17 @@ public final class FilesFirst {
         var stopped = fleet.answering(Where.nodes(fleet.cluster())).stream()
                 .filter(host -> FOR_RENEWAL.stops(host, fleet))
                 .toList();
-        var lacking = stopped.stream().filter(host -> badDisk(host, fleet).isEmpty()).toList();
+        var lacking =
+                stopped.stream().filter(host -> badDisk(host, fleet).isEmpty()).toList();
         boolean serves = 2 * lacking.stream().filter(masters::contains).count() < masters.size();
         return stopped.stream()
                 .filter(host -> lacking.contains(host) || isRenewalDue(host, plan))
                 .map(host -> {
                     var disk = badDisk(host, fleet).orElse(null);
                     if (disk != null) {
-                        return plan.skipped("the certificates of " + host + " are not renewed, because " + disk.what(), disk.help().on(host));
+                        return plan.skipped(
+                                "the certificates of " + host + " are not renewed, because " + disk.what(),
+                                disk.help().on(host));
                     }
                     var what = host.name() + " lacks " + Lists.few(FOR_RENEWAL.files(host, fleet))
                             + ", so the renewal of its certificates cannot be completed";
@@ -113,10 +117,11 @@ public final class FilesFirst {
     private static boolean isRenewalDue(Host host, Reviewer.Draft plan) {
         var fleet = plan.fleet();
         return plan.steps().stream()
-                        .anyMatch(step ->
-                                StepId.RENEW_CERTIFICATES.is(step) && step.host().equals(host.name()))
+                        .anyMatch(step -> StepId.RENEW_CERTIFICATES.is(step)
+                                && step.host().equals(host.name()))
                 || plan.recipe().placements().stream()
-                        .flatMap(it -> Stream.ofNullable(it.step() instanceof Unrepaired.Skipping own ? own.unskipped() : null))
+                        .flatMap(it -> Stream.ofNullable(
+                                it.step() instanceof Unrepaired.Skipping own ? own.unskipped() : null))
                         .anyMatch(step -> !Known.orElse(
                                 () -> step.decide(fleet.seen(host), fleet) instanceof Decision.Satisfied, false));
     }
@@ -149,7 +154,14 @@ public final class FilesFirst {
                         master,
                         host,
                         "the node lacks " + Lists.few(lost),
-                        Help.of(VersionSkew.running(fleet).map(Remedy.SET_VERSION::of).orElse(Help.NONE), Remedy.APPLY).as("first apply the definition with the version that is running, which recreates lost files"), fleet));
+                        Help.of(
+                                        VersionSkew.running(fleet)
+                                                .map(Remedy.SET_VERSION::of)
+                                                .orElse(Help.NONE),
+                                        Remedy.APPLY)
+                                .as(
+                                        "first apply the definition with the version that is running, which recreates lost files"),
+                        fleet));
             }
             var kubeconfig = lost.contains(Roles.KUBELET.path());
             plan.steps().stream()
@@ -171,7 +183,8 @@ public final class FilesFirst {
     private static List<String> forRotation(Host host, Fleet fleet) {
         var seen = PlannedFleet.advisory(fleet).seen(host);
         var lost = FOR_RENEWAL.files(host, fleet);
-        return Known.asked(() -> ConfigsRewritten.lacksContainerd(seen, fleet.cluster())).orElse(false)
+        return Known.asked(() -> ConfigsRewritten.lacksContainerd(seen, fleet.cluster()))
+                        .orElse(false)
                 ? Lists.with(lost, ContainerdConfig.PATH)
                 : lost;
     }

@@ -66,11 +66,12 @@ final class KubeletOverrides implements Comparison {
         return overridden.entrySet().stream()
                 .map(
                         it -> new Drift(
-                    NodeFile.CONFIG,
-                    Drift.Kind.NOT_IN_FORCE,
-                    "cannot put the definition's " + it.getKey() + " into effect, because " + it.getValue()
+                                NodeFile.CONFIG,
+                                Drift.Kind.NOT_IN_FORCE,
+                                "cannot put the definition's " + it.getKey() + " into effect, because " + it.getValue()
                                         + " overrides it",
-                    Help.of("remove that setting on the host, and restart the kubelet (`systemctl cat kubelet` shows the files with its flags)")))
+                                Help.of(
+                                        "remove that setting on the host, and restart the kubelet (`systemctl cat kubelet` shows the files with its flags)")))
                 .toList();
     }
 

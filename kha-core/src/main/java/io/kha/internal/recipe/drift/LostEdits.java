@@ -33,7 +33,8 @@ public final class LostEdits {
                         step.host(),
                         edit.path() + " (" + edit.name() + ")",
                         step.id(),
-                        "this " + edit.verb() + ", and the plan overwrites the file; " + edit.howToKeep(fleet).text(fleet.cluster().wording())))
+                        "this " + edit.verb() + ", and the plan overwrites the file; "
+                                + edit.howToKeep(fleet).text(fleet.cluster().wording())))
                 .toList();
     }
 
@@ -94,9 +95,11 @@ public final class LostEdits {
             plan.steps().stream()
                     .filter(step -> step.host().equals(master.name()))
                     .flatMap(step -> essential(step, seen, fleet).stream())
-                    .map(edit -> Reported.error(fleet,
+                    .map(edit -> Reported.error(
+                            fleet,
                             master.name(),
-                            "the plan would make " + (edit.name().equals(FixedSettings.PREFIX) ? "all objects" : "Secrets")
+                            "the plan would make "
+                                    + (edit.name().equals(FixedSettings.PREFIX) ? "all objects" : "Secrets")
                                     + " unreadable: it overwrites " + edit.path() + ", in which "
                                     + edit.name() + " " + edit.verb(),
                             edit.howToKeep(fleet)))

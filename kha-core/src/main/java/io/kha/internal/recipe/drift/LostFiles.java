@@ -85,8 +85,8 @@ final class LostFiles implements Comparison {
                         Drift.Kind.BROKEN,
                         "is missing, and seems to have been moved to " + copy,
                         Known.asked(() -> outdated(copy, file, seen, fleet))
-                                        .flatMap(why -> why)
-                                        .map(why -> Help.of(why))
+                                .flatMap(why -> why)
+                                .map(why -> Help.of(why))
                                 .orElse(Help.of(
                                                 "if that is the manifest that ran last, run ",
                                                 Help.command(seen.host(), move(copy, file.path())),
@@ -128,7 +128,10 @@ final class LostFiles implements Comparison {
                         copy,
                         Drift.Kind.NOT_IN_FORCE,
                         "also defines the static pod " + pod + ", so the kubelet may ignore " + manifest,
-                        Help.of("run ", Help.command(seen.host(), move(copy, "/root/")), " on the host, which may restart the pod")))
+                        Help.of(
+                                "run ",
+                                Help.command(seen.host(), move(copy, "/root/")),
+                                " on the host, which may restart the pod")))
                 .toList();
     }
 
@@ -139,8 +142,9 @@ final class LostFiles implements Comparison {
             for (var file : on(seen, fleet.cluster())) {
                 var kind = file.isOnlyForKubeadm() ? Drift.Kind.EDITED : Drift.Kind.BROKEN;
                 var remedy = file.kind() == NodeFile.Kind.SHARED
-                        ? Remedy.APPLY.as("apply a plan, which copies it from another master")
-                        .or("if none has it, take it from a backup")
+                        ? Remedy.APPLY
+                                .as("apply a plan, which copies it from another master")
+                                .or("if none has it, take it from a backup")
                         : APPLY;
                 all.add(moved(file, seen, fleet).orElse(new Drift(file.path(), kind, "is missing or damaged", remedy)));
             }

@@ -179,7 +179,9 @@ record OwnFiles(Recipe recipe) implements Comparison {
     /** Whether most hosts with a file differ in the same line, as when another version of kha wrote it. */
     private boolean isUsual(String path, String difference, Fleet fleet) {
         var counts = FleetCache.get(
-                fleet, List.of(OwnFiles.class, path), () -> fleet.answering(DriftCheck.checked(fleet.cluster())).stream()
+                fleet,
+                List.of(OwnFiles.class, path),
+                () -> fleet.answering(DriftCheck.checked(fleet.cluster())).stream()
                         .map(fleet::seen)
                         .filter(seen -> Known.orElse(() -> !seen.text(path).isEmpty(), false))
                         .map(seen -> differences(seen, fleet).getOrDefault(path, ""))

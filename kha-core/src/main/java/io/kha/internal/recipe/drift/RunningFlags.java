@@ -59,7 +59,10 @@ final class RunningFlags implements Comparison {
                         "is not a valid pod manifest",
                         seen.text(path).contains(EncryptionConfig.FLAG)
                                 ? Help.of("correct it")
-: Help.of("correct it", LostFiles.orAnew(seen.host(), path), " without any edits by hand")))
+                                : Help.of(
+                                        "correct it",
+                                        LostFiles.orAnew(seen.host(), path),
+                                        " without any edits by hand")))
                 : Optional.empty();
     }
 
@@ -81,7 +84,7 @@ final class RunningFlags implements Comparison {
                         Drift.Kind.NOT_IN_FORCE,
                         "is not in effect: the running " + pod + " differs in " + Lists.few(flags),
                         Help.manual("move any copy of it out of that directory, and run ")
-.and(Help.command(seen.host(), "systemctl restart kubelet"), " on the host")));
+                                .and(Help.command(seen.host(), "systemctl restart kubelet"), " on the host")));
     }
 
     /** Only names, because values may be secret. The kubelet expands variables. */

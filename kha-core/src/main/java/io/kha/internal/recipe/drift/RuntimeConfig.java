@@ -56,11 +56,12 @@ final class RuntimeConfig implements Comparison {
                 .filter(at -> !own.contains(lines.get(at)) && !lines.get(at).matches("\\s*(#.*|sandbox.*)?"))
                 .limit(1)
                 .mapToObj(at -> new Drift(
-                    ContainerdConfig.PATH,
-                    Drift.Kind.EDITED,
-                    "was edited in line " + (at + 1) + ". kha keeps the edit, but does not copy it to new nodes",
-                    Help.of("remove the file's first line to manage the file yourself")
-                        .or("or move the edit into a file of " + ContainerdConfig.DROP_INS + " in system.files")))
+                        ContainerdConfig.PATH,
+                        Drift.Kind.EDITED,
+                        "was edited in line " + (at + 1) + ". kha keeps the edit, but does not copy it to new nodes",
+                        Help.of("remove the file's first line to manage the file yourself")
+                                .or("or move the edit into a file of " + ContainerdConfig.DROP_INS
+                                        + " in system.files")))
                 .toList();
     }
 

@@ -161,7 +161,13 @@ public final class KeepalivedRuns extends NamedStep implements NamedStep.Restori
                         seen.host().name(),
                         "keepalived on " + master + " still lists " + String.join(", ", retired)
                                 + ", which is no longer a master; the VIP could end up on two hosts",
-                        Help.of("name ", String.join(", ", retired), " in ", Remedy.LEAVING.on(retired), ", and ", Remedy.RETRY)));
+                        Help.of(
+                                "name ",
+                                String.join(", ", retired),
+                                " in ",
+                                Remedy.LEAVING.on(retired),
+                                ", and ",
+                                Remedy.RETRY)));
             }
         }
         return Optional.empty();
@@ -204,7 +210,8 @@ public final class KeepalivedRuns extends NamedStep implements NamedStep.Restori
                     fleet,
                     seen.host().name(),
                     "the host does not report which network interface has its address, and the VIP needs that interface",
-                    Help.of("install iproute2 on the host").orAfter(", ", "or set the interface: ", Remedy.VIP_INTERFACE));
+                    Help.of("install iproute2 on the host")
+                            .orAfter(", ", "or set the interface: ", Remedy.VIP_INTERFACE));
         }
         var retiredPeers = retiredPeers(seen, fleet);
         if (retiredPeers.isPresent()) {

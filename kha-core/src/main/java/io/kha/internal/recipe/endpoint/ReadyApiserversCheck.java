@@ -32,7 +32,13 @@ public final class ReadyApiserversCheck extends NamedCheck implements NeedsContr
                         host.name(),
                         ReadyApiserversListed.UNIT.name() + " does not run, so requests through this"
                                 + " load balancer become slow or fail when a master is down",
-                        Remedy.APPLY.as("apply a plan").orAfter(", ", "or run ", Help.command(host, "systemctl start " + ReadyApiserversListed.UNIT.name()), " on the host")))
+                        Remedy.APPLY
+                                .as("apply a plan")
+                                .orAfter(
+                                        ", ",
+                                        "or run ",
+                                        Help.command(host, "systemctl start " + ReadyApiserversListed.UNIT.name()),
+                                        " on the host")))
                 .toList();
     }
 

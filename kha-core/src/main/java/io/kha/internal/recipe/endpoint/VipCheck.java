@@ -71,7 +71,9 @@ public final class VipCheck extends NamedCheck implements NeedsControlPlane {
                         fleet,
                         host.name(),
                         "keepalived does not run",
-                        Remedy.APPLY.as("apply a plan").orAfter(", ", "or read the log on the host: `journalctl -u kha-keepalived`")));
+                        Remedy.APPLY
+                                .as("apply a plan")
+                                .orAfter(", ", "or read the log on the host: `journalctl -u kha-keepalived`")));
             }
             if (!NginxRuns.runs(seen, Balancer.of(fleet.cluster()).orElseThrow())) {
                 findings.add(error(

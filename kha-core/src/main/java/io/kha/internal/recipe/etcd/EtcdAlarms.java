@@ -57,7 +57,8 @@ public final class EtcdAlarms {
                     check,
                     members.containsKey(id) ? members.get(id).host().name() : "",
                     "the data of etcd member " + names(List.of(id)) + " differ from the other members (alarm CORRUPT)",
-                    Help.manual("take a snapshot of a member without this alarm").and(". Then replace this member: ", replaced(id))));
+                    Help.manual("take a snapshot of a member without this alarm")
+                            .and(". Then replace this member: ", replaced(id))));
         }
         return findings;
     }

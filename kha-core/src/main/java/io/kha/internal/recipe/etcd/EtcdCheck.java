@@ -84,7 +84,8 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
         var members = joined(fleet);
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
             if (!members.contains(host)) {
-                findings.add(error(fleet, host.name(), "the host has not joined etcd yet", Remedy.APPLY.as("apply a plan")));
+                findings.add(
+                        error(fleet, host.name(), "the host has not joined etcd yet", Remedy.APPLY.as("apply a plan")));
                 differences.add(findings.get(findings.size() - 1));
                 continue;
             }
@@ -134,7 +135,10 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                 } else if (strangers.containsValue(stranger.getKey())) {
                     var what =
                             "etcd's member " + stranger.getKey() + " is not healthy, and still counts for the quorum";
-                    var remove = Help.of("or name it in ", Remedy.LEAVING.on(stranger.getKey()), Remedy.APPLY.as(" and apply a plan"));
+                    var remove = Help.of(
+                            "or name it in ",
+                            Remedy.LEAVING.on(stranger.getKey()),
+                            Remedy.APPLY.as(" and apply a plan"));
                     findings.add(error(fleet, "", what, Help.of("start it").or(remove)));
                 }
             }
@@ -157,7 +161,8 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                     fault(host, fleet)
                             .filter(it -> it.rank() == Rank.DISK)
                             .map(it -> it.byHand(host))
-                            .orElse(Remedy.APPLY.as("apply a plan to start the member, or read its log on the host")))));
+                            .orElse(Remedy.APPLY.as(
+                                    "apply a plan to start the member, or read its log on the host")))));
         }
         if (leaders.size() > 1) {
             findings.add(error(
@@ -193,7 +198,10 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
         var symptom = new Symptom(finding).root(Rank.COMPONENT);
         return down
                 ? fault(finding.host(), fleet)
-                        .map(it -> symptom.root(Rank.COMPONENT, it.what(), it.next(finding.host()).text(fleet.cluster().wording())))
+                        .map(it -> symptom.root(
+                                Rank.COMPONENT,
+                                it.what(),
+                                it.next(finding.host()).text(fleet.cluster().wording())))
                         .orElse(symptom)
                 : symptom;
     }
@@ -206,7 +214,8 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                 .filter(EtcdMembership::known)
                 .findFirst();
         return all.stream()
-                .filter(host -> (fleet.answers(host) && fleet.seen(host).file(Notes.ETCD_FORMED).exists())
+                .filter(host -> (fleet.answers(host)
+                                && fleet.seen(host).file(Notes.ETCD_FORMED).exists())
                         || list.map(it -> it.votes(host.name()))
                                 .orElseGet(() -> !fleet.answers(host)
                                         || EtcdData.exists(fleet.seen(host), fleet.cluster())
@@ -224,7 +233,8 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                                 && !EtcdData.exists(fleet.seen(host), cluster))
                 && fleet.answering(cluster.hosts()).stream()
                         .map(fleet::seen)
-                        .filter(seen -> seen.get(Roles.KUBELET).exists() || seen.get(Roles.ADMIN).exists())
+                        .filter(seen -> seen.get(Roles.KUBELET).exists()
+                                || seen.get(Roles.ADMIN).exists())
                         .allMatch(seen -> seen.get(Read.text(Notes.CLUSTER)).exists() && !Roles.isNode(seen));
     }
 

@@ -83,10 +83,18 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
                         : Reported.refused(
                                 fleet,
                                 name,
-                                what + ", and has members that are not in the definition", String.join(", ", list.forgotten(cluster)),
+                                what + ", and has members that are not in the definition",
+                                String.join(", ", list.forgotten(cluster)),
                                 Help.of("if an apply was interrupted, apply its definition again")
-                                        .orAfter(". ", "If one of these members is this host, give it its former name and address again")
-                                        .orAfter(". ", "Otherwise, ", list.wayOut(cluster, EtcdInstructions.addOrLeave(list.forgotten(cluster))))));
+                                        .orAfter(
+                                                ". ",
+                                                "If one of these members is this host, give it its former name and address again")
+                                        .orAfter(
+                                                ". ",
+                                                "Otherwise, ",
+                                                list.wayOut(
+                                                        cluster,
+                                                        EtcdInstructions.addOrLeave(list.forgotten(cluster))))));
     }
 
     /** The restored data would lie under the mount point, and the next boot would bring the old data back. */

@@ -120,12 +120,21 @@ public final class EtcdFlagsKnown extends NamedStep {
                     .toList();
             return gone.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(Reported.refused(fleet,
-                            "etcd",
-                            (stacked ? "kubeadm's etcd 3." : "etcd 3.") + version.getMinor()
-                                    + " does not start with these flags", String.join(", ", gone), Help.of(fleet.cluster().etcd().extraArgs().keySet().containsAll(gone)
-                                    ? "remove them from etcd's extraArgs. After the upgrade, add the new forms that `etcd --help` lists"
-                                    : "a flanneld before 0.18 needs enable-v2: use etcd 3.5, or a later flanneld")));
+                    : Optional.of(
+                            Reported.refused(
+                                    fleet,
+                                    "etcd",
+                                    (stacked ? "kubeadm's etcd 3." : "etcd 3.") + version.getMinor()
+                                            + " does not start with these flags",
+                                    String.join(", ", gone),
+                                    Help.of(
+                                            fleet.cluster()
+                                                            .etcd()
+                                                            .extraArgs()
+                                                            .keySet()
+                                                            .containsAll(gone)
+                                                    ? "remove them from etcd's extraArgs. After the upgrade, add the new forms that `etcd --help` lists"
+                                                    : "a flanneld before 0.18 needs enable-v2: use etcd 3.5, or a later flanneld")));
         });
     }
 

@@ -124,7 +124,8 @@ public final class EtcdFormed extends NamedStep {
                 Help.of("restore these addresses")
                         .or(
                                 "or, if this etcd never had a quorum and so holds no data, run ",
-                                Help.command(fleet.cluster().etcdMembers(), member.stopping() + "; rm -rf " + member.data()),
+                                Help.command(
+                                        fleet.cluster().etcdMembers(), member.stopping() + "; rm -rf " + member.data()),
                                 " on every member, then ",
                                 Remedy.RETRY));
     }

@@ -53,7 +53,8 @@ public final class EtcdPart implements StatusPart, AsksFurther {
             wanted.put(host, List.copyOf(ofUnread(host, fleet).values()));
         }
         if (noneHasData(fleet)) {
-            var marks = Lists.<Read<?>>with(Roles.reads(), Read.file(Notes.ETCD_FORMED), Read.text(Notes.CLUSTER), Roles.ADMIN);
+            var marks = Lists.<Read<?>>with(
+                    Roles.reads(), Read.file(Notes.ETCD_FORMED), Read.text(Notes.CLUSTER), Roles.ADMIN);
             fleet.answering(fleet.cluster().hosts()).forEach(host -> wanted.put(host, marks));
         }
         wanted.values().removeIf(List::isEmpty);
@@ -89,7 +90,8 @@ public final class EtcdPart implements StatusPart, AsksFurther {
         if (!answer.member().isEmpty()) {
             // A stalled member still names the leader that it last knew, which may be itself.
             boolean current = member.healthy(seen)
-                    || EtcdMember.healthyAmong(fleet.cluster().etcdMembers(), fleet).isEmpty();
+                    || EtcdMember.healthyAmong(fleet.cluster().etcdMembers(), fleet)
+                            .isEmpty();
             own.version(answer.version())
                     .size(answer.size())
                     .leader(current && answer.leader().equals(answer.member()));

@@ -75,7 +75,7 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep, Revi
                         SurvivingMembers.readFirst(fleet).isPresent()
                                 ? "no etcd member that kha could read has a quorum"
                                 : "etcd has no quorum, so the API is down: the members " + lost
-                                + " do not answer or have no data. Without a quorum, no member can be removed or added",
+                                        + " do not answer or have no data. Without a quorum, no member can be removed or added",
                         SurvivingMembers.recovery(fleet));
     }
 

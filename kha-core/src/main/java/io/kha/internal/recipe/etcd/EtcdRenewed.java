@@ -57,8 +57,7 @@ public final class EtcdRenewed extends NamedStep {
             var urgent = new ArrayList<Op>();
             LeafFiles.renewal(leaves, seen, fleet, URGENT, urgent);
             if (urgent.isEmpty()) {
-                return Repairs.postponement(
-                        "the renewal of etcd's certificates needs all members", absent, fleet);
+                return Repairs.postponement("the renewal of etcd's certificates needs all members", absent, fleet);
             }
         }
         var refusal = CaFiles.ETCD

@@ -31,12 +31,17 @@ import java.util.Map;
 record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealthy) {
     Symptom symptom(String margin) {
         var unread = SurvivingMembers.readFirst(fleet);
-        var headline = unread.isPresent() ? "no etcd member that kha could read has a quorum" : "the API is down because etcd has no quorum";
+        var headline = unread.isPresent()
+                ? "no etcd member that kha could read has a quorum"
+                : "the API is down because etcd has no quorum";
         var finding = new Finding(Finding.Severity.ERROR, EtcdCheck.ID, "", "", "");
-        var lost = new Symptom(finding, Sign.NO_QUORUM).with(help().error(ErrorCode.ETCD_QUORUM, fleet.cluster().wording(), "", headline, details(margin)));
+        var lost = new Symptom(finding, Sign.NO_QUORUM)
+                .with(help().error(ErrorCode.ETCD_QUORUM, fleet.cluster().wording(), "", headline, details(margin)));
         if (unread.isPresent() && fleet.answering(fleet.cluster().etcdMembers()).isEmpty()) {
             var what = "etcd's state is unknown, because no etcd host could be read";
-            return new Symptom(Reported.finding(fleet, finding.severity(), finding.check(), "", what, unread.get()), Sign.NO_QUORUM)
+            return new Symptom(
+                            Reported.finding(fleet, finding.severity(), finding.check(), "", what, unread.get()),
+                            Sign.NO_QUORUM)
                     .coded(ErrorCode.ETCD_PROBLEM)
                     .root(Rank.COMPONENT);
         }
@@ -55,7 +60,8 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
                             .anyMatch(it -> !fleet.answers(it)
                                     && !cluster.outForRepair().contains(it));
             var next = absent
-                    ? Help.of("apply, naming the dead hosts as absent: ", Remedy.PLAN_ABSENT).on(Repairs.away(cluster.hosts(), fleet))
+                    ? Help.of("apply, naming the dead hosts as absent: ", Remedy.PLAN_ABSENT)
+                            .on(Repairs.away(cluster.hosts(), fleet))
                     : fault.next(first.getValue());
             return lost.root(Rank.QUORUM, first.getValue(), fault.what(), next, cluster.wording());
         }
@@ -81,12 +87,24 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
                         Rank.QUORUM,
                         lost.brief().hosts(),
                         "the API is down because etcd's members form no quorum, although they have their data",
-                        Remedy.APPLY.run().and(" to start stopped members").or("if they run, check the network between them"), cluster.wording())
+                        Remedy.APPLY
+                                .run()
+                                .and(" to start stopped members")
+                                .or("if they run, check the network between them"),
+                        cluster.wording())
                 : lost.root(
                         Rank.QUORUM,
                         silent,
                         "no answer, so etcd has no quorum and the API is down",
-                        Remedy.REACH.of(enough + String.join(", ", silent)).on(silent).or("if lost for good, ", SurvivingMembers.cannotBeSaved(fleet) ? "see below" : Help.of("begin with ", Remedy.BACKUP_FROM.of(survivors.get(0)))), cluster.wording());
+                        Remedy.REACH
+                                .of(enough + String.join(", ", silent))
+                                .on(silent)
+                                .or(
+                                        "if lost for good, ",
+                                        SurvivingMembers.cannotBeSaved(fleet)
+                                                ? "see below"
+                                                : Help.of("begin with ", Remedy.BACKUP_FROM.of(survivors.get(0)))),
+                        cluster.wording());
     }
 
     /** The state of each member. */

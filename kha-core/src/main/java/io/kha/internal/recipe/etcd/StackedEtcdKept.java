@@ -48,11 +48,13 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
             return etcd.existing().isPresent()
                     ? Decision.satisfied()
                     : Reported.refused(
-                    fleet,
-                    seen.host().name(),
-                    "the cluster uses an existing etcd that kha does not manage, but the definition does not say so",
-                    Help.of("define ", Remedy.EXISTING_ETCD)
-                        .or("to change the etcd layout, you must first destroy the cluster with ", Remedy.RESET));
+                            fleet,
+                            seen.host().name(),
+                            "the cluster uses an existing etcd that kha does not manage, but the definition does not say so",
+                            Help.of("define ", Remedy.EXISTING_ETCD)
+                                    .or(
+                                            "to change the etcd layout, you must first destroy the cluster with ",
+                                            Remedy.RESET));
         }
         if (etcd.existing().isPresent()) {
             return Roles.isMaster(seen) || seen.file(Notes.ETCD_FORMED).exists()
@@ -127,8 +129,13 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
     }
 
     private static Decision otherKind(Seen seen, Fleet fleet, String has) {
-        return Reported.refused(fleet, seen.host().name(), "the cluster's etcd is " + has + ", but the definition's is not",
-                Help.of(has.equals("stacked") ? Remedy.DEFINE_STACKED : Remedy.DEFINE_EXTERNAL, ". kha does not convert a running etcd")
-.orAfter(". ", "If that is not your cluster, take the host out of the definition"));
+        return Reported.refused(
+                fleet,
+                seen.host().name(),
+                "the cluster's etcd is " + has + ", but the definition's is not",
+                Help.of(
+                                has.equals("stacked") ? Remedy.DEFINE_STACKED : Remedy.DEFINE_EXTERNAL,
+                                ". kha does not convert a running etcd")
+                        .orAfter(". ", "If that is not your cluster, take the host out of the definition"));
     }
 }

@@ -76,7 +76,11 @@ public final class EtcdData {
                             .orAfter(
                                     ". ",
                                     "If you put this data there yourself, run ",
-                                    Help.command(seen.host(), "cp " + ClusterIdentity.FILE.path() + " " + Words.quote(List.of(identity(cluster).path()))))
+                                    Help.command(
+                                            seen.host(),
+                                            "cp " + ClusterIdentity.FILE.path() + " "
+                                                    + Words.quote(List.of(
+                                                            identity(cluster).path()))))
                             .orAfter(". ", "If the data is lost, ", afterLoss(seen, fleet))));
         }
         return foreign(seen, cluster);
@@ -89,7 +93,8 @@ public final class EtcdData {
                 seen.host().name(),
                 "the host has no etcd data in " + folder
                         + ", although it had data before, so its member does not start",
-                Help.of("if a disk belongs there, mount it. The member then starts by itself. Check too that the definition has the right dataDir")
+                Help.of(
+                                "if a disk belongs there, mount it. The member then starts by itself. Check too that the definition has the right dataDir")
                         .orAfter(". ", "If the data is lost, ", afterLoss(seen, fleet)));
     }
 
@@ -115,12 +120,22 @@ public final class EtcdData {
                         !host.equals(seen.host()) && (!fleet.answers(host) || isWhole(fleet.seen(host), cluster)))
                 .toList();
         if (others.isEmpty()) {
-            return Help.of("restore a backup with ", Remedy.RESTORE, ". ", Remedy.SNAPSHOTS.mention(), " lists the snapshots on the masters")
-                    .orAfter(". ", "Without a backup or snapshot, you can only build a new cluster, after ", Remedy.RESET);
+            return Help.of(
+                            "restore a backup with ",
+                            Remedy.RESTORE,
+                            ". ",
+                            Remedy.SNAPSHOTS.mention(),
+                            " lists the snapshots on the masters")
+                    .orAfter(
+                            ". ",
+                            "Without a backup or snapshot, you can only build a new cluster, after ",
+                            Remedy.RESET);
         }
         return EtcdMember.healthyAmong(others, fleet).size()
                         > cluster.etcdMembers().size() / 2
-                ? Help.of("the other members have a copy: ", new EtcdInstructions(EtcdMember.of(seen.host(), fleet)).replacement())
+                ? Help.of(
+                        "the other members have a copy: ",
+                        new EtcdInstructions(EtcdMember.of(seen.host(), fleet)).replacement())
                 : Help.of("etcd has no quorum: ", SurvivingMembers.remedy(fleet));
     }
 

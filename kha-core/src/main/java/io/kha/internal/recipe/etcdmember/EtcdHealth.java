@@ -55,7 +55,8 @@ public final class EtcdHealth {
         for (var member :
                 JsonTrees.orMissing(seen.get(asking.membersRead()).out()).path("members")) {
             var name = list.members().getOrDefault(member.path("ID").asText(), "");
-            boolean asked = list.strangers().containsKey(EtcdMembership.id(member)) || (hosts.contains(name) && list.votes(name));
+            boolean asked = list.strangers().containsKey(EtcdMembership.id(member))
+                    || (hosts.contains(name) && list.votes(name));
             var url = member.path("clientURLs").path(0).asText();
             if (asked && !url.isEmpty()) {
                 var argv = of(etcdctl.command(url, "endpoint", "health"));

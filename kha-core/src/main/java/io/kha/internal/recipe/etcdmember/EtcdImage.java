@@ -58,11 +58,11 @@ public final class EtcdImage {
         var cluster = fleet.cluster();
         return old(cluster) && seen.get(Machine.READ).out().strip().equals("aarch64")
                 ? Optional.of(Reported.refused(
-                    fleet,
-                    seen.host().name(),
-                    "etcd up to 3.4 (" + cluster.etcd().image(cluster.kubernetes())
+                        fleet,
+                        seen.host().name(),
+                        "etcd up to 3.4 (" + cluster.etcd().image(cluster.kubernetes())
                                 + ") does not start on arm64, the architecture of this host",
-                    Help.of("use an image of etcd 3.5 for all members: ", Remedy.ETCD_IMAGE.of(EXAMPLE))))
+                        Help.of("use an image of etcd 3.5 for all members: ", Remedy.ETCD_IMAGE.of(EXAMPLE))))
                 : Optional.empty();
     }
 

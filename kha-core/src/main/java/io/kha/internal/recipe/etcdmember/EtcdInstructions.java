@@ -31,7 +31,10 @@ public record EtcdInstructions(EtcdMember member) {
     /** What to do about members that the definition does not have. */
     public static Help strangers(Collection<String> names) {
         return Help.of("add them to the definition")
-                .or("or name them in ", Remedy.LEAVING.on(names), Remedy.APPLY.as(", and apply that before other changes of etcd"));
+                .or(
+                        "or name them in ",
+                        Remedy.LEAVING.on(names),
+                        Remedy.APPLY.as(", and apply that before other changes of etcd"));
     }
 
     public static Help addOrLeave(Collection<String> names) {

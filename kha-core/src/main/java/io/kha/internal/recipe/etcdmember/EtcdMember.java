@@ -297,7 +297,11 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                     fleet,
                     "etcd",
                     "an etcd member cannot restart until these hosts have left: " + strangers.values(),
-                    Help.of(Help.manual(""), "apply ", Remedy.NEW_PLAN, " with only the hosts changed, and make other edits afterwards")));
+                    Help.of(
+                            Help.manual(""),
+                            "apply ",
+                            Remedy.NEW_PLAN,
+                            " with only the hosts changed, and make other edits afterwards")));
         }
         return strangers.isEmpty()
                 ? Optional.empty()
@@ -313,11 +317,14 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
     public Optional<Decision> addressChange(Seen seen, Fleet fleet) {
         return Optional.ofNullable(membership(seen).otherUrls().get(host.name()))
                 .map(urls -> Reported.refused(
-                    fleet,
-                    host.name(),
-                    "the other etcd members expect this member at " + urls + ", but the definition says "
+                        fleet,
+                        host.name(),
+                        "the other etcd members expect this member at " + urls + ", but the definition says "
                                 + EtcdMembership.peer(host, cluster),
-                    Help.of("restore the old address and ", Remedy.ETCD_PEER_PORT, ". kha does not move etcd members")));
+                        Help.of(
+                                "restore the old address and ",
+                                Remedy.ETCD_PEER_PORT,
+                                ". kha does not move etcd members")));
     }
 
     /** Waits until the member answers. A learner does so once it has got etcd's data, which may take minutes. */

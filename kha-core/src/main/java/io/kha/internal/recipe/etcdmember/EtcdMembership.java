@@ -90,7 +90,8 @@ public record EtcdMembership(
 
     /** Whether the list has a voting member of the host with this name. */
     public boolean votes(String name) {
-        return members.entrySet().stream().anyMatch(it -> it.getValue().equals(name) && !learners.contains(it.getKey()));
+        return members.entrySet().stream()
+                .anyMatch(it -> it.getValue().equals(name) && !learners.contains(it.getKey()));
     }
 
     /** A peer URL of each member that votes. */
@@ -125,7 +126,8 @@ public record EtcdMembership(
             return Optional.of(Reported.refused(
                     fleet,
                     "etcd",
-                    "an etcd member is to be added, but etcd has members that are not in the definition", String.join(", ", forgotten(cluster)),
+                    "an etcd member is to be added, but etcd has members that are not in the definition",
+                    String.join(", ", forgotten(cluster)),
                     wayOut(cluster, EtcdInstructions.addOrLeave(forgotten(cluster)))));
         }
         var named = Stream.concat(cluster.etcdMembers().stream(), cluster.leaving().stream())
@@ -144,7 +146,10 @@ public record EtcdMembership(
                         "etcd",
                         "an etcd member is to be added, but the join of " + url
                                 + " never finished, and etcd allows only one learner at a time",
-                        Help.of("name that host in ", Remedy.LEAVING.on(url.replaceAll("^.*//\\[?|]?:\\d+$", "")), ", which removes its learner")
+                        Help.of(
+                                        "name that host in ",
+                                        Remedy.LEAVING.on(url.replaceAll("^.*//\\[?|]?:\\d+$", "")),
+                                        ", which removes its learner")
                                 .or("or define it as an etcd member again")));
     }
 
@@ -198,7 +203,8 @@ public record EtcdMembership(
 
     /** Postpones a restart until the members of leaving hosts are removed. */
     public Optional<Decision> afterRemovals(Fleet fleet) {
-        var what = "an etcd member cannot restart until these hosts have left: " + strangers().values();
+        var what = "an etcd member cannot restart until these hosts have left: "
+                + strangers().values();
         return strangers().isEmpty() || !forgotten(fleet.cluster()).isEmpty()
                 ? Optional.empty()
                 : Optional.of(Reported.postponed(fleet, what, Help.of("then apply ", Remedy.NEW_PLAN)));

@@ -191,11 +191,16 @@ public final class EtcdProgram extends NamedStep {
         if (replacesEtcd(seen, fleet)) {
             if (!sent(fleet.inventory(), "etcd")) {
                 return Reported.refused(
-                    fleet,
-                    seen.host().name(),
-                    "the host has etcd data, and kha would install the distribution's etcd for it. Only the same or the next minor version can use the data",
-                    Help.of("provide the etcd version that the members have, or a newer one (" + EtcdImage.PATCH_RULES + "): ", Remedy.ETCD_PROGRAMS, (Artifacts.existFor(fleet.cluster().kubernetes())
-                                        ? Help.alternative("; ", "or let kha download it: `downloads: {}`") : Help.NONE)));
+                        fleet,
+                        seen.host().name(),
+                        "the host has etcd data, and kha would install the distribution's etcd for it. Only the same or the next minor version can use the data",
+                        Help.of(
+                                "provide the etcd version that the members have, or a newer one ("
+                                        + EtcdImage.PATCH_RULES + "): ",
+                                Remedy.ETCD_PROGRAMS,
+                                (Artifacts.existFor(fleet.cluster().kubernetes())
+                                        ? Help.alternative("; ", "or let kha download it: `downloads: {}`")
+                                        : Help.NONE)));
             }
             ops.add(0, new Op.Remove(NextEtcdSent.PATH));
         }
@@ -206,11 +211,13 @@ public final class EtcdProgram extends NamedStep {
             var unit = seen.get(PACKAGE_UNIT);
             if (unit.isActive()) {
                 return Reported.refused(
-                    fleet,
-                    seen.host().name(),
-                    "another etcd runs on this host (" + PACKAGE_UNIT.name() + ") and uses the ports of a member",
-                    Help.of("if nobody needs that etcd, run ", Help.command(seen.host(), "systemctl disable --now " + PACKAGE_UNIT.name()))
-                        .or("otherwise let kha send its own etcd, with other ports: ", Remedy.ETCD_PROGRAMS));
+                        fleet,
+                        seen.host().name(),
+                        "another etcd runs on this host (" + PACKAGE_UNIT.name() + ") and uses the ports of a member",
+                        Help.of(
+                                        "if nobody needs that etcd, run ",
+                                        Help.command(seen.host(), "systemctl disable --now " + PACKAGE_UNIT.name()))
+                                .or("otherwise let kha send its own etcd, with other ports: ", Remedy.ETCD_PROGRAMS));
             }
             if (!unit.enabled().equals("masked")) {
                 ops.add(new Op.Unit(PACKAGE_UNIT.name(), Op.Unit.Action.MASK));

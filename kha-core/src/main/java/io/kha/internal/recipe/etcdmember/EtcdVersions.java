@@ -85,9 +85,12 @@ public final class EtcdVersions {
         var old = first(OLD, answer);
         var next = first(NEW, answer);
         if (old.isEmpty() || next.isEmpty()) {
-            return Optional.of(Reported.refused(fleet,
+            return Optional.of(Reported.refused(
+                    fleet,
                     seen.host().name(),
-                    "the member's etcd or " + program + " does not report its version", answer.err().strip(), Help.of("make sure that both binaries run on this host")));
+                    "the member's etcd or " + program + " does not report its version",
+                    answer.err().strip(),
+                    Help.of("make sure that both binaries run on this host")));
         }
         return refusal(seen, fleet, old.get(), new Semver(next.get().group(1)));
     }

@@ -81,7 +81,10 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
         return switch (seen.unit(unit).active()) {
             case "inactive" ->
                 Optional.of(new StartFault(
-                        rank, name + " is stopped", Help.of("run ", Help.command(List.of(), "systemctl start " + name), " there"), Cure.APPLY));
+                        rank,
+                        name + " is stopped",
+                        Help.of("run ", Help.command(List.of(), "systemctl start " + name), " there"),
+                        Cure.APPLY));
             case "activating", "failed" ->
                 Optional.of(new StartFault(
                         rank, name + " fails to start" + lastWords(seen, name), readLog(name), Cure.BY_HAND));
@@ -159,7 +162,8 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
     private static Optional<StartFault> ofDisk(Seen seen, Cluster cluster) {
         var folder = cluster.etcd().dataDir();
         return new FreeSpace(folder).mib(seen) < WAL_MIB
-                ? Optional.of(new StartFault(Rank.DISK, "the disk of " + folder + " is full", Help.manual(FREE_SPACE), Cure.BY_HAND))
+                ? Optional.of(new StartFault(
+                        Rank.DISK, "the disk of " + folder + " is full", Help.manual(FREE_SPACE), Cure.BY_HAND))
                 : DiskFault.of(seen, cluster).stream()
                         .filter(DiskFault::stopsEtcd)
                         .findFirst()
@@ -174,17 +178,18 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
 
     private static Optional<StartFault> ofCertificate(Seen seen, Fleet fleet) {
         return Expiry.passed(Stream.of(SurvivingMembers.CERTIFICATE), seen, fleet)
-                .map(end -> new StartFault(Rank.CERTIFICATE, "etcd's certificates have expired", renewal(fleet), Cure.APPLY));
+                .map(end -> new StartFault(
+                        Rank.CERTIFICATE, "etcd's certificates have expired", renewal(fleet), Cure.APPLY));
     }
 
     private static Optional<StartFault> ofKubeletCertificate(Seen seen, Fleet fleet) {
-        return Expiry.passed(Stream.of(new Read.Certificates("/var/lib/kubelet/pki/kubelet-client-current.pem")), seen, fleet)
+        return Expiry.passed(
+                        Stream.of(new Read.Certificates("/var/lib/kubelet/pki/kubelet-client-current.pem")),
+                        seen,
+                        fleet)
                 .filter(end -> fleet.cluster().etcd().isStacked())
                 .map(end -> new StartFault(
-                        Rank.CERTIFICATE,
-                        "the kubelet's certificate has expired",
-                        renewal(fleet),
-                        Cure.APPLY));
+                        Rank.CERTIFICATE, "the kubelet's certificate has expired", renewal(fleet), Cure.APPLY));
     }
 
     private static Optional<StartFault> ofStarter(Seen seen, Cluster cluster) {
@@ -196,7 +201,8 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
         }
         return seen.get(StackedEtcd.MANIFEST).exists()
                 ? Known.orEmpty(() -> ContainerdPlaced.damagedRunc(seen))
-                        .map(what -> new StartFault(Rank.RUNTIME, what, Help.manual("install a working runc there"), Cure.APPLY))
+                        .map(what -> new StartFault(
+                                Rank.RUNTIME, what, Help.manual("install a working runc there"), Cure.APPLY))
                         .or(() -> ofNode(seen, cluster))
                 : Optional.of(new StartFault(
                         Rank.SETTING,
@@ -215,7 +221,8 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
                         .map(why -> new StartFault(
                                 Rank.COMPONENT,
                                 "etcd exits: " + why,
-                                Help.manual("fix that error. ").and(Remedy.DIAGNOSE.mention(), " collects the whole log"),
+                                Help.manual("fix that error. ")
+                                        .and(Remedy.DIAGNOSE.mention(), " collects the whole log"),
                                 NOT_THE_DATA.matcher(why).find() ? Cure.BY_HAND : Cure.UNKNOWN)));
     }
 }

@@ -53,7 +53,8 @@ public final class SurvivingMembers {
         if (ControlPlane.existingCluster(fleet).isEmpty()) {
             return Repairs.backOrForgotten(members, fleet);
         }
-        var lost = 2 * fleet.answering(members).size() <= members.size() + fleet.cluster().leaving().size()
+        var lost = 2 * fleet.answering(members).size()
+                        <= members.size() + fleet.cluster().leaving().size()
                 && of(fleet).stream()
                         .noneMatch(host -> EtcdMember.of(host, fleet).mayServe(fleet.seen(host)));
         return lost ? remedy(fleet) : Repairs.wayBackAmong(members, fleet);
@@ -79,7 +80,8 @@ public final class SurvivingMembers {
         }
         return faults.entrySet().stream()
                 .map(it -> Help.of(
-                        "on " + String.join(", ", it.getValue()) + " " + it.getKey().what() + ": ",
+                        "on " + String.join(", ", it.getValue()) + " "
+                                + it.getKey().what() + ": ",
                         it.getKey().byHand(it.getValue())))
                 .reduce((one, other) -> one.and(". Also, ", other))
                 .map(all -> Help.of("etcd's data is in place, but ", all));
@@ -126,16 +128,20 @@ public final class SurvivingMembers {
     /** What to do while kha has read too little to tell whether data is lost: a member's host refuses the login, or none answers. */
     public static Optional<Help> readFirst(Fleet fleet) {
         var members = fleet.cluster().etcdMembers();
-        var refusing = members.stream().filter(host -> PlannedFleet.refuses(fleet, host)).toList();
+        var refusing = members.stream()
+                .filter(host -> PlannedFleet.refuses(fleet, host))
+                .toList();
         var other = refusing.stream()
                 .flatMap(host -> ((PlannedFleet) fleet).trouble(host).stream())
                 .filter(it -> it.kind() != TransportException.Kind.AUTHENTICATION)
                 .findFirst();
         if (other.isPresent()) {
             var host = other.get().host();
-            return Optional.of(Help.manual(other.get().kind() == TransportException.Kind.HOST_KEY
-                    ? "first find out which machine answers as " + host + ". If it is yours, for example after a reinstallation, trust its host key, so that kha can look for etcd's data"
-                    : "first fix the error of " + host + ", where etcd's state is unknown"));
+            return Optional.of(Help.manual(
+                    other.get().kind() == TransportException.Kind.HOST_KEY
+                            ? "first find out which machine answers as " + host
+                                    + ". If it is yours, for example after a reinstallation, trust its host key, so that kha can look for etcd's data"
+                            : "first fix the error of " + host + ", where etcd's state is unknown"));
         }
         if (fleet.answering(members).isEmpty()) {
             return Optional.of((refusing.isEmpty() ? Remedy.REACH.on(members) : Remedy.FIX_LOGIN.on(refusing))
@@ -143,8 +149,8 @@ public final class SurvivingMembers {
         }
         return refusing.stream().findFirst().map(any -> Remedy.FIX_LOGIN
                 .on(refusing)
-                .as("first fix the SSH login to " + Lists.few(refusing.stream().map(Host::name).toList())
-                        + ", where etcd's state is unknown"));
+                .as("first fix the SSH login to "
+                        + Lists.few(refusing.stream().map(Host::name).toList()) + ", where etcd's state is unknown"));
     }
 
     /** What to do if too few members may be left. */
@@ -156,7 +162,8 @@ public final class SurvivingMembers {
         var survivors = of(fleet);
         var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
         var out = Repairs.among(silent, fleet.cluster());
-        var back = out.isEmpty() ? Remedy.REACH.on(silent).when(!silent.isEmpty()) : Repairs.back(silent, fleet.cluster());
+        var back =
+                out.isEmpty() ? Remedy.REACH.on(silent).when(!silent.isEmpty()) : Repairs.back(silent, fleet.cluster());
         if (Known.orElse(() -> isUnbuilt(PlannedFleet.advisory(fleet)), false)) {
             return silent.isEmpty()
                     ? Help.of("finish the first build: ", Remedy.APPLY.run())
@@ -164,7 +171,11 @@ public final class SurvivingMembers {
         }
         if (survivors.isEmpty()) {
             return back.as("bring more than half of etcd's members back with their data")
-                    .or(Remedy.RESTORE.as("or restore a backup, or a snapshot that "), Remedy.SNAPSHOTS.mention(), " lists", silent.isEmpty() ? "" : ", but only if the disks of the unreachable members are lost");
+                    .or(
+                            Remedy.RESTORE.as("or restore a backup, or a snapshot that "),
+                            Remedy.SNAPSHOTS.mention(),
+                            " lists",
+                            silent.isEmpty() ? "" : ", but only if the disks of the unreachable members are lost");
         }
         var expired = survivors.stream().anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
                 .isPresent());
@@ -186,7 +197,8 @@ public final class SurvivingMembers {
                 survivors.size() > 1
                         ? ", which reports whether one of " + survivors.subList(1, survivors.size()) + " has newer data"
                         : "",
-                Help.of(", ", Remedy.FORGET.of(silent), " or put clean hosts in their place").when(!silent.isEmpty()),
+                Help.of(", ", Remedy.FORGET.of(silent), " or put clean hosts in their place")
+                        .when(!silent.isEmpty()),
                 silent.isEmpty() || silent.stream().anyMatch(fleet.cluster().outForRepair()::contains)
                         ? ""
                         : " (list the deleted hosts under leaving, so that kha notices if they come back)",
@@ -194,7 +206,9 @@ public final class SurvivingMembers {
                 ", then ",
                 Remedy.RESTORE.run(),
                 ". Keep lost hosts switched off",
-                silent.isEmpty() ? "" : ": " + Lists.few(silent.stream().map(Host::name).toList()));
+                silent.isEmpty()
+                        ? ""
+                        : ": " + Lists.few(silent.stream().map(Host::name).toList()));
     }
 
     /** Whether no host that answers shows that there ever was a cluster. */
@@ -205,7 +219,8 @@ public final class SurvivingMembers {
     }
 
     private static List<Host> silentWithLeaving(Fleet fleet) {
-        return Repairs.away(Lists.concat(fleet.cluster().etcdMembers(), fleet.cluster().leaving()), fleet);
+        return Repairs.away(
+                Lists.concat(fleet.cluster().etcdMembers(), fleet.cluster().leaving()), fleet);
     }
 
     /** Whether no control plane is left beside the lost members, so that no backup can be made. */
@@ -277,22 +292,26 @@ public final class SurvivingMembers {
                     "no backup was made, because " + name
                             + (fleet.answers(named)
                                     ? " has no WAL of this cluster's etcd in " + EtcdFolder.path(cluster)
-                                    : " does not answer")
-                            ,
-                    best.map(other -> Help.of("back up from the surviving member " + other.getKey() + ", with ", Remedy.BACKUP_FROM.of(other.getKey())))
-                            .orElse(Help.of("bring back a member with its data").orAfter(", ", Remedy.RESTORE.as("or restore a backup"))));
+                                    : " does not answer"),
+                    best.map(other -> Help.of(
+                                    "back up from the surviving member " + other.getKey() + ", with ",
+                                    Remedy.BACKUP_FROM.of(other.getKey())))
+                            .orElse(Help.of("bring back a member with its data")
+                                    .orAfter(", ", Remedy.RESTORE.as("or restore a backup"))));
         }
         if (EtcdLog.NEWER.compare(best.get().getValue(), own) > 0) {
             var newer = best.get().getKey();
             throw Help.of("use ", Remedy.BACKUP_FROM.of(newer))
                     .orAfter(
                             ". ",
-                            Help.manual("If that data turns out to be damaged, move " + EtcdFolder.path(cluster) + " aside on " + newer),
+                            Help.manual("If that data turns out to be damaged, move " + EtcdFolder.path(cluster)
+                                    + " aside on " + newer),
                             Remedy.BACKUP_FROM.of(name).as(", and back up from " + name))
                     .exception(
                             ErrorCode.UNSAFE_CHANGE,
                             cluster.wording(),
-                            "no backup was made, because the surviving member " + newer + " has newer data than " + name);
+                            "no backup was made, because the surviving member " + newer + " has newer data than "
+                                    + name);
         }
         return named;
     }

@@ -92,7 +92,8 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
                         "etcd.existing",
                         "the definition has no credentials for etcd, and no master that answers has "
                                 + String.join(", ", paths),
-                        Help.of("provide the credentials: ", Remedy.ETCD_CREDENTIALS).or("or put the files on one master"));
+                        Help.of("provide the credentials: ", Remedy.ETCD_CREDENTIALS)
+                                .or("or put the files on one master"));
             }
             // A certificate comes together with its key.
             int first = seen.file(paths.get(0)).exists() ? 1 : 0;

@@ -67,7 +67,10 @@ public final class OtherInstallers {
                     fleet,
                     "endpoint",
                     endpoint + ", and these hosts cannot join without one: " + without,
-                    Help.of("first apply the definition with ", Remedy.SET_NODE_PROXY, Remedy.FORGET.on(without).and(Remedy.APPLY).as(" and without these hosts"))));
+                    Help.of(
+                            "first apply the definition with ",
+                            Remedy.SET_NODE_PROXY,
+                            Remedy.FORGET.on(without).and(Remedy.APPLY).as(" and without these hosts"))));
         }
         if (Trait.DELETES_NODES.isAmong(steps)) {
             problems.add(Problem.warning(

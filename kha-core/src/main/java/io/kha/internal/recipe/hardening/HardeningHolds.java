@@ -54,8 +54,10 @@ public final class HardeningHolds extends NamedCheck {
             if (Where.isNode(cluster, host) && !Roles.isNode(seen)) {
                 continue; // other checks tell of a node that is missing
             }
-            Drift.on(seen, cluster).forEach(drift -> difference.accept(warning(fleet, host.name(), drift.what(), APPLY)));
-            ProgramFiles.of(host, cluster).forEach(program -> settings(program, seen, fleet).forEach(fault));
+            Drift.on(seen, cluster)
+                    .forEach(drift -> difference.accept(warning(fleet, host.name(), drift.what(), APPLY)));
+            ProgramFiles.of(host, cluster)
+                    .forEach(program -> settings(program, seen, fleet).forEach(fault));
             files(seen, cluster).forEach(what -> difference.accept(warning(fleet, host.name(), what, APPLY)));
             seen.get(FOREIGN_KEYS)
                     .out()
@@ -64,7 +66,10 @@ public final class HardeningHolds extends NamedCheck {
                             fleet,
                             host.name(),
                             path + " does not belong to " + NeededOps.ROOT + " (CIS 1.1.19)",
-                            Help.of("run ", Help.command(host, "chown -R -h " + NeededOps.ROOT + " " + PkiFiles.FOLDER), " on the host"))));
+                            Help.of(
+                                    "run ",
+                                    Help.command(host, "chown -R -h " + NeededOps.ROOT + " " + PkiFiles.FOLDER),
+                                    " on the host"))));
         }
         return Symptom.findings(findings);
     }
@@ -101,7 +106,14 @@ public final class HardeningHolds extends NamedCheck {
                         fleet,
                         seen.host().name(),
                         rule.words(flags),
-                        program.isDefinedAgainst(rule) ? Help.of(Help.manual("correct or remove the " + rule.name(flags)), " in the definition, and ", Remedy.APPLY.as("apply")) : APPLY.or("if that changes nothing, undo the edit in ", String.join(" or ", program.paths()))))
+                        program.isDefinedAgainst(rule)
+                                ? Help.of(
+                                        Help.manual("correct or remove the " + rule.name(flags)),
+                                        " in the definition, and ",
+                                        Remedy.APPLY.as("apply"))
+                                : APPLY.or(
+                                        "if that changes nothing, undo the edit in ",
+                                        String.join(" or ", program.paths()))))
                 .toList();
     }
 }

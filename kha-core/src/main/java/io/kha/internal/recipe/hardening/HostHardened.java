@@ -94,7 +94,11 @@ public final class HostHardened extends NamedStep implements Reviewer {
                         "the user " + EtcdUser.NAME + " could not reach etcd's files in " + closed.get()
                                 + ", which has the mode "
                                 + seen.file(closed.get()).mode(),
-                        Help.of("run ", Help.command(seen.host(), "chmod a+x " + Words.quote(closed.get())).as("`chmod a+x " + closed.get() + "`"), " on the host"));
+                        Help.of(
+                                "run ",
+                                Help.command(seen.host(), "chmod a+x " + Words.quote(closed.get()))
+                                        .as("`chmod a+x " + closed.get() + "`"),
+                                " on the host"));
             }
             ops.addAll(account(seen));
         }

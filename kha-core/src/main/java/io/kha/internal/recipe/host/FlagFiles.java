@@ -88,10 +88,10 @@ public final class FlagFiles {
             var path = file.onHost().orElse(null);
             if (path == null && !runsWith(file, seen)) {
                 problems.add(Reported.error(
-                    fleet,
-                    seen.host().name(),
-                    file.words() + ", but its pod does not see that file of the host",
-                    Help.of("mount the file into the pod with ", Remedy.EXTRA_VOLUMES)));
+                        fleet,
+                        seen.host().name(),
+                        file.words() + ", but its pod does not see that file of the host",
+                        Help.of("mount the file into the pod with ", Remedy.EXTRA_VOLUMES)));
             } else if (path != null && !seen.get(Read.file(path)).exists() && !coming.test(path)) {
                 problems.add(Problem.error(
                         seen.host().name(),

@@ -68,7 +68,10 @@ public final class HostAddress extends NamedStep {
         }
         var others = addresses.others();
         var name = fleet.cluster().dnsName(host);
-        return Reported.refused(fleet, host.name(), "the host does not have the address " + host.address()
+        return Reported.refused(
+                fleet,
+                host.name(),
+                "the host does not have the address " + host.address()
                         + name.map(" of "::concat).orElse("") + "; found: "
                         + (others.isEmpty() ? "none" : String.join(", ", others)),
                 ownAddress(host, name.orElse(host.address()), others.isEmpty() ? "10.0.0.11" : others.get(0)));
@@ -104,6 +107,11 @@ public final class HostAddress extends NamedStep {
     }
 
     private static Help ownAddress(Host host, String reached, String own) {
-        return Help.of("define the host with its own address: ", Remedy.HOST.mention(host.name(), own), ", and ", Remedy.REACHED_AT.of(own, reached)).on(host);
+        return Help.of(
+                        "define the host with its own address: ",
+                        Remedy.HOST.mention(host.name(), own),
+                        ", and ",
+                        Remedy.REACHED_AT.of(own, reached))
+                .on(host);
     }
 }

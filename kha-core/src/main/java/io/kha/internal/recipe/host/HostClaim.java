@@ -77,10 +77,13 @@ public final class HostClaim extends NamedStep {
             return other.get();
         }
         if (Ownership.lacksState(seen)) {
-            return Reported.refused(fleet, seen.host().name(), "kha has set up this node, but " + Notes.CLUSTER + " is missing",
+            return Reported.refused(
+                    fleet,
+                    seen.host().name(),
+                    "kha has set up this node, but " + Notes.CLUSTER + " is missing",
                     Help.manual("check whether a disk is not mounted, or another mount hides the directory: ")
-.and(Help.command(seen.host(), "findmnt --target /var/lib"))
-.or("if the disk is lost, reinstall the host"));
+                            .and(Help.command(seen.host(), "findmnt --target /var/lib"))
+                            .or("if the disk is lost, reinstall the host"));
         }
         if (!mark.isFile()
                 && (seen.file(Roles.KUBELET.path()).exists()
@@ -93,7 +96,8 @@ public final class HostClaim extends NamedStep {
                             .or("or adopt that cluster, with the definition that ", Remedy.ADOPT, " generates")
                             .or(Help.of("or, to destroy everything on this host, including etcd's data, run ")
                                     .and(Help.command(seen.host(), "kubeadm reset"))
-                                    .and(Help.manual(" and remove etcd's data in " + data).when(member))
+                                    .and(Help.manual(" and remove etcd's data in " + data)
+                                            .when(member))
                                     .when(!seen.unit(Names.KUBELET).isActive())));
         }
         if (member && foreign(seen, fleet, mark.isFile())) {
@@ -102,7 +106,7 @@ public final class HostClaim extends NamedStep {
                     seen.host().name(),
                     "the host has etcd data in " + data + " that may belong to another cluster",
                     Help.of("give etcd another directory: ", Remedy.ETCD_DATA)
-                        .or("or, if nobody needs the data, remove what is in " + data));
+                            .or("or, if nobody needs the data, remove what is in " + data));
         }
         var leftovers = Leftovers.refusal(seen, fleet, mark.isFile());
         if (leftovers.isPresent()) {

@@ -108,13 +108,19 @@ public final class HostFacts extends NamedStep implements Reviewer {
         var vip = vip(seen.host(), fleet.cluster());
         return vip.isPresent() && !carries(seen, vip.get())
                 ? Reported.refused(
-                    fleet,
-                    name,
-                    "the host has no network interface " + vip.get().interfaceName()
+                        fleet,
+                        name,
+                        "the host has no network interface " + vip.get().interfaceName()
                                 + ", which the definition sets for the VIP "
                                 + vip.get().address(),
-                    Help.of("remove ", Remedy.INTERFACE.mention(), Help.remove("endpoint.on"), ", and kha finds each master's interface")
-                        .or("or set an interface that all masters have (see `ip link`)", Help.set("endpoint.on")))
+                        Help.of(
+                                        "remove ",
+                                        Remedy.INTERFACE.mention(),
+                                        Help.remove("endpoint.on"),
+                                        ", and kha finds each master's interface")
+                                .or(
+                                        "or set an interface that all masters have (see `ip link`)",
+                                        Help.set("endpoint.on")))
                 : space(seen, fleet)
                         .or(() -> NodeRequirements.refusal(seen, fleet))
                         .orElseGet(Decision::satisfied);
@@ -129,11 +135,14 @@ public final class HostFacts extends NamedStep implements Reviewer {
                                 && cluster.masters().size() > 2
                                 && cluster.masters().contains(seen.host())
                         ? Reported.refused(
-                    fleet,
-                    it.where(),
-                    it.what(),
-                    Help.of(it.remedy())
-                        .or("or name the master in ", Remedy.OUT_FOR_REPAIR.on(seen.host()), " for now"))
+                                fleet,
+                                it.where(),
+                                it.what(),
+                                Help.of(it.remedy())
+                                        .or(
+                                                "or name the master in ",
+                                                Remedy.OUT_FOR_REPAIR.on(seen.host()),
+                                                " for now"))
                         : full);
     }
 

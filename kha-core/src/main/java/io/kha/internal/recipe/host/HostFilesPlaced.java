@@ -97,9 +97,13 @@ public final class HostFilesPlaced extends NamedStep implements Destructive {
                     "end the path with the name of the file");
         }
         if (!foreign.isEmpty()) {
-            return Reported.refused(fleet,
+            return Reported.refused(
+                    fleet,
                     seen.host().name(),
-                    "kha would replace files that it did not write", String.join(", ", foreign), Help.of("choose another path in system.files, such as a drop-in file; or first apply the file with its current content, which kha then saves and later restores; or move the file away on the host, if nothing needs it"));
+                    "kha would replace files that it did not write",
+                    String.join(", ", foreign),
+                    Help.of(
+                            "choose another path in system.files, such as a drop-in file; or first apply the file with its current content, which kha then saves and later restores; or move the file away on the host, if nothing needs it"));
         }
         var later = later(seen.host(), fleet);
         var own = own(seen, fleet.cluster());

@@ -41,10 +41,13 @@ public final class HostFitCheck extends NamedCheck {
             var blocked = DiskFault.blocked(seen, fleet.cluster());
             if (!blocked.isEmpty() && disks.stream().noneMatch(DiskFault::hangs)) {
                 var what = "I/O hangs in " + String.join(", ", blocked);
-                found.add(new Symptom(warning(host.name(), what, "if this lasts, check the host's disks and network volumes")));
+                found.add(new Symptom(
+                        warning(host.name(), what, "if this lasts, check the host's disks and network volumes")));
             }
             for (var disk : disks) {
-                found.add(new Symptom(error(fleet, host.name(), disk.what(), disk.help().on(host))).root(Rank.DISK));
+                found.add(new Symptom(error(
+                                fleet, host.name(), disk.what(), disk.help().on(host)))
+                        .root(Rank.DISK));
             }
             HostFacts.clock(seen).ifPresent(clock -> found.add(symptom(clock, REFUSED)));
             DiskSpace.ofSystem(seen).ifPresent(disk -> found.add(full(disk, REFUSED)));

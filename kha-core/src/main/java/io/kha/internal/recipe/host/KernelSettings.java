@@ -74,9 +74,12 @@ public final class KernelSettings extends NamedStep {
         }
         var byFirewall = undoing(Map.of(Names.SYSCTL, files.getOrDefault(UFW, "")), settings.keySet());
         if (isUfwOn(files) && !byFirewall.isEmpty()) {
-            return Reported.refused(fleet,
+            return Reported.refused(
+                    fleet,
                     seen.host().name(),
-                    UFW + " turns off settings that pods need, each time the firewall starts", names(byFirewall), Help.of("set them to 1 in that file"));
+                    UFW + " turns off settings that pods need, each time the firewall starts",
+                    names(byFirewall),
+                    Help.of("set them to 1 in that file"));
         }
         if (!hold(files, settings.keySet())) {
             files.remove(Names.SYSCTL_LAST);
@@ -86,9 +89,12 @@ public final class KernelSettings extends NamedStep {
             files.put(Names.SYSCTL_LAST, text(keys));
             var others = undoing.stream().map(SysctlFiles.Line::file).distinct().collect(Collectors.joining(", "));
             if (!hold(files, settings.keySet())) {
-                return Reported.refused(fleet,
+                return Reported.refused(
+                        fleet,
                         seen.host().name(),
-                        others + " turns off settings that pods need, at each boot", names(undoing), Help.of("remove these settings from the file, or rename the file so that it sorts before "
+                        others + " turns off settings that pods need, at each boot",
+                        names(undoing),
+                        Help.of("remove these settings from the file, or rename the file so that it sorts before "
                                 + Names.SYSCTL_LAST));
             }
             ops.addAll(NeededOps.text(seen, Names.SYSCTL_LAST, text(keys)));

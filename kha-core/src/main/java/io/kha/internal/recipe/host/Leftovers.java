@@ -85,8 +85,17 @@ final class Leftovers {
                 .filter(path -> !commands(files, path).isEmpty())
                 .reduce((first, last) -> last)
                 .filter(path -> !commands(files, path).contains("KUBELET_KUBEADM_ARGS"))
-                .map(path -> Reported.refused(fleet, seen.host().name(), path + " starts the kubelet without the arguments of kubeadm (KUBELET_KUBEADM_ARGS)",
-                        Help.of("add $KUBELET_KUBEADM_ARGS to the command in this file").or("or, if nobody needs the file, run ", Help.command(seen.host(), "rm " + Words.quote(path) + " && systemctl daemon-reload").as("`rm " + path + " && systemctl daemon-reload`"))));
+                .map(path -> Reported.refused(
+                        fleet,
+                        seen.host().name(),
+                        path + " starts the kubelet without the arguments of kubeadm (KUBELET_KUBEADM_ARGS)",
+                        Help.of("add $KUBELET_KUBEADM_ARGS to the command in this file")
+                                .or(
+                                        "or, if nobody needs the file, run ",
+                                        Help.command(
+                                                        seen.host(),
+                                                        "rm " + Words.quote(path) + " && systemctl daemon-reload")
+                                                .as("`rm " + path + " && systemctl daemon-reload`"))));
     }
 
     /** Refuses a drop-in that would replace the command in kha's own unit. */
@@ -111,8 +120,15 @@ final class Leftovers {
 
     private static Optional<Decision> bridge(Seen seen, Fleet fleet, Set<String> files, boolean claimed) {
         return !claimed && files.stream().anyMatch(path -> path.startsWith(PORTS))
-                ? Optional.of(Reported.refused(fleet, seen.host().name(), "other containers on the host use the bridge cni0, which the pod network needs",
-                        Help.of("use another host").or(Help.manual("or stop these containers"), ", then run ", Help.command(seen.host(), "ip link delete cni0"))))
+                ? Optional.of(Reported.refused(
+                        fleet,
+                        seen.host().name(),
+                        "other containers on the host use the bridge cni0, which the pod network needs",
+                        Help.of("use another host")
+                                .or(
+                                        Help.manual("or stop these containers"),
+                                        ", then run ",
+                                        Help.command(seen.host(), "ip link delete cni0"))))
                 : Optional.empty();
     }
 

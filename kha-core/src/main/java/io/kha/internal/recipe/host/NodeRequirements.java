@@ -60,19 +60,23 @@ public final class NodeRequirements {
         boolean two = files.contains("/sys/fs/cgroup/cgroup.controllers");
         boolean one = !two && files.contains("/sys/fs/cgroup/memory");
         if (two && !Release.of(cluster).runsOnCgroups2()) {
-            return refused(seen, fleet,
-"the host has cgroups of version 2, which the kubelet supports from 1.19 on",
-Help.of("boot the host with systemd.unified_cgroup_hierarchy=0 on the kernel's command line")
-                        .orAfter(", ", "or use a newer" + " Kubernetes"));
+            return refused(
+                    seen,
+                    fleet,
+                    "the host has cgroups of version 2, which the kubelet supports from 1.19 on",
+                    Help.of("boot the host with systemd.unified_cgroup_hierarchy=0 on the kernel's command line")
+                            .orAfter(", ", "or use a newer" + " Kubernetes"));
         }
         return one
                         && Release.of(cluster).refusesCgroups1()
                         && !Boolean.FALSE.equals(
                                 cluster.node(seen.host()).kubelet().get("failCgroupV1"))
-                ? refused(seen, fleet,
-"the host has cgroups of version 1, with which the kubelet does not start from 1.35 on",
-Help.of("boot the host with systemd.unified_cgroup_hierarchy=1 on the kernel's command line")
-                        .or("or allow version 1: ", Remedy.CGROUPS_V1))
+                ? refused(
+                        seen,
+                        fleet,
+                        "the host has cgroups of version 1, with which the kubelet does not start from 1.35 on",
+                        Help.of("boot the host with systemd.unified_cgroup_hierarchy=1 on the kernel's command line")
+                                .or("or allow version 1: ", Remedy.CGROUPS_V1))
                 : Optional.empty();
     }
 
@@ -83,22 +87,26 @@ Help.of("boot the host with systemd.unified_cgroup_hierarchy=1 on the kernel's c
         }
         var release = CommandOutput.of(seen, KernelModules.RELEASE).strip();
         return BEFORE_419.matcher(release).lookingAt()
-                ? refused(seen, fleet,
-"the host has Linux " + release + ", but kubeadm " + cluster.kubernetes()
+                ? refused(
+                        seen,
+                        fleet,
+                        "the host has Linux " + release + ", but kubeadm " + cluster.kubernetes()
                                 + " needs 4.19 or later",
-Help.of("use Kubernetes 1.34 or later")
-                        .orAfter(", ", "or 1.31")
-                        .or("or skip kubeadm's check: ", Remedy.IGNORE_PREFLIGHT.of("SystemVerification")))
+                        Help.of("use Kubernetes 1.34 or later")
+                                .orAfter(", ", "or 1.31")
+                                .or("or skip kubeadm's check: ", Remedy.IGNORE_PREFLIGHT.of("SystemVerification")))
                 : Optional.empty();
     }
 
     private static Optional<Decision> processors(Seen seen, Fleet fleet, Set<String> files) {
         var cluster = fleet.cluster();
         return files.contains(PROCESSOR + 0) && !files.contains(PROCESSOR + 1) && !ignored(cluster, "NumCPU")
-                ? refused(seen, fleet,
-"the host has one processor, but kubeadm needs two on a master",
-Help.of("add a processor")
-                        .orAfter(", ", "or allow one: ", Remedy.IGNORE_PREFLIGHT.of("NumCPU")))
+                ? refused(
+                        seen,
+                        fleet,
+                        "the host has one processor, but kubeadm needs two on a master",
+                        Help.of("add a processor")
+                                .orAfter(", ", "or allow one: ", Remedy.IGNORE_PREFLIGHT.of("NumCPU")))
                 : Optional.empty();
     }
 
@@ -106,10 +114,12 @@ Help.of("add a processor")
         var cluster = fleet.cluster();
         return Release.of(cluster).checksMemory() && !ignored(cluster, "Mem")
                 ? less(seen, MASTER_MEMORY)
-                        .flatMap(has -> refused(seen, fleet,
-has + ", but kubeadm needs " + MASTER_MEMORY + " on a master",
-Help.of(more(seen))
-                        .orAfter(", ", "or allow less: ", Remedy.IGNORE_PREFLIGHT.of("Mem"))))
+                        .flatMap(has -> refused(
+                                seen,
+                                fleet,
+                                has + ", but kubeadm needs " + MASTER_MEMORY + " on a master",
+                                Help.of(more(seen))
+                                        .orAfter(", ", "or allow less: ", Remedy.IGNORE_PREFLIGHT.of("Mem"))))
                 : Optional.empty();
     }
 

@@ -99,10 +99,10 @@ public final class Selinux extends NamedStep implements Reviewer {
         return hosts.isEmpty() || cluster.system().isSelinuxPermissive()
                 ? List.of()
                 : List.of(Reported.warning(
-                    fleet,
-                    String.join(", ", hosts),
-                    "SELinux is enforcing, and Debian's policy does not let the kubelet write its files, so it cannot start",
-                    Help.of("set ", Remedy.SELINUX_PERMISSIVE, ", unless you have changed the policy for it")));
+                        fleet,
+                        String.join(", ", hosts),
+                        "SELinux is enforcing, and Debian's policy does not let the kubelet write its files, so it cannot start",
+                        Help.of("set ", Remedy.SELINUX_PERMISSIVE, ", unless you have changed the policy for it")));
     }
 
     private static boolean wouldConfine(Seen seen) {

@@ -39,7 +39,8 @@ public final class FoundingAllowed extends FixedReadsStep {
         }
         if (fleet.cluster().masters().stream()
                 .map(fleet::seen)
-                .anyMatch(it -> !it.get(Ownership.CLAIM).exists() && it.get(Roles.KUBELET).exists())) {
+                .anyMatch(it -> !it.get(Ownership.CLAIM).exists()
+                        && it.get(Roles.KUBELET).exists())) {
             return Decision.satisfied(); // that master may well have the cluster, and host/claim refuses it
         }
         var nodes = Where.nodes(fleet.cluster()).stream()
@@ -58,10 +59,14 @@ public final class FoundingAllowed extends FixedReadsStep {
         return Reported.refused(
                 fleet,
                 "new cluster",
-                "no master has the cluster any more, but these hosts are nodes of one", (others.isEmpty() ? nodes : others) + ". An apply would create a new, empty cluster",
+                "no master has the cluster any more, but these hosts are nodes of one",
+                (others.isEmpty() ? nodes : others) + ". An apply would create a new, empty cluster",
                 others.isEmpty()
                         ? back.orAfter(
-                                ". ", "If nobody needs the cluster any more, ", Remedy.RESET, " removes it from the hosts")
+                                ". ",
+                                "If nobody needs the cluster any more, ",
+                                Remedy.RESET,
+                                " removes it from the hosts")
                         : Help.of("first solve the problems that are listed for these hosts"));
     }
 }

@@ -85,10 +85,17 @@ public final class OtherNetworks {
                                 && (ControlPlane.existing(fleet).isPresent()
                                         || seen.file(Notes.REBUILT).exists()))
                 ? Optional.empty()
-                : Optional.of(Reported.refused(fleet, seen.host().name(), "the host has the CNI configuration of another network, which the runtime may use instead of "
-                                + own + ", so pods would not start", String.join(", ", others),
-                        Help.of("use another host").or("or, if nobody needs that network, run ",
-Help.command(seen.host(), "rm " + Words.quote(others)).as("`rm " + String.join(" ", others) + "`"))));
+                : Optional.of(Reported.refused(
+                        fleet,
+                        seen.host().name(),
+                        "the host has the CNI configuration of another network, which the runtime may use instead of "
+                                + own + ", so pods would not start",
+                        String.join(", ", others),
+                        Help.of("use another host")
+                                .or(
+                                        "or, if nobody needs that network, run ",
+                                        Help.command(seen.host(), "rm " + Words.quote(others))
+                                                .as("`rm " + String.join(" ", others) + "`"))));
     }
 
     /** A network that the masters run, if nothing shows that it is the definition's. */
@@ -123,13 +130,14 @@ Help.command(seen.host(), "rm " + Words.quote(others)).as("`rm " + String.join("
         return (wanted.isEmpty() ? all.stream().allMatch(BRIDGE::equals) : Collections.disjoint(wanted, all))
                 ? Optional.of(
                         Reported.refused(
-                    fleet,
-                    seen.host().name(),
-                    "the cluster runs the network " + running.get(0)
+                                fleet,
+                                seen.host().name(),
+                                "the cluster runs the network " + running.get(0)
                                         + ", and the definition has another, so pods would lose their network",
-                    Help.of("keep the running network in the definition")
-                        .or("or rebuild the cluster after ", Remedy.RESET_CLUSTER)
-                        .or("to migrate as the new CNI plugin's manual describes, define the network as none, and name its add-ons in addons.keep")))
+                                Help.of("keep the running network in the definition")
+                                        .or("or rebuild the cluster after ", Remedy.RESET_CLUSTER)
+                                        .or(
+                                                "to migrate as the new CNI plugin's manual describes, define the network as none, and name its add-ons in addons.keep")))
                 : Optional.empty();
     }
 

@@ -170,13 +170,15 @@ public final class Ownership {
         return unknown.isEmpty() || (!strictly && unknown.size() < others.size())
                 ? Optional.empty()
                 : Optional.of(Reported.refused(
-                    planned,
-                    masters.get(0).name(),
-                    "of the definition's masters, only " + masters
-                                + " belong to a cluster, and that cluster has hosts which the definition lacks", String.join(", ", unknown) + ". It may be another cluster named " + cluster.name(),
-                    Help.of("if the definition is out of date, take the host out of it")
-                        .orAfter(". ", "If this is the cluster that you mean, add those hosts to the definition")
-                        .orAfter(", ", "or name them in ", Remedy.LEAVING)));
+                        planned,
+                        masters.get(0).name(),
+                        "of the definition's masters, only " + masters
+                                + " belong to a cluster, and that cluster has hosts which the definition lacks",
+                        String.join(", ", unknown) + ". It may be another cluster named " + cluster.name(),
+                        Help.of("if the definition is out of date, take the host out of it")
+                                .orAfter(
+                                        ". ", "If this is the cluster that you mean, add those hosts to the definition")
+                                .orAfter(", ", "or name them in ", Remedy.LEAVING)));
     }
 
     /** The addresses of the hosts that the last definition of a host's cluster had. A worker among many knows only some. */
@@ -239,20 +241,23 @@ public final class Ownership {
         var ours = of(masters.get(0));
         return mixedMasters()
                 .or(() -> reusedMasters(false))
-                .or(
-                        () -> !of(host).differsFrom(ours)
-                                ? Optional.empty()
-                                : Optional.of(
-                                        Reported.refused(
-                    planned,
-                    host.name(),
-                    "the host belongs to another cluster named " + cluster.name() + " ("
-                                                        + of(host) + ") than the masters (" + ours + ")",
-                    isLeftOver(host)
-? Help.of("that cluster has no master any more. To reset the host, name it in ", Remedy.LEAVING.on(host), ". Afterwards it can join this cluster")
-: Help.of("the definition may be out of date: take the host out of it")
-                        .orAfter(". ", "To give the host to this cluster, first remove it from the other one, with that cluster's definition")
-                        .or("if that cluster no longer exists, reinstall the host"))));
+                .or(() -> !of(host).differsFrom(ours)
+                        ? Optional.empty()
+                        : Optional.of(Reported.refused(
+                                planned,
+                                host.name(),
+                                "the host belongs to another cluster named " + cluster.name() + " (" + of(host)
+                                        + ") than the masters (" + ours + ")",
+                                isLeftOver(host)
+                                        ? Help.of(
+                                                "that cluster has no master any more. To reset the host, name it in ",
+                                                Remedy.LEAVING.on(host),
+                                                ". Afterwards it can join this cluster")
+                                        : Help.of("the definition may be out of date: take the host out of it")
+                                                .orAfter(
+                                                        ". ",
+                                                        "To give the host to this cluster, first remove it from the other one, with that cluster's definition")
+                                                .or("if that cluster no longer exists, reinstall the host"))));
     }
 
     private Optional<Decision.Refused> undescribed(Host host) {
@@ -279,13 +284,17 @@ public final class Ownership {
         return unknown.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Reported.refused(
-                    planned,
-                    host.name(),
-                    what + " with hosts that the definition lacks", String.join(", ", unknown),
-                    Help.of("the definition may be out of date: use that cluster's own definition")
-                        .orAfter(", ", "or take the host out of this one")
-                        .orAfter(". ", "If those hosts are gone for good, restore a backup")
-                        .or(Remedy.RESET_CLUSTER.mention(), " resets this host only if those hosts are in ", Remedy.LEAVING.mention())));
+                        planned,
+                        host.name(),
+                        what + " with hosts that the definition lacks",
+                        String.join(", ", unknown),
+                        Help.of("the definition may be out of date: use that cluster's own definition")
+                                .orAfter(", ", "or take the host out of this one")
+                                .orAfter(". ", "If those hosts are gone for good, restore a backup")
+                                .or(
+                                        Remedy.RESET_CLUSTER.mention(),
+                                        " resets this host only if those hosts are in ",
+                                        Remedy.LEAVING.mention())));
     }
 
     /** Fails unless the masters say which cluster is meant, so that nobody gets the keys of another. */
@@ -293,7 +302,8 @@ public final class Ownership {
         var ownership = new Ownership(fleet);
         Known.orEmpty(() -> ownership.mixedMasters().or(() -> ownership.reusedMasters(false)))
                 .ifPresent(why -> {
-                    throw Reported.help(fleet, why).exception(ErrorCode.OTHER_CLUSTER, fleet.cluster().wording(), why.what());
+                    throw Reported.help(fleet, why)
+                            .exception(ErrorCode.OTHER_CLUSTER, fleet.cluster().wording(), why.what());
                 });
     }
 
@@ -333,11 +343,10 @@ public final class Ownership {
         return Known.orEmpty(() -> masters().stream().findFirst().map(master -> undefined(known(master))))
                 .filter(unknown -> !unknown.isEmpty())
                 .map(unknown -> Reported.warning(
-                    planned,
-                    cluster.name(),
-                    "the cluster has hosts that the definition lacks, and they keep running: "
+                        planned,
+                        cluster.name(),
+                        "the cluster has hosts that the definition lacks, and they keep running: "
                                 + String.join(", ", unknown),
-                    Help.of("add them to the definition")
-                        .orAfter(", ", "or name them in ", Remedy.LEAVING)));
+                        Help.of("add them to the definition").orAfter(", ", "or name them in ", Remedy.LEAVING)));
     }
 }

@@ -98,10 +98,25 @@ public record KubeadmRun(String verb, String mark) {
     /** The refusal to change settings of a node. */
     public static Decision settingsRefusal(Seen seen, Fleet fleet, List<String> changed, String said) {
         var cluster = fleet.cluster();
-        var help =
-                Help.of("keep the cluster's settings. kha does not change them on existing nodes", changed.stream().anyMatch(name -> name.matches(".*[eE]ndpoint.*")) ? Help.NONE : changed.stream().anyMatch(name -> name.startsWith("cloudProvider.providerId")) ? Help.alternative("; ", "or ", Help.rejoin(cluster, seen.host())) : Help.alternative("; ", "or change them by hand on all hosts, as in Kubernetes' documentation, and then in ", said));
+        var help = Help.of(
+                "keep the cluster's settings. kha does not change them on existing nodes",
+                changed.stream().anyMatch(name -> name.matches(".*[eE]ndpoint.*"))
+                        ? Help.NONE
+                        : changed.stream().anyMatch(name -> name.startsWith("cloudProvider.providerId"))
+                                ? Help.alternative("; ", "or ", Help.rejoin(cluster, seen.host()))
+                                : Help.alternative(
+                                        "; ",
+                                        "or change them by hand on all hosts, as in Kubernetes' documentation, and then in ",
+                                        said));
         var what = "the host is already a node, and its settings in " + said + " differ from the definition";
-        return Reported.refused(fleet, help.error(ErrorCode.UNSUPPORTED, cluster.wording(), seen.host().name(), what, String.join(", ", changed)));
+        return Reported.refused(
+                fleet,
+                help.error(
+                        ErrorCode.UNSUPPORTED,
+                        cluster.wording(),
+                        seen.host().name(),
+                        what,
+                        String.join(", ", changed)));
     }
 
     String id() {
@@ -133,9 +148,28 @@ public record KubeadmRun(String verb, String mark) {
                                 || !PlannedFleet.advisory(fleet)
                                         .seen(seen.host())
                                         .file(Notes.ETCD_FORMED)
-                                        .exists() ? Help.of("keep the host's role").or("or first apply a definition that names the host in ", Remedy.LEAVING.on(seen.host()), Remedy.APPLY.as(""), Help.manual(", and then this one")) : Help.of("keep the host's role").or("or ", Help.manual("drain the node"), ", run `kubectl delete node ", seen.host(), "`, and on the host ", master ? "" : "stop and disable keepalived and the load balancer, and ", "run ", Help.command(seen.host(), reset), reset.contains(" --")
-                                        ? " (a reset without this option can delete the data of an etcd member)"
-                                        : "", ", then ", Remedy.RETRY)));
+                                        .exists()
+                        ? Help.of("keep the host's role")
+                                .or(
+                                        "or first apply a definition that names the host in ",
+                                        Remedy.LEAVING.on(seen.host()),
+                                        Remedy.APPLY.as(""),
+                                        Help.manual(", and then this one"))
+                        : Help.of("keep the host's role")
+                                .or(
+                                        "or ",
+                                        Help.manual("drain the node"),
+                                        ", run `kubectl delete node ",
+                                        seen.host(),
+                                        "`, and on the host ",
+                                        master ? "" : "stop and disable keepalived and the load balancer, and ",
+                                        "run ",
+                                        Help.command(seen.host(), reset),
+                                        reset.contains(" --")
+                                                ? " (a reset without this option can delete the data of an etcd member)"
+                                                : "",
+                                        ", then ",
+                                        Remedy.RETRY)));
     }
 
     /** Whether this run has made the host a node, and the host was not reset since. */

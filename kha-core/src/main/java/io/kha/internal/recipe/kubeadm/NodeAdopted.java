@@ -101,8 +101,12 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
             return Reported.refused(
                     fleet,
                     host.name(),
-                    "the node was not set up by kha, and the definition does not agree with it", String.join("; ", against),
-                    Help.of(Remedy.ADOPT.as("apply the definition that "), Remedy.ADOPT.mention(), Help.manual(" generates, and change it afterwards")));
+                    "the node was not set up by kha, and the definition does not agree with it",
+                    String.join("; ", against),
+                    Help.of(
+                            Remedy.ADOPT.as("apply the definition that "),
+                            Remedy.ADOPT.mention(),
+                            Help.manual(" generates, and change it afterwards")));
         }
         var ops = new ArrayList<>(PoolFieldsPlaced.ops(seen, cluster));
         ops.addAll(new NodeFiles(seen).withPoolFlags(cluster));

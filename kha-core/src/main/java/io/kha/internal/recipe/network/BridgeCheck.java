@@ -88,6 +88,11 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
                         fleet,
                         seen.host().name(),
                         "the host has no " + route + " to the pods of " + missing,
-                        Remedy.APPLY.as("apply a plan").or("if the routes are still missing, `journalctl -u ", PodRoutes.UNIT, "` on the host says why")));
+                        Remedy.APPLY
+                                .as("apply a plan")
+                                .or(
+                                        "if the routes are still missing, `journalctl -u ",
+                                        PodRoutes.UNIT,
+                                        "` on the host says why")));
     }
 }

@@ -148,7 +148,9 @@ public final class BridgeNetwork extends NamedStep {
                         fleet,
                         seen.host().name(),
                         "the pod network " + routes.family().podSubnet() + " has no free subnet for this host",
-                        Help.of("define fewer nodes. Existing nodes keep their subnets even if you change ", Remedy.NODE_PREFIX.mention()));
+                        Help.of(
+                                "define fewer nodes. Existing nodes keep their subnets even if you change ",
+                                Remedy.NODE_PREFIX.mention()));
             }
             own.add(share);
         }

@@ -83,7 +83,11 @@ public final class FlannelLeasesCheck extends NamedCheck implements NeedsControl
                         node.name(),
                         "docker0 has " + own + ", but etcd has " + leased
                                 + " for the host, so other nodes do not reach its pods",
-                        Help.of("run ", Help.command(node, "systemctl restart flanneld"), " on the host, then ", Remedy.APPLY.as("apply a plan"))));
+                        Help.of(
+                                "run ",
+                                Help.command(node, "systemctl restart flanneld"),
+                                " on the host, then ",
+                                Remedy.APPLY.as("apply a plan"))));
             }
         }
         return findings;

@@ -134,7 +134,15 @@ record NameServers(String file, List<IPAddress> servers) {
             });
         }
         boolean fails = awaited && stopping.size() == Where.nodes(cluster).size();
-        var remedy = Help.of("give the hosts a name server that pods can reach", Release.of(cluster).hasCoreDns() ? Help.alternative(", ", "or name one in ", Remedy.DNS_UPSTREAM, "; at a site without a name server, name a master's address there") : Help.NONE);
+        var remedy = Help.of(
+                "give the hosts a name server that pods can reach",
+                Release.of(cluster).hasCoreDns()
+                        ? Help.alternative(
+                                ", ",
+                                "or name one in ",
+                                Remedy.DNS_UPSTREAM,
+                                "; at a site without a name server, name a master's address there")
+                        : Help.NONE);
         return troubles.entrySet().stream()
                 .map(trouble -> fails
                         ? Reported.error(

@@ -58,7 +58,14 @@ public final class NetworkFits extends NamedStep implements Reviewer {
                                 fleet,
                                 seen.host().name(),
                                 "pods are to get an MTU of " + mtu + ", but the host's interface has " + own,
-                                Help.of("set ", Remedy.MTU.mention(), Help.set("network.mtu", own), " to ", own, " or less").orAfter(", ", "or remove it", Help.remove("network.mtu")))))
+                                Help.of(
+                                                "set ",
+                                                Remedy.MTU.mention(),
+                                                Help.set("network.mtu", own),
+                                                " to ",
+                                                own,
+                                                " or less")
+                                        .orAfter(", ", "or remove it", Help.remove("network.mtu")))))
                 .orElseGet(Decision::satisfied);
     }
 
@@ -130,7 +137,8 @@ public final class NetworkFits extends NamedStep implements Reviewer {
                         "kubeadm",
                         "the hosts have a proxy, but apiservers connect to the OIDC issuer " + issuer.url()
                                 + " without it",
-                        Help.of("set ", Remedy.APISERVER_PROXY).or("or, if masters reach the issuer directly, add its name to the proxy's noProxy")))
+                        Help.of("set ", Remedy.APISERVER_PROXY)
+                                .or("or, if masters reach the issuer directly, add its name to the proxy's noProxy")))
                 .toList();
     }
 

@@ -42,10 +42,10 @@ public final class ImagesCheck extends NamedCheck {
         return missing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(warning(
-                    fleet,
-                    seen.host().name(),
-                    "container images that kha loaded from image archives are missing on this host, so their pods start only if a registry has them: "
+                        fleet,
+                        seen.host().name(),
+                        "container images that kha loaded from image archives are missing on this host, so their pods start only if a registry has them: "
                                 + String.join(", ", missing),
-                    Remedy.APPLY.as("apply a plan, which loads them again")));
+                        Remedy.APPLY.as("apply a plan, which loads them again")));
     }
 }

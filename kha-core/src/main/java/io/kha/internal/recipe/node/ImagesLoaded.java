@@ -79,9 +79,12 @@ public final class ImagesLoaded extends NamedStep implements Reviewer {
             var byDigest =
                     archive.images().stream().filter(name -> name.contains("@")).findFirst();
             if (byDigest.isPresent() && engine == Engine.DOCKER) {
-                return Reported.refused(fleet,
+                return Reported.refused(
+                        fleet,
                         seen.host().name(),
-                        "Docker cannot load an image under a name with a digest", Shown.plain(byDigest.get()), Help.of("name the image by its tag and create the archive again, or use containerd"));
+                        "Docker cannot load an image under a name with a digest",
+                        Shown.plain(byDigest.get()),
+                        Help.of("name the image by its tag and create the archive again, or use containerd"));
             }
             loads.add(new Op.LoadImages(engine, archive.file(), archive.images()));
         }

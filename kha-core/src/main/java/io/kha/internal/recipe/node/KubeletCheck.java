@@ -50,13 +50,12 @@ public final class KubeletCheck extends NamedCheck {
             if (Swap.hinders(fleet.cluster(), node)
                     && seen.get(Swap.ACTIVE).out().lines().count() > 1) {
                 settings.add(error(
-                    fleet,
-                    node.name(),
-                    "swap is on, so the kubelet does not start",
-                    Remedy.APPLY.as("apply a plan, which turns swap off")));
+                        fleet,
+                        node.name(),
+                        "swap is on, so the kubelet does not start",
+                        Remedy.APPLY.as("apply a plan, which turns swap off")));
             }
-            KubeletDriver.other(seen, fleet.cluster())
-                    .ifPresent(own -> settings.add(driver(seen, own, fleet)));
+            KubeletDriver.other(seen, fleet.cluster()).ifPresent(own -> settings.add(driver(seen, own, fleet)));
             settings.forEach(it -> findings.add(new Symptom(it).root(Rank.SETTING)));
             if (settings.isEmpty() && !isHeldBack(seen, fleet)) {
                 stopped(seen, fleet.cluster()).ifPresent(findings::add);
@@ -84,7 +83,10 @@ public final class KubeletCheck extends NamedCheck {
         var cluster = fleet.cluster();
         var docker = cluster.runtime().engine() == Engine.DOCKER;
         var runtime = RuntimeReady.cgroupDriver(seen, cluster);
-        return error(fleet, seen.host().name(), "the kubelet has the cgroup driver " + own + ", but " + cluster.runtime() + " has " + runtime + ", so "
+        return error(
+                fleet,
+                seen.host().name(),
+                "the kubelet has the cgroup driver " + own + ", but " + cluster.runtime() + " has " + runtime + ", so "
                         + (docker ? "the kubelet does not start" : "pods fail to start or lose their limits"),
                 docker
                         ? Remedy.APPLY.as("apply a plan, which gives the kubelet Docker's cgroup driver")

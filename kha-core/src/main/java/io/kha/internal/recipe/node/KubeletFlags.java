@@ -47,10 +47,16 @@ public final class KubeletFlags extends FixedReadsStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var own = seen.get(VersionSkew.HOST_NAME).toLowerCase(Locale.ROOT);
         if (!own.equals(seen.host().name())) {
-            return Reported.refused(fleet, seen.host().name(), "the host name is " + own + ", and kubeadm "
+            return Reported.refused(
+                    fleet,
+                    seen.host().name(),
+                    "the host name is " + own + ", and kubeadm "
                             + fleet.cluster().kubernetes() + " names nodes after their hosts",
-                    Help.of("run ", Help.command(seen.host(), "hostnamectl set-hostname " + seen.host()), " on the host")
-.orAfter(", ", "or use that name in the definition"));
+                    Help.of(
+                                    "run ",
+                                    Help.command(seen.host(), "hostnamectl set-hostname " + seen.host()),
+                                    " on the host")
+                            .orAfter(", ", "or use that name in the definition"));
         }
         var driver = RuntimeReady.cgroupDriver(seen, fleet.cluster());
         var text = KubeletUnit.flags(fleet.cluster(), seen.host(), driver);

@@ -125,7 +125,11 @@ public final class KubernetesFiles extends NamedStep {
                     "the host has no crictl, which kubeadm " + fleet.cluster().kubernetes() + " needs, and "
                             + fleet.cluster().programs() + " has none to send",
                     Help.of("install crictl on the host (Debian's package cri-tools)")
-                        .orAfter(", ", "or let kha send it: ", Remedy.PROGRAMS_FOLDER, " with a directory that has crictl next to kubeadm"));
+                            .orAfter(
+                                    ", ",
+                                    "or let kha send it: ",
+                                    Remedy.PROGRAMS_FOLDER,
+                                    " with a directory that has crictl next to kubeadm"));
         }
         var ops = new ArrayList<Op>();
         places(fleet.inventory()).forEach((name, path) -> {

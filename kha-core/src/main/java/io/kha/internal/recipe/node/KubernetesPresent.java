@@ -75,7 +75,7 @@ public final class KubernetesPresent extends NamedStep {
         }
         var cluster = fleet.cluster();
         var sources = Help.of(Remedy.PROGRAMS_FOLDER)
-.orAfter(" ", Help.of("or ", Remedy.PROGRAMS_APT).when(Artifacts.existFor(cluster.kubernetes())));
+                .orAfter(" ", Help.of("or ", Remedy.PROGRAMS_APT).when(Artifacts.existFor(cluster.kubernetes())));
         for (var read : List.of(KUBEADM, KUBELET)) {
             var answer = seen.get(read);
             if (answer.ok() && fits(read, version(answer), cluster.kubernetes())) {
@@ -83,11 +83,11 @@ public final class KubernetesPresent extends NamedStep {
             }
             if (answer.ok() && Roles.isNode(seen)) {
                 return Reported.refused(
-                    fleet,
-                    seen.host().name(),
-                    "the node has Kubernetes " + version(answer) + ", not " + cluster.kubernetes(),
-                    Help.of("define the version that the nodes have")
-                        .or("for an upgrade, let kha install the binaries: ", sources));
+                        fleet,
+                        seen.host().name(),
+                        "the node has Kubernetes " + version(answer) + ", not " + cluster.kubernetes(),
+                        Help.of("define the version that the nodes have")
+                                .or("for an upgrade, let kha install the binaries: ", sources));
             }
             return Reported.refused(
                     fleet,
@@ -96,8 +96,7 @@ public final class KubernetesPresent extends NamedStep {
                             + (answer.ok() ? " is " + answer.out().strip() : " is not installed")
                             + ", but the definition needs v" + cluster.kubernetes()
                             + (answer.ok() ? rule(read, version(answer), cluster.kubernetes()) : ""),
-                    Help.of("install this version")
-                        .orAfter(", ", "or let kha do it: ", sources));
+                    Help.of("install this version").orAfter(", ", "or let kha do it: ", sources));
         }
         var unit = seen.get(UNIT);
         return unit.enabled().equals("disabled") || NeededOps.masked(unit)

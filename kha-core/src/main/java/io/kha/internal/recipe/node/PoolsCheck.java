@@ -68,11 +68,8 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
                                 marks.surplus().stream()
                                         .map(mark ->
                                                 "the node has " + mark + ", which the definition does not give it"))
-                        .forEach(what -> findings.add(error(
-                    fleet,
-                    host.name(),
-                    what,
-                    Remedy.APPLY.as("apply the definition"))));
+                        .forEach(what ->
+                                findings.add(error(fleet, host.name(), what, Remedy.APPLY.as("apply the definition"))));
             }
         }
         asked(fleet).forEach(host -> fields(host, fleet, findings));
@@ -101,12 +98,14 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
         if (!other.isEmpty()) {
             findings.add(
                     error(
-                    fleet,
-                    host.name(),
-                    "the kubelet does not run with these fields of the " + pool + ": "
+                            fleet,
+                            host.name(),
+                            "the kubelet does not run with these fields of the " + pool + ": "
                                     + String.join(", ", other),
-                    Remedy.APPLY.as("apply the definition")
-                        .or("if the plan has no changes, check the fields' spelling, and look for flags in the host's /etc/default/kubelet or /etc/sysconfig/kubelet, which override fields")));
+                            Remedy.APPLY
+                                    .as("apply the definition")
+                                    .or(
+                                            "if the plan has no changes, check the fields' spelling, and look for flags in the host's /etc/default/kubelet or /etc/sysconfig/kubelet, which override fields")));
         }
     }
 

@@ -152,11 +152,10 @@ public final class SigningKeys extends NamedCheck {
                 .filter(key ->
                         !key.end().isAfter(fleet.now()) && Distribution.of(seen).refusesExpiredKeys())
                 .map(key -> Reported.refused(
-                    fleet,
-                    seen.host().name(),
-                    key.what(fleet.now()) + ", so the Kubernetes packages that the host needs cannot be verified",
-                    key.remedy()
-                        .or("if there is no renewed key yet, install from ", Remedy.PROGRAMS_ARCHIVE)));
+                        fleet,
+                        seen.host().name(),
+                        key.what(fleet.now()) + ", so the Kubernetes packages that the host needs cannot be verified",
+                        key.remedy().or("if there is no renewed key yet, install from ", Remedy.PROGRAMS_ARCHIVE)));
     }
 
     /** The keys that the host's administrator has put there for repositories of the definition. */
@@ -185,8 +184,9 @@ public final class SigningKeys extends NamedCheck {
                         || AptSource.in(HostFiles.of(seen)).stream()
                                 .anyMatch(s -> s.signedBy().equals(path)))
                 .filter(key -> !key.equals(seen.text(path)))
-                .flatMap(key ->
-                        Key.of(path, seen.text(path), "")).map(key -> key.helped(Remedy.APPLY.as("apply a plan, which gives the host the key of the definition")));
+                .flatMap(key -> Key.of(path, seen.text(path), ""))
+                .map(key ->
+                        key.helped(Remedy.APPLY.as("apply a plan, which gives the host the key of the definition")));
     }
 
     private static boolean takesKubernetes(Host host, Cluster cluster) {
@@ -207,7 +207,8 @@ public final class SigningKeys extends NamedCheck {
         }
         return hosts.entrySet().stream()
                 .filter(key -> key.getKey().endsSoon(fleet.now()))
-                .map(key -> Reported.warning(fleet,
+                .map(key -> Reported.warning(
+                        fleet,
                         key.getValue().isEmpty()
                                 ? fleet.cluster().name()
                                 : key.getValue().stream()

@@ -52,8 +52,16 @@ public final class VersionSkew {
         }
         var to = plan.fleet().cluster().kubernetes();
         return Known.orEmpty(() -> running(plan.fleet())).filter(has -> has.compareTo(to) > 0).stream()
-                .map(has -> Help.of("if you do not want that, ", Remedy.SET_VERSION.of(has).as("define " + has), ". Your copy of the definition may be outdated")
-                        .error(ErrorCode.UNKNOWN, plan.fleet().cluster().wording(), "", "this plan is a downgrade", "the cluster runs " + has + ", and the definition has " + to))
+                .map(has -> Help.of(
+                                "if you do not want that, ",
+                                Remedy.SET_VERSION.of(has).as("define " + has),
+                                ". Your copy of the definition may be outdated")
+                        .error(
+                                ErrorCode.UNKNOWN,
+                                plan.fleet().cluster().wording(),
+                                "",
+                                "this plan is a downgrade",
+                                "the cluster runs " + has + ", and the definition has " + to))
                 .map(it -> Reported.problem(plan.fleet(), it.as(Problem.Severity.WARNING, "kubernetes")))
                 .toList();
     }

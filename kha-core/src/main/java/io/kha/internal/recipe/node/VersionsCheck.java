@@ -64,7 +64,7 @@ public final class VersionsCheck extends NamedCheck {
                 .filter(newest -> newest.minor() > fleet.cluster().kubernetes().minor());
         var apply = Remedy.APPLY.run();
         return version.map(newest -> Help.of("set ", Remedy.SET_VERSION.of(newest), ", and ", apply)
-.and(" (if this definition is an old copy, the cluster's history has the current one)"))
+                        .and(" (if this definition is an old copy, the cluster's history has the current one)"))
                 .orElse(apply);
     }
 
@@ -73,7 +73,8 @@ public final class VersionsCheck extends NamedCheck {
         var wanted = fleet.cluster().kubernetes();
         return Symptom.differences(running(fleet).entrySet().stream()
                 .filter(has -> !has.getValue().equals(wanted))
-                .map(has -> error(fleet,
+                .map(has -> error(
+                        fleet,
                         has.getKey().name(),
                         "the control plane has Kubernetes " + has.getValue() + ", but the definition has " + wanted,
                         remedy(fleet)))

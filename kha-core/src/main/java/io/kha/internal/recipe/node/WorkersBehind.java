@@ -46,7 +46,8 @@ public final class WorkersBehind {
                 if (minor(has)
                         .filter(minor -> minor < KubeletSkew.oldest(cluster.kubernetes()))
                         .isPresent()) {
-                    warnings.add(Reported.warning(fleet,
+                    warnings.add(Reported.warning(
+                            fleet,
                             worker.name(),
                             "the worker has Kubernetes " + has + ", so after the upgrade to " + cluster.kubernetes()
                                     + " it is too far behind to be upgraded"
@@ -54,7 +55,10 @@ public final class WorkersBehind {
                                             ? ", and kubeadm refuses to begin while its node exists"
                                             : ""),
                             Help.of("bring it back and up to date before this upgrade")
-.or(Help.manual("or run `kubectl delete node " + worker + "` and, when it is back, "), rejoin(worker, cluster))));
+                                    .or(
+                                            Help.manual("or run `kubectl delete node " + worker
+                                                    + "` and, when it is back, "),
+                                            rejoin(worker, cluster))));
                 }
             }
             return warnings;
@@ -71,13 +75,16 @@ public final class WorkersBehind {
             return Optional.empty();
         }
         if (has.minor() < KubeletSkew.oldest(running)) {
-            return Optional.of(Help.of("the worker has missed an upgrade, and is too far behind to catch up. To join it again, ",
-rejoin(host, cluster)));
+            return Optional.of(Help.of(
+                    "the worker has missed an upgrade, and is too far behind to catch up. To join it again, ",
+                    rejoin(host, cluster)));
         }
         if (cluster.holdsVersion(host)) {
             return Optional.of(Help.of(release(cluster)));
         }
-        return Optional.of(Remedy.SET_VERSION.of(running).as("apply the definition with " + running + " first, which brings the worker up to date"))
+        return Optional.of(Remedy.SET_VERSION
+                        .of(running)
+                        .as("apply the definition with " + running + " first, which brings the worker up to date"))
                 .filter(any -> has.minor() < running.minor());
     }
 

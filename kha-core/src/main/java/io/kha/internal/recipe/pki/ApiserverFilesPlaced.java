@@ -42,7 +42,11 @@ public final class ApiserverFilesPlaced extends NamedStep {
                         fleet,
                         "kubeadm.encryptionKeys",
                         "the masters have encryption keys for Secrets, but the definition has none",
-                        Help.of(Remedy.GIVE_KEYS, ", which are in ", EncryptionConfig.PATH, ". kha does not turn encryption off"));
+                        Help.of(
+                                Remedy.GIVE_KEYS,
+                                ", which are in ",
+                                EncryptionConfig.PATH,
+                                ". kha does not turn encryption off"));
             }
         } else if (!seen.get(EncryptionFile.READ).exists()) {
             var foreign = EncryptionFile.inUse(seen, cluster).filter(path -> !path.equals(EncryptionConfig.PATH));

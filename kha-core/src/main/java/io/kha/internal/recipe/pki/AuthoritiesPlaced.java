@@ -63,14 +63,20 @@ public final class AuthoritiesPlaced extends NamedStep {
                             fleet,
                             "pki",
                             "the given CA is not the cluster's " + ca.certificate(),
-                            Help.of("if the definition is from before a rotation, set the cluster's current CA in it, or no CA", Help.set("pki")).or("to switch to the given CA, use ", Remedy.ROTATE).or("for a restore, set the backup's CA or no CA", Help.set("pki")));
+                            Help.of(
+                                            "if the definition is from before a rotation, set the cluster's current CA in it, or no CA",
+                                            Help.set("pki"))
+                                    .or("to switch to the given CA, use ", Remedy.ROTATE)
+                                    .or("for a restore, set the backup's CA or no CA", Help.set("pki")));
                 }
                 return Reported.refused(
                         fleet,
                         seen.host().name(),
                         "different CAs exist as " + ca.certificate() + ", on " + present.values()
                                 + (given.isPresent() ? ", including the given CA" : ""),
-                        Help.of("if a master has missed a rotation, move it to ", Remedy.LEAVING).or("otherwise find out which CA the cluster uses, and remove the other with its key. kha never overwrites a CA"));
+                        Help.of("if a master has missed a rotation, move it to ", Remedy.LEAVING)
+                                .or(
+                                        "otherwise find out which CA the cluster uses, and remove the other with its key. kha never overwrites a CA"));
             }
             if (given.isEmpty() && !present.isEmpty() && ca.masterWithKey(fleet).isEmpty()) {
                 return Reported.refused(

@@ -42,7 +42,8 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
                         && ControlPlane.existingEtcd(fleet).isPresent())) {
             return Decision.satisfied();
         }
-        return Reported.refused(fleet,
+        return Reported.refused(
+                fleet,
                 "leaving",
                 "no host that stays has "
                         + (ControlPlane.existing(fleet).isEmpty() ? "a control plane" : "etcd's data")

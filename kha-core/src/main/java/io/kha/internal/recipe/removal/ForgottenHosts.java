@@ -143,12 +143,14 @@ final class ForgottenHosts {
         return parts.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Reported.error(
-                    fleet,
-                    cluster.name(),
-                    "the apply would cut off hosts that are not in the definition, but "
+                        fleet,
+                        cluster.name(),
+                        "the apply would cut off hosts that are not in the definition, but "
                                 + String.join("; or ", parts),
-                    Help.of("put them back into the definition")
-                        .or("or to remove them from the cluster, dead or alive, name them in ", Remedy.LEAVING)));
+                        Help.of("put them back into the definition")
+                                .or(
+                                        "or to remove them from the cluster, dead or alive, name them in ",
+                                        Remedy.LEAVING)));
     }
 
     /** Earlier releases have forgotten the subnets of such nodes, so a new node could get one of them. */

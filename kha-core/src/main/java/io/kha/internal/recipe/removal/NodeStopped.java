@@ -78,7 +78,10 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
                     fleet,
                     host.name(),
                     "the host is an etcd member, so it cannot be reset by itself",
-                    Help.of("take the host out of the definition and name it in ", Remedy.LEAVING.on(host), ", which keeps etcd's quorum"));
+                    Help.of(
+                            "take the host out of the definition and name it in ",
+                            Remedy.LEAVING.on(host),
+                            ", which keeps etcd's quorum"));
         }
         if (stepId == StepId.RESET_DRAINED && !fleet.answers(Fleet.API)) {
             return Decision.satisfied(); // nothing can be drained, and the reset stops the kubelet itself
@@ -102,7 +105,9 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
             // An apply may bring the API back, but it does not update the proxy of a leaving host.
             var known = NginxConfig.masters(Balancer.onEveryNode(cluster) ? seen.text(NginxConfig.ALL) : "");
             return !known.isEmpty()
-                    && fleet.answering(cluster.masters()).stream().map(Host::address).noneMatch(known::contains);
+                    && fleet.answering(cluster.masters()).stream()
+                            .map(Host::address)
+                            .noneMatch(known::contains);
         }
         var ask = Apiservers.get(
                 Roles.KUBELET.path(),

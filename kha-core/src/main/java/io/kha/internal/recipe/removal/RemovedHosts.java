@@ -81,7 +81,10 @@ public final class RemovedHosts {
         }
         var warnings = new ArrayList<Problem>();
         if (!names.isEmpty()) {
-            warnings.add(Reported.warning(fleet, cluster.name(), "these nodes are in the cluster but not in the definition: " + String.join(", ", names)
+            warnings.add(Reported.warning(
+                    fleet,
+                    cluster.name(),
+                    "these nodes are in the cluster but not in the definition: " + String.join(", ", names)
                             + (cluster.network().kind() == Cni.Kind.BRIDGE ? "; no route leads to their pods" : ""),
                     wayOut(
                             cluster,
@@ -107,7 +110,10 @@ public final class RemovedHosts {
                 var strangers = list.forgotten(fleet.cluster());
                 return strangers.isEmpty()
                         ? List.of()
-                        : List.of(Reported.warning(fleet, fleet.cluster().name(), "these etcd members are not in the definition but count for the quorum: "
+                        : List.of(Reported.warning(
+                                fleet,
+                                fleet.cluster().name(),
+                                "these etcd members are not in the definition but count for the quorum: "
                                         + String.join(", ", strangers),
                                 list.wayOut(fleet.cluster(), EtcdInstructions.addOrLeave(strangers))));
             });
@@ -133,7 +139,10 @@ public final class RemovedHosts {
         }
         return retired.isEmpty()
                 ? List.of()
-                : List.of(Reported.warning(fleet, fleet.cluster().name(), "the VIP may be on a host that is no longer a master, because keepalived still has the peers "
+                : List.of(Reported.warning(
+                        fleet,
+                        fleet.cluster().name(),
+                        "the VIP may be on a host that is no longer a master, because keepalived still has the peers "
                                 + String.join(", ", retired),
                         wayOut(fleet.cluster(), retired)));
     }
@@ -150,5 +159,4 @@ public final class RemovedHosts {
     private static List<Problem> known(Supplier<List<Problem>> told) {
         return Known.orElse(told, List.of());
     }
-
-    }
+}

@@ -96,7 +96,10 @@ record FormerCluster(String text) {
                 var own = History.of(PlannedFleet.advisory(fleet));
                 var names = cluster.masters().stream().map(Host::name).toList();
                 // Masters without a history get the backup's when the run begins.
-                Restore.masters(own.newest().isPresent() ? own : restore.history().orElse(own))
+                Restore.masters(
+                                own.newest().isPresent()
+                                        ? own
+                                        : restore.history().orElse(own))
                         .filter(master -> !names.contains(master.name()))
                         .forEach(master -> peers.add(EtcdMembership.peer(master, cluster)));
             }

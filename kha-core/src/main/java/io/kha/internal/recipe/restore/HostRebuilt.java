@@ -117,7 +117,10 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                     fleet,
                     "restore",
                     "masters are wiped only because their Kubernetes patch version differs from the backup's, although their version could use the backup's data",
-                    Help.of("to keep them, restore with ", Remedy.SET_VERSION.of(running.get(0)), Remedy.RETRY.as(""))));
+                    Help.of(
+                            "to keep them, restore with ",
+                            Remedy.SET_VERSION.of(running.get(0)),
+                            Remedy.RETRY.as(""))));
         }
         KubeletState.otherRoot(cluster)
                 .filter(any -> wiped.stream().anyMatch(host -> Roles.isNode(fleet.seen(host))))
@@ -141,7 +144,9 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                             "restore",
                             "this plan keeps no snapshot of the present data, because etcd has no quorum and no master can replay its newest WAL. kha cannot restore from the files that it moves to "
                                     + Notes.REBUILT,
-                            Help.of("if you may need that data and have no copy, first save it by ", Remedy.BACKUP_FROM.of(host)))));
+                            Help.of(
+                                    "if you may need that data and have no copy, first save it by ",
+                                    Remedy.BACKUP_FROM.of(host)))));
         }
         var rejoined = FormerCluster.nodes(fleet).stream()
                 .filter(host -> !wiped.contains(host)

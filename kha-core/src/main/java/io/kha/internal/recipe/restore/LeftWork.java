@@ -60,7 +60,8 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                 .toList();
         var nodes = kept.stream().filter(Roles::isNode).toList();
         var edits = History.of(fleet).pendingEdits(fleet);
-        Predicate<String> edited = key -> edits.stream().anyMatch(edit -> edit.subject().matches(key + "(\\..*)?"));
+        Predicate<String> edited =
+                key -> edits.stream().anyMatch(edit -> edit.subject().matches(key + "(\\..*)?"));
         // kubeadm stores etcd's flags with the other settings.
         boolean settings = edited.test("(etcd|hardening|kubeadm)")
                 || Known.asked(() -> nodes.stream().anyMatch(this::isEdited)).orElse(false);
@@ -134,11 +135,11 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
 
     private boolean hasEdit(Seen node, InRestore taken) {
         return plan.recipe().placements().stream()
-                .anyMatch(it ->
-                        (it.step() instanceof PoliciesKept kept ? kept.setting() : it.step()) instanceof SettingsStep step
-                                && Declaration.of(step.id()).restore() == taken
-                                && it.where().apply(fleet.cluster()).contains(node.host())
-                                && step.isEdited(node, fleet));
+                .anyMatch(it -> (it.step() instanceof PoliciesKept kept ? kept.setting() : it.step())
+                                instanceof SettingsStep step
+                        && Declaration.of(step.id()).restore() == taken
+                        && it.where().apply(fleet.cluster()).contains(node.host())
+                        && step.isEdited(node, fleet));
     }
 
     /** Whether the cluster would not come back, or not read all its data, with the settings that it has. */
@@ -150,7 +151,8 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
         boolean moves = edited.test("(endpoint|etcd\\.(?!extraArgs)\\w+)")
                 || kept.stream().filter(Roles::isNode).anyMatch(node -> hasEdit(node, InRestore.NEEDED))
                 || (units && !kept.stream().map(Seen::host).toList().containsAll(cluster.etcdMembers()));
-        // A master joins with the restored flags, which may lack encryption. A user's own file may have got the backup's key.
+        // A master joins with the restored flags, which may lack encryption. A user's own file may have got the
+        // backup's key.
         boolean encrypts = masters.stream()
                 .flatMap(master -> new RunningSettings(master, cluster).encryptionFile().stream())
                 .anyMatch(file -> joins || !file.equals(EncryptionConfig.PATH));

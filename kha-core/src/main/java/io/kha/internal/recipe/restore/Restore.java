@@ -55,9 +55,7 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
     /** The names of the backup's nodes that the definition no longer lists. */
     public List<String> droppedNodes(Cluster cluster) {
         var defined = Where.withLeaving(cluster).stream().map(Host::name).toList();
-        return ownNodes().stream()
-                .filter(name -> !defined.contains(name))
-                .toList();
+        return ownNodes().stream().filter(name -> !defined.contains(name)).toList();
     }
 
     /** The backup's nodes that were kha's. Lost masters may have been deleted from the definition before a survivor's backup was made. */
@@ -77,7 +75,8 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
                 .flatMap(last -> YamlTrees.ifReadable(last.form().yaml()).stream())
                 .flatMap(definition -> Lists.stream(definition.path("masters")))
                 .map(host -> host.has("name")
-                        ? Host.of(host.path("name").asText(), host.path("address").asText())
+                        ? Host.of(
+                                host.path("name").asText(), host.path("address").asText())
                         : Host.of(host.path("address").asText(host.asText())));
     }
 

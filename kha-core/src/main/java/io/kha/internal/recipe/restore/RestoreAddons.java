@@ -29,7 +29,10 @@ public final class RestoreAddons {
                 all.add(StepSeries.of(series.get(), p.step().title(), cluster -> List.of())
                         .after(p.after().toArray(String[]::new)));
                 between = series.get() == StepId.ADDONS_BEFORE_NODES;
-            } else if (List.of(StepId.CHARTS_RENDERED.id(), StepId.CHARTS_OBJECTS_MOVED.id(), StepId.ADDONS_OBJECTS_REMOVED.id())
+            } else if (List.of(
+                            StepId.CHARTS_RENDERED.id(),
+                            StepId.CHARTS_OBJECTS_MOVED.id(),
+                            StepId.ADDONS_OBJECTS_REMOVED.id())
                     .contains(p.step().id())) {
                 all.add(new Placement(p.step(), cluster -> List.of(), p.after(), p.rolling(), p.gate()));
             } else {

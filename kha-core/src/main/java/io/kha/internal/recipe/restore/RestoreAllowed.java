@@ -109,9 +109,12 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
                 .toList();
         return running.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Reported.refused(fleet,
+                : Optional.of(Reported.refused(
+                        fleet,
                         "etcd",
-                        "members that the definition lacks still run", String.join(", ", running), Help.of(SWITCH_OFF)));
+                        "members that the definition lacks still run",
+                        String.join(", ", running),
+                        Help.of(SWITCH_OFF)));
     }
 
     /** An API that serves although the definition has no master or no healthy member, serves from other hosts. */

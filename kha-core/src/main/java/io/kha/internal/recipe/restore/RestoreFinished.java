@@ -44,7 +44,8 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
     @Override
     public List<Finding> findings(Fleet fleet) {
         return Symptom.findings(problem(fleet).stream()
-                .map(found -> Reported.finding(fleet, Finding.Severity.ERROR, id(), "", found.what(), Reported.help(fleet, found)))
+                .map(found -> Reported.finding(
+                        fleet, Finding.Severity.ERROR, id(), "", found.what(), Reported.help(fleet, found)))
                 .map(finding -> new Symptom(finding).root(Rank.OPERATION))
                 .toList());
     }
@@ -67,7 +68,9 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
                     fleet,
                     "etcd",
                     "a restore has put all of etcd's data in place, but has not finished",
-                    Help.of("apply ", Remedy.NEW_PLAN, ", which finishes the work").or(Help.of("or roll back to the data from before the restore by ", Remedy.UNDO_RESTORE).when(kind == Restore.Kind.RESTORE))));
+                    Help.of("apply ", Remedy.NEW_PLAN, ", which finishes the work")
+                            .or(Help.of("or roll back to the data from before the restore by ", Remedy.UNDO_RESTORE)
+                                    .when(kind == Restore.Kind.RESTORE))));
         }
         if (progress.members().stream()
                 .noneMatch(seen -> seen.get(RestoreProgress.BEGUN).exists())) {
@@ -97,8 +100,12 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
                 fleet,
                 "etcd",
                 "a restore was started and has not finished",
-                Help.of("to continue, ", Remedy.RESTORE.run(), " again").or(swapped
-                                ? "to roll back to the data from before the restore"
-                                : "to abandon the restore and keep the cluster's current data", ", ", Remedy.UNDO_RESTORE.run())));
+                Help.of("to continue, ", Remedy.RESTORE.run(), " again")
+                        .or(
+                                swapped
+                                        ? "to roll back to the data from before the restore"
+                                        : "to abandon the restore and keep the cluster's current data",
+                                ", ",
+                                Remedy.UNDO_RESTORE.run())));
     }
 }

@@ -57,7 +57,11 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         if (!keys.isEmpty()) {
             reasons.add(
                     "the backup's Secrets need encryption keys that the definition lacks: " + String.join(", ", keys),
-                    Help.of("add the keys that the cluster had on ", contents.taken(), " to encryptionKeys", Remedy.GIVE_KEYS.as("")));
+                    Help.of(
+                            "add the keys that the cluster had on ",
+                            contents.taken(),
+                            " to encryptionKeys",
+                            Remedy.GIVE_KEYS.as("")));
         }
         var lacking = BackupContents.paths(cluster).stream()
                 .filter(path -> !contents.keys().containsKey(path))
@@ -75,7 +79,9 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
             reasons.add(
                     "the backup has files that are neither in " + RestoredKeys.FOLDER + " nor named by the definition: "
                             + String.join(", ", elsewhere),
-                    Help.of("define the apiserver's flags and extraVolumes that the cluster had", Remedy.EXTRA_VOLUMES.as("")));
+                    Help.of(
+                            "define the apiserver's flags and extraVolumes that the cluster had",
+                            Remedy.EXTRA_VOLUMES.as("")));
         }
     }
 
@@ -110,7 +116,9 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         if (!differences.isEmpty()) {
             reasons.add(
                     "the definition differs from the backup's cluster: " + String.join(", ", differences.values()),
-                    Help.of(Remedy.AS_IN_BACKUP, Help.of(", with ", Remedy.SET_VERSION.of(advised)).when(!fits)));
+                    Help.of(
+                            Remedy.AS_IN_BACKUP,
+                            Help.of(", with ", Remedy.SET_VERSION.of(advised)).when(!fits)));
         }
         fleet.answering(cluster.etcdMembers()).stream()
                 .flatMap(member -> EtcdVersions.wanted(fleet.seen(member), fleet).stream())
@@ -121,7 +129,11 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                         .ifPresent(needed -> reasons.add(
                                 "the backup has data of etcd " + needed + ", which etcd 3." + etcd.getMinor()
                                         + " cannot use",
-                                Help.of("define an external etcd ", needed, " or later", Remedy.DEFINE_EXTERNAL.as("")))));
+                                Help.of(
+                                        "define an external etcd ",
+                                        needed,
+                                        " or later",
+                                        Remedy.DEFINE_EXTERNAL.as("")))));
         for (var ca : CaFiles.values()) {
             var own = restore.contents().keys().get(ca.certificate());
             if (own != null

@@ -152,6 +152,10 @@ public record RestoreProgress(Fleet fleet) {
                         "etcd",
                         "a restore has put data into " + fleet.cluster().etcd().dataDir() + " on " + hosts
                                 + ", but the directory is empty now",
-                        Help.of(Help.manual("mount etcd's disk there, and "), Remedy.RETRY).or("if the disk is lost for good, ", Restore.noteRemoved(hosts), " on these hosts first")));
+                        Help.of(Help.manual("mount etcd's disk there, and "), Remedy.RETRY)
+                                .or(
+                                        "if the disk is lost for good, ",
+                                        Restore.noteRemoved(hosts),
+                                        " on these hosts first")));
     }
 }

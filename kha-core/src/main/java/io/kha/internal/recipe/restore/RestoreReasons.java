@@ -45,6 +45,7 @@ final class RestoreReasons {
         if (!advisesWiping() && !wiping.isEmpty()) {
             remedy = remedy.and(". Do not reset any host yet, because the next plan says how to continue");
         }
-        return Optional.of(Reported.refused(fleet, where, summary + ", because " + String.join("; and ", reasons), remedy));
+        return Optional.of(
+                Reported.refused(fleet, where, summary + ", because " + String.join("; and ", reasons), remedy));
     }
 }

@@ -173,7 +173,11 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
                 if (now.seen(master).get(STOPPING).status() == RunState.Status.RUNNING) {
                     var what = "the restore is still stopping the control plane";
                     return Optional.of(ErrorCodes.refused(
-                            fleet, ErrorCode.HOST_BUSY, master.name(), what, Remedy.RETRY.as("plan again in a minute")));
+                            fleet,
+                            ErrorCode.HOST_BUSY,
+                            master.name(),
+                            what,
+                            Remedy.RETRY.as("plan again in a minute")));
                 }
             }
         }
@@ -202,8 +206,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
     /** Keeps what an ordinary plan needs of the backup. */
     private List<Op> commit(Seen seen) {
         var text = restore.backup()
-                .map(backup -> RestoreProgress.committing(
-                        backup.snapshot().sha256(), restore.ownNodes()))
+                .map(backup -> RestoreProgress.committing(backup.snapshot().sha256(), restore.ownNodes()))
                 .orElse(RestoreProgress.committing("", List.of()));
         return restore.swaps() || seen.text(RestoreProgress.BEGUN.path()).isEmpty()
                 ? NeededOps.text(seen, RestoreProgress.BEGUN.path(), text)

@@ -32,7 +32,13 @@ public final class RestoreWarnings {
                 new RestoreProgress(fleet).latest().isEmpty()
                         ? "no etcd member has a record of a restore, so there is nothing to undo"
                         : "the last restore has already been undone or abandoned",
-                Help.of("to roll back to another point in time, use ", Remedy.RESTORE).or(Help.of("to undo the restore before that one too, ", Restore.noteRemoved(fleet.cluster().etcdMembers()), " on all members, and ", Remedy.UNDO_AGAIN).when(new RestoreProgress(fleet).hasFormerAside())));
+                Help.of("to roll back to another point in time, use ", Remedy.RESTORE)
+                        .or(Help.of(
+                                        "to undo the restore before that one too, ",
+                                        Restore.noteRemoved(fleet.cluster().etcdMembers()),
+                                        " on all members, and ",
+                                        Remedy.UNDO_AGAIN)
+                                .when(new RestoreProgress(fleet).hasFormerAside())));
     }
 
     /** Needs {@link Restore#reads} of the members. */
@@ -40,7 +46,8 @@ public final class RestoreWarnings {
         var progress = new RestoreProgress(fleet);
         var data = fleet.cluster().etcd().dataDir() + "/";
         var all = new ArrayList<Problem>();
-        BiConsumer<String, Object> warn = (what, remedy) -> all.add(Reported.warning(fleet, "restore", what, Help.of(remedy)));
+        BiConsumer<String, Object> warn =
+                (what, remedy) -> all.add(Reported.warning(fleet, "restore", what, Help.of(remedy)));
         if (restore.kind() == Restore.Kind.UNDO) {
             warn.accept(
                     "etcd's revision decreases, so clients that watch the API stop seeing changes. kha restarts the node components and the workloads of kube-system, flannel, Calico and Cilium",
@@ -50,12 +57,19 @@ public final class RestoreWarnings {
             if (restore.kind() == Restore.Kind.RESTORE) {
                 warn.accept(
                         "an earlier restore has put its data in place, so this plan only finishes that restore, and keeps what was written since",
-                        Help.of("to restore the same backup again, finish this restore first").or("if etcd has lost its quorum for good, ", Restore.noteRemoved(fleet.cluster().etcdMembers()), " on all members instead"));
+                        Help.of("to restore the same backup again, finish this restore first")
+                                .or(
+                                        "if etcd has lost its quorum for good, ",
+                                        Restore.noteRemoved(fleet.cluster().etcdMembers()),
+                                        " on all members instead"));
             }
             if (!AllAddons.of(fleet.cluster()).isEmpty()) {
                 warn.accept(
                         "this plan leaves the add-ons as they are, so that the restore can finish even if they are broken",
-                        Help.of("afterwards apply ", Remedy.NEW_PLAN, ", which updates the add-ons to match the definition"));
+                        Help.of(
+                                "afterwards apply ",
+                                Remedy.NEW_PLAN,
+                                ", which updates the add-ons to match the definition"));
             }
             return all;
         }
@@ -74,7 +88,8 @@ public final class RestoreWarnings {
                 && progress.hasSwapped()) {
             warn.accept(
                     "an earlier restore has not finished, and this plan starts over: the backup or the members differ, or a member has lost its copy of the restored data",
-                    Help.of("if the API has accepted writes since then, make a backup first").or(Remedy.UNDO_RESTORE, " rolls back to the data from before that restore"));
+                    Help.of("if the API has accepted writes since then, make a backup first")
+                            .or(Remedy.UNDO_RESTORE, " rolls back to the data from before that restore"));
         }
         restore.backup().ifPresent(backup -> ofEtcd(backup, fleet.cluster(), warn));
         var others = RestoredKeys.files(restore, fleet.cluster()).keySet().stream()
@@ -99,7 +114,12 @@ public final class RestoreWarnings {
                                 + (folder.equals(Names.BEFORE_RESTORE)
                                         ? "from before the last restore"
                                         : "that was set aside when an earlier restore was undone"),
-                        Help.of("copy the directory elsewhere if you need it and ", Remedy.SNAPSHOTS.mention(), " has no snapshot of that time").or(Help.of("or roll back to that data first, by ", Remedy.UNDO_RESTORE).when(folder.equals(Names.BEFORE_RESTORE))));
+                        Help.of(
+                                        "copy the directory elsewhere if you need it and ",
+                                        Remedy.SNAPSHOTS.mention(),
+                                        " has no snapshot of that time")
+                                .or(Help.of("or roll back to that data first, by ", Remedy.UNDO_RESTORE)
+                                        .when(folder.equals(Names.BEFORE_RESTORE))));
             }
         }
         return all;
@@ -138,7 +158,13 @@ public final class RestoreWarnings {
             warn.accept(
                     "the backup's database has " + (backup.bytes() >> 20)
                             + " MiB and fills the definition's quota, so the restored etcd would accept no writes",
-                    Help.of("set ", FullEtcd.QUOTA, "=", 2 * backup.bytes(), " in etcd's extraArgs; for a stacked etcd that still runs, apply that before the restore", Help.set("etcd.extraArgs.quota-backend-bytes", String.valueOf(2 * backup.bytes()))));
+                    Help.of(
+                            "set ",
+                            FullEtcd.QUOTA,
+                            "=",
+                            2 * backup.bytes(),
+                            " in etcd's extraArgs; for a stacked etcd that still runs, apply that before the restore",
+                            Help.set("etcd.extraArgs.quota-backend-bytes", String.valueOf(2 * backup.bytes()))));
         }
     }
 

@@ -62,7 +62,11 @@ final class UndoObstacles {
         if (!unnamed.isEmpty()) {
             reasons.add(
                     "before the restore, etcd had members that the definition lacks: " + String.join(", ", unnamed),
-                    Help.of("add these hosts to the definition, or name dead ones in ", Remedy.LEAVING.on(unnamed.stream().map(url -> url.replaceAll("^\\w+://\\[?|]?:\\d+$", "")).toList())));
+                    Help.of(
+                            "add these hosts to the definition, or name dead ones in ",
+                            Remedy.LEAVING.on(unnamed.stream()
+                                    .map(url -> url.replaceAll("^\\w+://\\[?|]?:\\d+$", ""))
+                                    .toList())));
         }
         if (having.size() <= peers.size() / 2) {
             reasons.add(
@@ -75,7 +79,8 @@ final class UndoObstacles {
             former.filter(any -> Apiservers.existing(fleet).isEmpty())
                     .ifPresent(noted -> changes(noted, fleet, reasons));
             having.forEach(host -> EtcdData.trouble(fleet.seen(host), fleet)
-                    .ifPresent(trouble -> reasons.add("on " + host + " " + trouble.what(), Reported.help(fleet, trouble))));
+                    .ifPresent(trouble ->
+                            reasons.add("on " + host + " " + trouble.what(), Reported.help(fleet, trouble))));
         } else {
             changes(former.orElseThrow(), fleet, reasons);
             var later = FormerCluster.nodes(fleet).stream()
@@ -93,10 +98,14 @@ final class UndoObstacles {
                                 + later,
                         later.stream().anyMatch(cluster.masters()::contains)
                                 ? otherWay()
-                                : Help.of("first reset these hosts with ", Remedy.RESET_HOSTS.on(later)).or(Help.manual("or switch them off, and "), Remedy.FORGET.on(later).as("take them out of the definition")));
+                                : Help.of("first reset these hosts with ", Remedy.RESET_HOSTS.on(later))
+                                        .or(
+                                                Help.manual("or switch them off, and "),
+                                                Remedy.FORGET.on(later).as("take them out of the definition")));
             }
         }
-        return reasons.refusal(fleet, "restore", undoes ? "the restore cannot be undone" : "the restore cannot be abandoned");
+        return reasons.refusal(
+                fleet, "restore", undoes ? "the restore cannot be undone" : "the restore cannot be abandoned");
     }
 
     private static void changes(FormerCluster former, Fleet fleet, RestoreReasons reasons) {
@@ -108,7 +117,9 @@ final class UndoObstacles {
             reasons.add(
                     "the Secrets from before the restore need encryption keys that the definition lacks: "
                             + String.join(", ", missing),
-                    Help.of("add the keys that the cluster had before the restore to encryptionKeys", Remedy.GIVE_KEYS.as("")));
+                    Help.of(
+                            "add the keys that the cluster had before the restore to encryptionKeys",
+                            Remedy.GIVE_KEYS.as("")));
         }
         var changed = new TreeSet<String>();
         var masters =
@@ -134,7 +145,9 @@ final class UndoObstacles {
             reasons.add(
                     "the data from before the restore is for Kubernetes " + String.join("", version)
                             + ", but the definition has " + cluster.kubernetes(),
-                    Help.of("define the former version, and upgrade afterwards", Remedy.SET_VERSION.of(String.join("", version)).as("")));
+                    Help.of(
+                            "define the former version, and upgrade afterwards",
+                            Remedy.SET_VERSION.of(String.join("", version)).as("")));
         }
         if (!former.all("endpoint").contains(cluster.endpoint().hostPort())) {
             reasons.add(
@@ -146,6 +159,9 @@ final class UndoObstacles {
     }
 
     private static Help otherWay() {
-        return Help.of("continue the restore, or restore another backup or snapshot, with ", Remedy.RESTORE, ". If etcd had a quorum before the restore, a master kept a snapshot of that time");
+        return Help.of(
+                "continue the restore, or restore another backup or snapshot, with ",
+                Remedy.RESTORE,
+                ". If etcd had a quorum before the restore, a master kept a snapshot of that time");
     }
 }

@@ -119,7 +119,8 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                         .toList();
                 var keep =
                         live.isEmpty() ? "" : ", with " + live + " back in the cluster until this stage has finished";
-                return Reported.refused(fleet, WHERE, "these nodes have not left yet: " + leaving, Help.of(applyFirst(fleet), keep));
+                return Reported.refused(
+                        fleet, WHERE, "these nodes have not left yet: " + leaving, Help.of(applyFirst(fleet), keep));
             }
             // a stage that was cut off may have to bring the API back
             return note.map(RotationNote::done).orElse(true)
@@ -127,7 +128,8 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                     : Decision.satisfied();
         }
         if (!Ownership.isOurs(seen.host(), fleet) || (Where.isNode(cluster, seen.host()) && mustJoin(seen, fleet))) {
-            return Reported.refused(fleet, seen.host().name(), "the host is not part of the cluster yet", applyFirst(fleet));
+            return Reported.refused(
+                    fleet, seen.host().name(), "the host is not part of the cluster yet", applyFirst(fleet));
         }
         var other = note.stream()
                 .flatMap(now -> now.keys().stream())
@@ -155,7 +157,9 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                     fleet,
                     WHERE,
                     note.get().state(fleet) + ", but you named " + RotationNote.spelled(keys, fleet),
-                    Help.of("all keys of a rotation go through its stages together: ", note.get().remedy(fleet.cluster())));
+                    Help.of(
+                            "all keys of a rotation go through its stages together: ",
+                            note.get().remedy(fleet.cluster())));
         }
         if (note.isPresent() && note.get().stage() == stage) {
             return Decision.satisfied();
@@ -236,17 +240,27 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                     fleet,
                     WHERE,
                     "with kubeadm.certificatesDir the controller-manager would not see the files of the rotation",
-                    Help.of(Help.remove("kubeadm.certificatesDir"), "first ", Remedy.APPLY.as("apply the definition"), " without certificatesDir"));
+                    Help.of(
+                            Help.remove("kubeadm.certificatesDir"),
+                            "first ",
+                            Remedy.APPLY.as("apply the definition"),
+                            " without certificatesDir"));
         }
         if (keys.contains(Rotation.Key.ETCD_CA) && cluster.etcd().existing().isPresent()) {
             return Reported.refused(
                     fleet,
                     WHERE,
                     "kha does not rotate the CA of an existing etcd",
-                    Help.of("leave ", Remedy.spelled(Rotation.Key.ETCD_CA, fleet), " out").or("to change the apiservers' credentials, give new ones to ", Remedy.EXISTING_ETCD, " and ", Remedy.APPLY.as("apply a plan")));
+                    Help.of("leave ", Remedy.spelled(Rotation.Key.ETCD_CA, fleet), " out")
+                            .or(
+                                    "to change the apiservers' credentials, give new ones to ",
+                                    Remedy.EXISTING_ETCD,
+                                    " and ",
+                                    Remedy.APPLY.as("apply a plan")));
         }
         if (seen.get(Read.text(Notes.RESTORE_BEGUN)).exists()) {
-            return Reported.refused(fleet, WHERE, "a restore has not finished", Help.of("first ", Remedy.RESTORE.run()));
+            return Reported.refused(
+                    fleet, WHERE, "a restore has not finished", Help.of("first ", Remedy.RESTORE.run()));
         }
         if (Pending.upgrade(fleet)
                 || seen.get(Pending.UPGRADE.read()).exists()
@@ -268,7 +282,10 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                     fleet,
                     WHERE,
                     "these flags of the definition name files that kha does not rotate: " + String.join(", ", flags),
-                    Help.of(Help.set("kubeadm.extraArgs"), Remedy.APPLY.as("apply the definition"), " without these flags first"));
+                    Help.of(
+                            Help.set("kubeadm.extraArgs"),
+                            Remedy.APPLY.as("apply the definition"),
+                            " without these flags first"));
         }
         return keys.stream()
                 .sorted()
@@ -312,6 +329,14 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                         fleet,
                         WHERE,
                         "these nodes are not in the definition, and would lose the API: " + String.join(", ", others),
-                        Help.of("add them to the definition").or("or name ", String.join(", ", others), " in ", Remedy.LEAVING.on(others), ", and apply ", Remedy.NEW_PLAN).or("or drain and delete these nodes"));
+                        Help.of("add them to the definition")
+                                .or(
+                                        "or name ",
+                                        String.join(", ", others),
+                                        " in ",
+                                        Remedy.LEAVING.on(others),
+                                        ", and apply ",
+                                        Remedy.NEW_PLAN)
+                                .or("or drain and delete these nodes"));
     }
 }

@@ -56,8 +56,12 @@ record RotationProven(Rotation stage) implements Step {
                         .orElseGet(() -> Reported.refused(
                                 fleet,
                                 seen.host().name(),
-                                "these files were not updated by the rotation stage " + Remedy.spelled(stage, fleet), String.join(", ", behind),
-                                Help.of(Help.command(seen.host(), "rm -f " + RotationStep.MARKERS + "*").as("remove " + RotationStep.MARKERS + "* on the host, and "), Remedy.ROTATE_STAGE.of(stage).as("apply that stage again"))));
+                                "these files were not updated by the rotation stage " + Remedy.spelled(stage, fleet),
+                                String.join(", ", behind),
+                                Help.of(
+                                        Help.command(seen.host(), "rm -f " + RotationStep.MARKERS + "*")
+                                                .as("remove " + RotationStep.MARKERS + "* on the host, and "),
+                                        Remedy.ROTATE_STAGE.of(stage).as("apply that stage again"))));
     }
 
     private Stream<String> behind(RotatedKey key, Seen seen, Fleet fleet) {

@@ -69,7 +69,13 @@ public final class StaleMasters {
     }
 
     public static Help remedy(List<String> names) {
-        return Help.of("use the current definition, with ", String.join(", ", names), " in ", Remedy.LEAVING.on(names), ", and ", Remedy.APPLY.run());
+        return Help.of(
+                "use the current definition, with ",
+                String.join(", ", names),
+                " in ",
+                Remedy.LEAVING.on(names),
+                ", and ",
+                Remedy.APPLY.run());
     }
 
     /** A stale master's note tells nothing of the cluster's rotation. A restore deals with such a master itself. */
@@ -83,6 +89,8 @@ public final class StaleMasters {
     /** Such a master could sign with a CA that the cluster no longer trusts. */
     public static Optional<Decision> refusal(Fleet fleet) {
         var names = names(fleet);
-        return names.isEmpty() ? Optional.empty() : Optional.of(Reported.refused(fleet, String.join(", ", names), WHAT, remedy(names)));
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Reported.refused(fleet, String.join(", ", names), WHAT, remedy(names)));
     }
 }

@@ -115,8 +115,13 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
             return Reported.refused(
                     fleet,
                     "rotation",
-                    "these pods still use the credentials that they started with", left.stream().map(ObjectConditions::name).collect(Collectors.joining(", ")),
-                    Help.of(Help.manual("delete the pods or wait until they finish"), Remedy.RETRY.as(", then apply the stage again")).or("if a pod reloads its token and CA files or does not use them, give it the annotation io.kha/reloads-credentials=true"));
+                    "these pods still use the credentials that they started with",
+                    left.stream().map(ObjectConditions::name).collect(Collectors.joining(", ")),
+                    Help.of(
+                                    Help.manual("delete the pods or wait until they finish"),
+                                    Remedy.RETRY.as(", then apply the stage again"))
+                            .or(
+                                    "if a pod reloads its token and CA files or does not use them, give it the annotation io.kha/reloads-credentials=true"));
         }
         // Every run of a stage sends the same patch. The digest tells stages apart, whatever the clock does.
         var annotation = Map.of(

@@ -37,7 +37,8 @@ public final class ContainerdCheck extends NamedCheck {
         var cluster = fleet.cluster();
         var name = seen.host().name();
         var refusal = ContainerdNeed.refusal(seen, cluster).map(Decision.Refused.class::cast);
-        var remedy = refusal.map(it -> Reported.help(fleet, it)).orElse(Remedy.APPLY.as("apply a plan, which sends the binaries"));
+        var remedy = refusal.map(it -> Reported.help(fleet, it))
+                .orElse(Remedy.APPLY.as("apply a plan, which sends the binaries"));
         var sent = SentPrograms.of(seen);
         return Stream.of(RuntimeProject.values())
                 .flatMap(project -> sent.missing(project, seen).stream())

@@ -204,6 +204,15 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
                 seen.host().name(),
                 "containerd has the node's images and containers in " + has
                         + ", and would lose them with the directory " + wanted,
-                Help.of("set system.containerd.root to ", has, fleet.cluster().node(seen.host()).pool().isPresent() ? " for this host's pool" : "", Help.set("system.containerd.root", has).when(fleet.cluster().node(seen.host()).pool().isEmpty())).or("or ", Help.rejoin(fleet.cluster(), seen.host())));
+                Help.of(
+                                "set system.containerd.root to ",
+                                has,
+                                fleet.cluster().node(seen.host()).pool().isPresent() ? " for this host's pool" : "",
+                                Help.set("system.containerd.root", has)
+                                        .when(fleet.cluster()
+                                                .node(seen.host())
+                                                .pool()
+                                                .isEmpty()))
+                        .or("or ", Help.rejoin(fleet.cluster(), seen.host())));
     }
 }

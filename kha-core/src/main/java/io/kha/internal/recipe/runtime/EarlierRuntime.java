@@ -60,13 +60,21 @@ final class EarlierRuntime {
                     fleet,
                     hosts,
                     project + " " + has + " stays, because kha does not downgrade it to the definition's " + wanted,
-                    Help.of("set ", Remedy.DOWNLOAD_VERSION.of(project.toString(), has.toString()), " or a later version").orAfter(". ", "To get ", wanted, ", replace the nodes with new hosts"));
+                    Help.of(
+                                    "set ",
+                                    Remedy.DOWNLOAD_VERSION.of(project.toString(), has.toString()),
+                                    " or a later version")
+                            .orAfter(". ", "To get ", wanted, ", replace the nodes with new hosts"));
         }
         return Reported.warning(
                 fleet,
                 hosts,
                 project + " " + has + " from an earlier version of kha stays installed, although kha now defaults to "
                         + wanted,
-                Help.of("set ", Remedy.DOWNLOAD_VERSION.of(project.toString(), wanted.toString()), ", which drains one node after the other").or("or set ", Remedy.DOWNLOAD_VERSION.of(project, has).as(has + " to keep it")));
+                Help.of(
+                                "set ",
+                                Remedy.DOWNLOAD_VERSION.of(project.toString(), wanted.toString()),
+                                ", which drains one node after the other")
+                        .or("or set ", Remedy.DOWNLOAD_VERSION.of(project, has).as(has + " to keep it")));
     }
 }

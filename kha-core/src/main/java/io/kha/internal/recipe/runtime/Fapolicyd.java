@@ -22,10 +22,11 @@ public final class Fapolicyd {
                 .toList();
         return hosts.isEmpty()
                 ? List.of()
-                : List.of(
-                        Reported.warning(fleet,
-                                String.join(", ", hosts),
-                                "fapolicyd is active. It can block binaries that come from no package, such as the kubelet and the CNI plugins, with \"Operation not permitted\"",
-                                Help.of("make sure that the rules in /etc/fapolicyd/rules.d allow them").or("or run ", Help.command(hosts, "systemctl disable --now fapolicyd"))));
+                : List.of(Reported.warning(
+                        fleet,
+                        String.join(", ", hosts),
+                        "fapolicyd is active. It can block binaries that come from no package, such as the kubelet and the CNI plugins, with \"Operation not permitted\"",
+                        Help.of("make sure that the rules in /etc/fapolicyd/rules.d allow them")
+                                .or("or run ", Help.command(hosts, "systemctl disable --now fapolicyd"))));
     }
 }

@@ -82,10 +82,18 @@ public final class MirrorsUsed extends NamedStep {
         if (old
                 && (seen.get(Roles.KUBELET).exists()
                         || seen.file(Notes.ETCD_FORMED).exists())) {
-            return Reported.refused(fleet, seen.host().name(), "Docker " + version
+            return Reported.refused(
+                    fleet,
+                    seen.host().name(),
+                    "Docker " + version
                             + " reads its mirrors only when it starts, and a restart stops the host's containers",
                     Help.manual("drain the node, write \"registry-mirrors\": " + DockerSettings.json(wanted) + " into "
-                            + DockerSettings.PATH ).and(", run ", Help.command(seen.host(), "systemctl restart docker"), ", and ", Remedy.RETRY));
+                                    + DockerSettings.PATH)
+                            .and(
+                                    ", run ",
+                                    Help.command(seen.host(), "systemctl restart docker"),
+                                    ", and ",
+                                    Remedy.RETRY));
         }
         var answer = new CommandAnswer(0, version + " " + DockerSettings.json(wanted) + "\n", "");
         return Decision.change(

@@ -51,10 +51,14 @@ final class RuncOnKernel {
                         fleet,
                         seen.host().name(),
                         "runc " + version + " starts no container on Ubuntu's kernel 5.4",
-                        Help.of("set ", Remedy.DOWNLOAD_VERSION.of("runc", Artifact.RUNC.version(cluster.kubernetes())), cluster.downloads()
-                                                .flatMap(Downloads::bundle)
-                                                .isPresent()
-                                        ? " and write a new bundle"
-                                        : "").or("or boot a newer kernel, such as that of the package linux-generic-hwe-20.04")));
+                        Help.of(
+                                        "set ",
+                                        Remedy.DOWNLOAD_VERSION.of("runc", Artifact.RUNC.version(cluster.kubernetes())),
+                                        cluster.downloads()
+                                                        .flatMap(Downloads::bundle)
+                                                        .isPresent()
+                                                ? " and write a new bundle"
+                                                : "")
+                                .or("or boot a newer kernel, such as that of the package linux-generic-hwe-20.04")));
     }
 }

@@ -49,12 +49,25 @@ public final class StoppedDocker {
         }
         var first = !unit.exists()
                 ? Help.manual("install Docker again, ")
-                : Help.of("run ", Help.command(seen.host(), "systemctl unmask docker"), ", ").when(NeededOps.masked(unit));
+                : Help.of("run ", Help.command(seen.host(), "systemctl unmask docker"), ", ")
+                        .when(NeededOps.masked(unit));
         return Optional.of(Reported.refused(
                 fleet,
                 seen.host().name(),
                 "Docker does not run, so kha cannot see the containers that it has made there",
-                Help.of(first, "run ", Help.command(seen.host(), "systemctl start docker"), " on the host, then ", Remedy.RETRY).orAfter(". ", "If Docker cannot be fixed, ", Help.manual("switch the host off"), " and name it in ", Remedy.LEAVING.on(seen.host())).orAfter(", ", "or as absent for ", Remedy.RESET_CLUSTER.on(seen.host()))));
+                Help.of(
+                                first,
+                                "run ",
+                                Help.command(seen.host(), "systemctl start docker"),
+                                " on the host, then ",
+                                Remedy.RETRY)
+                        .orAfter(
+                                ". ",
+                                "If Docker cannot be fixed, ",
+                                Help.manual("switch the host off"),
+                                " and name it in ",
+                                Remedy.LEAVING.on(seen.host()))
+                        .orAfter(", ", "or as absent for ", Remedy.RESET_CLUSTER.on(seen.host()))));
     }
 
     private static boolean hasNginx(Seen seen) {

@@ -93,8 +93,7 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
                 .filter(node -> !fleet.cluster().outForRepair().contains(node)
                         || !ReadyWorkloads.isReady(Repairs.node(node, fleet)))
                 .findFirst()
-                .map(node -> Repairs.postponement(
-                        "the restart of kube-proxy needs all nodes", List.of(node), fleet));
+                .map(node -> Repairs.postponement("the restart of kube-proxy needs all nodes", List.of(node), fleet));
     }
 
     @Override

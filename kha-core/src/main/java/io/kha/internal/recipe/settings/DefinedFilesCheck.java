@@ -65,30 +65,32 @@ public final class DefinedFilesCheck extends NamedCheck {
             DefinedFiles.of(host, cluster).forEach((path, file) -> {
                 if (!DefinedFiles.has(seen, path, file)) {
                     findings.add(error(
-                    fleet,
-                    host.name(),
-                    path + difference(seen, path, file),
-                    Remedy.APPLY.as("apply the definition")));
+                            fleet,
+                            host.name(),
+                            path + difference(seen, path, file),
+                            Remedy.APPLY.as("apply the definition")));
                 }
             });
             if (cluster.masters().contains(host)) {
                 ControlPlaneFiles.PROGRAMS.stream()
                         .filter(program -> !hasItsFiles(program, seen, cluster))
                         .forEach(program -> findings.add(error(
-                    fleet,
-                    host.name(),
-                    UnitProgram.valueOf(program.name())
+                                fleet,
+                                host.name(),
+                                UnitProgram.valueOf(program.name())
                                         + " is not started with the definition's configuration files and the flags that point to them",
-                    Remedy.APPLY.as("apply the definition")
-                        .or("if the plan has no changes, revert the manual edits in " + start(program, cluster).path()))));
+                                Remedy.APPLY
+                                        .as("apply the definition")
+                                        .or("if the plan has no changes, revert the manual edits in "
+                                                + start(program, cluster).path()))));
                 Patches.TARGETS.stream()
                         .filter(pod -> Patches.differ(
                                 seen.text(Apiservers.manifest(pod).path()), cluster, pod))
                         .forEach(pod -> findings.add(error(
-                    fleet,
-                    host.name(),
-                    "the manifest of " + pod + " was not written with the definition's patches",
-                    Remedy.APPLY.as("apply the definition"))));
+                                fleet,
+                                host.name(),
+                                "the manifest of " + pod + " was not written with the definition's patches",
+                                Remedy.APPLY.as("apply the definition"))));
             }
         }
         return Symptom.differences(findings);

@@ -60,7 +60,12 @@ public final class FixedSettings {
     private static Set<String> values(String name, String path, Fleet planned) {
         var fleet = PlannedFleet.advisory(planned);
         var ofKubelet = path.equals(NodeFiles.KUBELET_PATH) || path.equals(NodeFiles.FLAGS_PATH);
-        return fleet.answering(ofKubelet ? Where.nodes(fleet.cluster()) : fleet.cluster().masters()).stream()
+        return fleet
+                .answering(
+                        ofKubelet
+                                ? Where.nodes(fleet.cluster())
+                                : fleet.cluster().masters())
+                .stream()
                 .map(fleet::seen)
                 .filter(seen -> !seen.text(path).isEmpty())
                 .map(seen -> value(name, path, seen))
@@ -78,8 +83,10 @@ public final class FixedSettings {
     /** As {@link SettingLines} spell it; empty if the file lacks the setting. */
     private static String value(String name, String path, Seen seen) {
         return switch (path) {
-            case NodeFiles.KUBELET_PATH -> Documents.first(seen.text(path)).path(name).toString();
-            case NodeFiles.FLAGS_PATH -> new NodeFiles(seen).flagSettings().values().getOrDefault(name, "");
+            case NodeFiles.KUBELET_PATH ->
+                Documents.first(seen.text(path)).path(name).toString();
+            case NodeFiles.FLAGS_PATH ->
+                new NodeFiles(seen).flagSettings().values().getOrDefault(name, "");
             default ->
                 StaticPod.of(seen, path.replaceAll(".*/|\\.yaml$", "")).flags().getOrDefault(name.substring(2), "");
         };

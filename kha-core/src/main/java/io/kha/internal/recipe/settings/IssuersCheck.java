@@ -59,9 +59,7 @@ public final class IssuersCheck extends NamedCheck {
         var findings = new ArrayList<Finding>();
         for (var issuer : TokenIssuer.of(fleet.cluster())) {
             for (var master : fleet.answering(fleet.cluster().masters())) {
-                finding(
-                                master.name(),
-                                issuer, fleet, fleet.seen(master).get(question(issuer, fleet.cluster())))
+                finding(master.name(), issuer, fleet, fleet.seen(master).get(question(issuer, fleet.cluster())))
                         .ifPresent(findings::add);
             }
         }
@@ -70,9 +68,10 @@ public final class IssuersCheck extends NamedCheck {
 
     private static Help remedy(TokenIssuer issuer, Cluster cluster) {
         boolean byProxy = byProxy(issuer, cluster);
-        return Help.of("check that the issuer runs, that masters reach it "
-                + (byProxy ? "through the" : "without a") + " proxy, and that the definition has its CA")
-.or(Help.of("if they need the proxy, set ", Remedy.APISERVER_PROXY).when(!byProxy && ApiserverProxy.wouldCarry(issuer, cluster)));
+        return Help.of("check that the issuer runs, that masters reach it " + (byProxy ? "through the" : "without a")
+                        + " proxy, and that the definition has its CA")
+                .or(Help.of("if they need the proxy, set ", Remedy.APISERVER_PROXY)
+                        .when(!byProxy && ApiserverProxy.wouldCarry(issuer, cluster)));
     }
 
     private Optional<Finding> finding(String master, TokenIssuer issuer, Fleet fleet, CommandAnswer answer) {
@@ -82,7 +81,8 @@ public final class IssuersCheck extends NamedCheck {
         }
         if (!answer.ok()) {
             return Optional.of(warning(
-                    fleet, master,
+                    fleet,
+                    master,
                     "the host cannot fetch " + issuer.discovery()
                             + ", so OIDC authentication may fail there: "
                             + Shown.plain(answer.err().lines().findFirst().orElse("")),

@@ -108,11 +108,16 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                 .forEach(dead -> others.remove(dead.name()));
         return others.isEmpty()
                 ? Decision.satisfied()
-                : Reported.refused(fleet, KubeletServing.SETTING,
-WOULD_FAIL + "on these nodes, which are neither masters nor workers of the definition and so get no serving certificate: "
+                : Reported.refused(
+                        fleet,
+                        KubeletServing.SETTING,
+                        WOULD_FAIL
+                                + "on these nodes, which are neither masters nor workers of the definition and so get no serving certificate: "
                                 + String.join(", ", others.keySet()),
-                        Help.of("remove these nodes first: by an apply that has them in ", Remedy.LEAVING.on(others.keySet()),
-". They can come back as workers of the definition"));
+                        Help.of(
+                                "remove these nodes first: by an apply that has them in ",
+                                Remedy.LEAVING.on(others.keySet()),
+                                ". They can come back as workers of the definition"));
     }
 
     /** Where apiservers ask a node's kubelet. */

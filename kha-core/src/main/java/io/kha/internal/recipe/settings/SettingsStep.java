@@ -133,7 +133,9 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         if (Pending.upgrade(now) && !Pending.hasBegun(now)) { // once it has begun, a setting may be what lets it end
             var lost = due.contains(SettingGroup.KUBELET)
                     && now.seen(seen.host()).text(NodeFiles.KUBELET_PATH).trim().isEmpty();
-            return Reported.refused(fleet, "kubernetes",
+            return Reported.refused(
+                    fleet,
+                    "kubernetes",
                     lost
                             ? "an upgrade cannot begin while " + seen.host().name() + " lacks " + NodeFiles.KUBELET_PATH
                             : "the definition changes the Kubernetes version together with " + reason,

@@ -39,7 +39,8 @@ public final class ControlPlane {
         var help = Help.of("to build the cluster, ", Remedy.APPLY.run())
                 .or("or use a definition that names a running master of the cluster");
         return bare
-                ? Optional.of(ErrorCodes.refused(fleet, ErrorCode.NOT_BUILT, "masters", "no master has a control plane", help))
+                ? Optional.of(ErrorCodes.refused(
+                        fleet, ErrorCode.NOT_BUILT, "masters", "no master has a control plane", help))
                 : Optional.empty();
     }
 
@@ -63,7 +64,8 @@ public final class ControlPlane {
                 && existingEtcd(fleet).isPresent()
                 && fleet.answering(fleet.cluster().masters()).stream()
                         .map(fleet::seen)
-                        .anyMatch(seen -> keys.stream().allMatch(key -> seen.file(key).isFile()));
+                        .anyMatch(seen ->
+                                keys.stream().allMatch(key -> seen.file(key).isFile()));
     }
 
     /** The master that makes the first control plane: the one that has started to, else the first that answers. */

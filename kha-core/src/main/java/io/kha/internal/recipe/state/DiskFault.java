@@ -71,9 +71,12 @@ public record DiskFault(String what, Help help, boolean hangs, boolean stopsEtcd
         lines("read-only", seen, cluster)
                 .map(line -> line.split("\t", -1))
                 .filter(words -> words.length == 2)
-                .forEach(words -> readOnly.computeIfAbsent(words[1], any -> new ArrayList<>()).add(words[0]));
+                .forEach(words -> readOnly.computeIfAbsent(words[1], any -> new ArrayList<>())
+                        .add(words[0]));
         var faults = new ArrayList<DiskFault>();
-        if (stalled.contains("etcd") || (!stalled.isEmpty() && lines("stalled", seen, cluster).findAny().isPresent())) {
+        if (stalled.contains("etcd")
+                || (!stalled.isEmpty()
+                        && lines("stalled", seen, cluster).findAny().isPresent())) {
             faults.add(new DiskFault(
                     "the disk is stalled: I/O hangs in " + String.join(", ", stalled),
                     Help.of(Remedy.REPAIR_DISK, ". `dmesg` shows the kernel's errors"),

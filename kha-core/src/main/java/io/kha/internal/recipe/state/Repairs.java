@@ -60,7 +60,9 @@ public final class Repairs {
         }
         return Pending.manifestVersion(fleet.seen(Apiservers.existing(fleet).get(0)), cluster)
                 .filter(running -> Known.asked(() -> ApiLists.clusterConfiguration(fleet))
-                        .map(stored -> Documents.first(stored).path("kubernetesVersion").asText())
+                        .map(stored -> Documents.first(stored)
+                                .path("kubernetesVersion")
+                                .asText())
                         .equals(Optional.of("v" + running)))
                 .map(running -> Help.of(
                         ", go back to ", Remedy.SET_VERSION.of(running), " for that apply, and upgrade afterwards"))
@@ -99,7 +101,8 @@ public final class Repairs {
         }
         var onMasters = members.equals(cluster.masters());
         // A definition with two members of an external etcd is invalid, so the new master comes first.
-        var leavesTwo = !cluster.etcd().isStacked() && onMasters && members.size() + survivors.size() - away.size() == 2;
+        var leavesTwo =
+                !cluster.etcd().isStacked() && onMasters && members.size() + survivors.size() - away.size() == 2;
         var add = Remedy.ADD_MASTER.as("").when(leavesTwo);
         var added = leavesTwo ? " and add a master" : "";
         var keep = Help.of(Remedy.KEEP_MASTERS.of(survivors), ", ").when(!survivors.isEmpty());
@@ -110,24 +113,42 @@ public final class Repairs {
         if (having(Roles::isNode, Where.withLeaving(cluster), fleet).isEmpty()) {
             return otherwise.and(Remedy.FORGET.of(away), added);
         }
-        if (away.containsAll(hosts) && survivors.isEmpty() || away.stream().anyMatch(it -> PlannedFleet.refuses(fleet, it))) {
+        if (away.containsAll(hosts) && survivors.isEmpty()
+                || away.stream().anyMatch(it -> PlannedFleet.refuses(fleet, it))) {
             // Too little was read to advise a restore.
-            return back(away, cluster).or("if that cannot be done, put clean hosts in their place, and ", Remedy.PLAN.mention(), " shows how to continue");
+            return back(away, cluster)
+                    .or(
+                            "if that cannot be done, put clean hosts in their place, and ",
+                            Remedy.PLAN.mention(),
+                            " shows how to continue");
         }
         var forget = Help.of(Remedy.FORGET.of(Lists.concat(away, away(cluster.leaving(), fleet))), added);
         return survivors.isEmpty()
                 ? otherwise.and(forget, ", then ", Remedy.RESTORE.run()).or(startOver(away, add.and(forget)))
-                : otherwise.and("save the data with ", Remedy.BACKUP_FROM.of(survivors.get(0)), ", ", forget, ", then ", Remedy.RESTORE.run());
+                : otherwise.and(
+                        "save the data with ",
+                        Remedy.BACKUP_FROM.of(survivors.get(0)),
+                        ", ",
+                        forget,
+                        ", then ",
+                        Remedy.RESTORE.run());
     }
 
     /** The way out for a cluster that has lost its only control plane or its quorum before it was ever used. */
     public static Help startOver(List<Host> lost, Help edit) {
-        return Help.of("if the first build never finished, ", lost.isEmpty() ? Remedy.RESET.run() : Remedy.RESET_WITHOUT.run(lost), ", ", edit, ", then ", Remedy.APPLY.run());
+        return Help.of(
+                "if the first build never finished, ",
+                lost.isEmpty() ? Remedy.RESET.run() : Remedy.RESET_WITHOUT.run(lost),
+                ", ",
+                edit,
+                ", then ",
+                Remedy.APPLY.run());
     }
 
     private static List<Host> having(Predicate<Seen> role, List<Host> hosts, Fleet fleet) {
         return fleet.answering(hosts).stream()
-                .filter(host -> Known.orElse(() -> role.test(PlannedFleet.advisory(fleet).seen(host)), false))
+                .filter(host -> Known.orElse(
+                        () -> role.test(PlannedFleet.advisory(fleet).seen(host)), false))
                 .toList();
     }
 
@@ -142,7 +163,8 @@ public final class Repairs {
                 .map(host -> (cluster.outForRepair().contains(host) ? Remedy.END_REPAIR : Remedy.REACH).of(host))
                 .toList();
         return Help.of(each.toArray())
-                .as(Lists.few(each.stream().map(it -> it.text(cluster.wording())).toList()));
+                .as(Lists.few(
+                        each.stream().map(it -> it.text(cluster.wording())).toList()));
     }
 
     /** A host's Node as it is now; a missing node if it has none. */

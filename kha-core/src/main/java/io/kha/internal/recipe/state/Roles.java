@@ -66,6 +66,12 @@ public final class Roles {
                         fleet,
                         host.name(),
                         "the host is already the node " + node + ", and a node cannot be renamed",
-                        Help.of("keep the name: ", Remedy.HOST.of(node, host.address()).on(host)).or("or first apply a definition that has that host only in ", Remedy.LEAVING.mention(), ", and then this one")));
+                        Help.of(
+                                        "keep the name: ",
+                                        Remedy.HOST.of(node, host.address()).on(host))
+                                .or(
+                                        "or first apply a definition that has that host only in ",
+                                        Remedy.LEAVING.mention(),
+                                        ", and then this one")));
     }
 }

@@ -121,8 +121,8 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
             }
             var remedy = joinFirst(plan).and(note.remedy(plan.fleet().cluster()));
             if (Trait.ENDS_RESTORE.isIn(plan.recipe()) && Trait.NEEDS_ONE_AUTHORITY.isAmong(plan.steps())) {
-                return List.of(
-                        Reported.error(plan.fleet(), "rotation", note.state(plan.fleet()), remedy)); // no part of an undo can wait
+                return List.of(Reported.error(
+                        plan.fleet(), "rotation", note.state(plan.fleet()), remedy)); // no part of an undo can wait
             }
             for (var step : plan.steps()) {
                 if (!note.isOver() && Trait.NEEDS_ONE_AUTHORITY.isOf(step.id())) {
@@ -135,7 +135,8 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         } catch (UnknownRead u) {
             return u.why() == UnknownRead.Why.UNASKED
                     ? List.of()
-                    : List.of(Reported.error(plan.fleet(), "rotation", String.valueOf(u.getMessage()), Help.of(Remedy.RETRY)));
+                    : List.of(Reported.error(
+                            plan.fleet(), "rotation", String.valueOf(u.getMessage()), Help.of(Remedy.RETRY)));
         }
     }
 
@@ -157,7 +158,11 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         return Apiservers.existing(fleet).stream()
                 .flatMap(master -> Pending.runningVersion(fleet.seen(master), fleet.cluster()).stream())
                 .findFirst()
-                .map(version -> Help.of("set ", Remedy.SET_VERSION.of(version), " until the rotation finishes, and apply ", Remedy.NEW_PLAN));
+                .map(version -> Help.of(
+                        "set ",
+                        Remedy.SET_VERSION.of(version),
+                        " until the rotation finishes, and apply ",
+                        Remedy.NEW_PLAN));
     }
 
     /** The definition with which a master's units run: with the signer apart, while the cluster has two authorities. */

@@ -80,12 +80,16 @@ public final class KubeletAsked extends FixedReadsStep implements MaintenanceSte
             return Optional.empty();
         }
         var defined = fleet.cluster().node(seen.host()).kubeletArgs();
-        return Optional.of(Reported.refused(fleet,
+        return Optional.of(Reported.refused(
+                fleet,
                 seen.host().name(),
-                "the kubelet " + fleet.cluster().kubernetes() + " does not start with these flags", String.join(", ", removed), Help.of(removed.stream().anyMatch(defined::containsKey)
-                        ? "remove them from the definition's extraArgs, and apply that with the running version first"
-                        : "remove them from " + String.join(" and ", new NodeFiles(seen).filesWith(removed))
-                                + " on the node")));
+                "the kubelet " + fleet.cluster().kubernetes() + " does not start with these flags",
+                String.join(", ", removed),
+                Help.of(
+                        removed.stream().anyMatch(defined::containsKey)
+                                ? "remove them from the definition's extraArgs, and apply that with the running version first"
+                                : "remove them from " + String.join(" and ", new NodeFiles(seen).filesWith(removed))
+                                        + " on the node")));
     }
 
     /** Downloads the kubelet's package, if the host has another version, without installing it. */

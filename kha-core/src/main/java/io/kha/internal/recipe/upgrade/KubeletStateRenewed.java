@@ -221,10 +221,12 @@ public final class KubeletStateRenewed extends DrainingStep {
     }
 
     private static Decision apart(Seen seen, Fleet fleet, String other) {
-        return Reported.refused(fleet,
+        return Reported.refused(
+                fleet,
                 seen.host().name(),
                 "the kubelet's settings for CPUs or memory change together with " + other,
-                Help.manual("").and(Remedy.APPLY.as("apply the definition without the change of these settings first")));
+                Help.manual("")
+                        .and(Remedy.APPLY.as("apply the definition without the change of these settings first")));
     }
 
     @Override

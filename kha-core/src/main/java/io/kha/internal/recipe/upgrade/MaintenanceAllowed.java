@@ -56,8 +56,7 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
                     fleet,
                     "masters",
                     "no master with a control plane would be left",
-                    Help.of("leave a master out")
-                        .or(Remedy.RESET_CLUSTER, " destroys the whole cluster"));
+                    Help.of("leave a master out").or(Remedy.RESET_CLUSTER, " destroys the whole cluster"));
         }
         if (!fleet.answers(Fleet.API)) {
             return Decision.satisfied(); // the same plan may bring the API back
@@ -98,8 +97,8 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
             problems.stream()
                     .filter(problem -> problem.severity() == Problem.Severity.ERROR)
                     .findFirst()
-                    .ifPresent(error -> steps.forEach(
-                            drain -> plan.postpone(drain.id(), error.where() + ": " + error.what(), Reported.help(plan.fleet(), error))));
+                    .ifPresent(error -> steps.forEach(drain -> plan.postpone(
+                            drain.id(), error.where() + ": " + error.what(), Reported.help(plan.fleet(), error))));
         }
         return problems;
     }
@@ -134,8 +133,9 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
                     "finish the join first by applying the definition with " + before + ", then make the change again");
         }
         var remedy = cluster.leaving().stream().anyMatch(host -> host.name().equals(name))
-                ? Help.of("a master that answers cannot leave during " + work
-                        + ": keep it among the masters until that is finished, or switch it off for good. If it has not begun, you can also let the master leave first, in an apply that changes nothing else")
+                ? Help.of(
+                        "a master that answers cannot leave during " + work
+                                + ": keep it among the masters until that is finished, or switch it off for good. If it has not begun, you can also let the master leave first, in an apply that changes nothing else")
                 : Help.of("add all masters to the definition")
                         .orAfter(
                                 ". ",
@@ -160,11 +160,11 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
                 }
                 if (ApiLists.addresses(node).contains(host.address()) != name.equals(host.name())) {
                     return Optional.of(Reported.refused(
-                    fleet,
-                    "leaving",
-                    "the node " + name + " has the addresses " + ApiLists.addresses(node)
+                            fleet,
+                            "leaving",
+                            "the node " + name + " has the addresses " + ApiLists.addresses(node)
                                     + ", but the leaving host is " + host + " at " + host.address(),
-                    Help.of("give the leaving host its node's name and address: ", Remedy.ANY_HOST)));
+                            Help.of("give the leaving host its node's name and address: ", Remedy.ANY_HOST)));
                 }
             }
         }

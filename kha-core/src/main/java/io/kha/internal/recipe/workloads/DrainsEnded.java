@@ -64,7 +64,8 @@ public final class DrainsEnded extends FixedReadsStep implements MaintenanceStep
                         .at("/metadata/annotations")
                         .has(DrainsPaced.CORDONED))
                 .filter(host -> !due.apply(fleet).contains(host))
-                .map(host -> ApiLists.merge("uncordon " + host, ApiLists.node(host).path(), patch, ApiLists.NODES))
+                .map(host ->
+                        ApiLists.merge("uncordon " + host, ApiLists.node(host).path(), patch, ApiLists.NODES))
                 .toList();
     }
 

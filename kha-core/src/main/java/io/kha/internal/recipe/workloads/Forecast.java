@@ -189,7 +189,8 @@ final class Forecast {
                     evicted,
                     true,
                     "the PDB never allows an eviction",
-                    Help.of("give the application more replicas").orAfter(", ", "or ", Remedy.ALLOW_EVICTION, ": ", kubectl)));
+                    Help.of("give the application more replicas")
+                            .orAfter(", ", "or ", Remedy.ALLOW_EVICTION, ": ", kubectl)));
         }
         var lost = evicted.stream()
                 .filter(pod -> pod.ready && (pod.isBare() || unplaced.containsKey(pod)))
@@ -208,8 +209,11 @@ final class Forecast {
                             + " pods there be evicted, and "
                             + lost.size() + " cannot run elsewhere: "
                             + obstacle(lost.get(0)).words(),
-                    Remedy.MAKE_ROOM.as("add a node that can run the pods")
-                            .or(Remedy.ALLOW_EVICTION.as("or accept their downtime, and relax the PDB until the apply has finished: " + kubectl))));
+                    Remedy.MAKE_ROOM
+                            .as("add a node that can run the pods")
+                            .or(Remedy.ALLOW_EVICTION.as(
+                                    "or accept their downtime, and relax the PDB until the apply has finished: "
+                                            + kubectl))));
         }
         return now > 0
                 ? Optional.empty()
@@ -218,7 +222,8 @@ final class Forecast {
                         evicted,
                         false,
                         "the PDB allows no eviction now, with " + healthy + " of " + expected + " pods healthy",
-                        Help.of("make these pods ready before the apply").orAfter(", ", "or ", Remedy.ALLOW_EVICTION.as(relax + kubectl))));
+                        Help.of("make these pods ready before the apply")
+                                .orAfter(", ", "or ", Remedy.ALLOW_EVICTION.as(relax + kubectl))));
     }
 
     private Obstacle obstacle(Pod pod) {
@@ -236,7 +241,8 @@ final class Forecast {
                 + Lists.few(nodes(evicted)) + ": " + why;
         // A refusal would keep a host in the middle of its work.
         boolean refuses = certain && !drains.resumes();
-        var waits = "the PDB is accepted, so the drain waits for a Kubernetes operator to move the pods; if that times out, ";
+        var waits =
+                "the PDB is accepted, so the drain waits for a Kubernetes operator to move the pods; if that times out, ";
         var help = refuses
                 ? remedy.and(APPLY_FIRST)
                         .or(

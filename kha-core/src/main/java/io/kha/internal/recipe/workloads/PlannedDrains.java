@@ -70,8 +70,14 @@ public record PlannedDrains(
                     .filter(node -> !node.at("/metadata/annotations").has(NodeRoles.REPAIR_CORDON))
                     .filter(node -> !out.contains(ApiLists.name(node)))
                     .toList();
-            Function<PlannedDrains, Forecast> forecast =
-                    drains -> new Forecast(cluster, drains, inService, lists.get(1), lists.get(2), scheduled(fleet), it -> Reported.problem(fleet, it));
+            Function<PlannedDrains, Forecast> forecast = drains -> new Forecast(
+                    cluster,
+                    drains,
+                    inService,
+                    lists.get(1),
+                    lists.get(2),
+                    scheduled(fleet),
+                    it -> Reported.problem(fleet, it));
             var now = of(plan, lists.get(0));
             var problems = forecast.apply(now).problems(lists.get(3), lists.get(4));
             held.removeAll(now.returning);

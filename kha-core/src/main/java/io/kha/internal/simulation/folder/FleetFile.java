@@ -31,9 +31,9 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
             return new FleetFile(
                     file,
                     Lock.ifFree(folder, "simulated-hosts.lock")
-                            .orElseThrow(() ->
-                                    ErrorCode.LOCKED.exception("another call is using the simulated hosts in " + folder
-                                            + ". Nothing was changed", "try again when that call has finished")));
+                            .orElseThrow(() -> ErrorCode.LOCKED.exception(
+                                    "another call is using the simulated hosts in " + folder + ". Nothing was changed",
+                                    "try again when that call has finished")));
         } catch (IOException e) {
             throw unusable(file, e);
         }
@@ -89,8 +89,8 @@ record FleetFile(Path file, Lock lock) implements AutoCloseable {
 
     private static KhaException unusable(Path file, IOException e) {
         return ErrorCode.LOCAL_IO.exception(
-                "cannot save the simulated hosts in " + file + " (" + e.getMessage()
-                        + ")", "name a directory that has free space, and that this user may read and write",
+                "cannot save the simulated hosts in " + file + " (" + e.getMessage() + ")",
+                "name a directory that has free space, and that this user may read and write",
                 e);
     }
 

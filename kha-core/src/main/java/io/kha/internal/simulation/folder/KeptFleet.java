@@ -129,9 +129,10 @@ public final class KeptFleet {
         var namesake =
                 machines.stream().filter(it -> it.name().equals(host.name())).findFirst();
         if (namesake.filter(Machine::claimed).isPresent()) {
-            throw ErrorCode.OTHER_CLUSTER.exception("the simulated host " + host.name() + " is at "
-                    + namesake.get().given() + ", and belongs to a cluster", "give the host at " + host.address()
-                    + " another name, or reset the old one first");
+            throw ErrorCode.OTHER_CLUSTER.exception(
+                    "the simulated host " + host.name() + " is at "
+                            + namesake.get().given() + ", and belongs to a cluster",
+                    "give the host at " + host.address() + " another name, or reset the old one first");
         }
         there.ifPresent(machines::remove);
         namesake.ifPresent(machines::remove);

@@ -61,7 +61,9 @@ public final class Disks {
     /** The read-only mount that a path is on. */
     private static Optional<String> readOnlyMount(Files files, String path) {
         var mounts = files.text(MOUNTS);
-        return mounts.isEmpty() || path.startsWith("/proc/") || Files.VOLATILE.stream().anyMatch(path::startsWith)
+        return mounts.isEmpty()
+                        || path.startsWith("/proc/")
+                        || Files.VOLATILE.stream().anyMatch(path::startsWith)
                 ? Optional.empty()
                 : mounts.lines()
                         .map(line -> line.split(" ", -1))

@@ -36,8 +36,7 @@ public final class LoadedCertificates {
     public static String stale(SimulatedHost host) {
         return PROGRAMS.stream()
                 .filter(program -> isStale(host, program) && Processes.runs(host, program))
-                .map(program -> (expired(host, program) ? "rejected " : "stale ")
-                        + program + "\n")
+                .map(program -> (expired(host, program) ? "rejected " : "stale ") + program + "\n")
                 .collect(Collectors.joining());
     }
 

@@ -21,8 +21,6 @@ class EtcdCheckTest {
         3 | 5 | one more failure stops etcd and the API: 3 of 5 etcd members are known to be healthy, and a quorum needs 3
         """)
     void margin(int healthy, int members, String what) {
-        assertEquals(
-                Optional.ofNullable(what),
-                EtcdCheck.margin(healthy, members));
+        assertEquals(Optional.ofNullable(what), EtcdCheck.margin(healthy, members));
     }
 }

@@ -92,6 +92,7 @@ final class GivenWorkloads {
     List<Problem> forecast(List<String> returning, List<String> going) {
         var drains = new PlannedDrains(
                 new LinkedHashSet<>(returning), new LinkedHashSet<>(going), Set.of(), autoscaled, false);
-        return new Forecast(cluster, drains, nodes, pods, volumes, pod -> true, Diagnostic::problem).problems(budgets, services);
+        return new Forecast(cluster, drains, nodes, pods, volumes, pod -> true, Diagnostic::problem)
+                .problems(budgets, services);
     }
 }

@@ -25,7 +25,10 @@ final class AggregatedApis extends ApiCheck {
                         "",
                         "the APIService " + each.name() + " is unavailable, so deleted namespaces stay Terminating: "
                                 + Shown.plain(available.text("reason")),
-                        Help.of("check the pods of the Service ", service.text("namespace"), "/", service.text("name")).or("if it is gone for good, run ", Help.command(List.of(), "kubectl delete apiservice " + each.name())));
+                        Help.of("check the pods of the Service ", service.text("namespace"), "/", service.text("name"))
+                                .or(
+                                        "if it is gone for good, run ",
+                                        Help.command(List.of(), "kubectl delete apiservice " + each.name())));
             }
         }
     }

@@ -29,7 +29,13 @@ final class BothFamilies extends ApiCheck {
                         Sign.DIFFERS,
                         host.name(),
                         "the node lacks its second address " + second + "; it has " + String.join(", ", addresses),
-                        Remedy.APPLY.as("apply the cluster").or("if the plan has no changes, start the kubelet with --node-ip=", host.address(), ",", second));
+                        Remedy.APPLY
+                                .as("apply the cluster")
+                                .or(
+                                        "if the plan has no changes, start the kubelet with --node-ip=",
+                                        host.address(),
+                                        ",",
+                                        second));
             }
         });
         for (var pod : Pods.of(api).all()) {
@@ -43,8 +49,9 @@ final class BothFamilies extends ApiCheck {
                         pod.text("spec", "nodeName"),
                         "the pod " + pod.name() + " has only the address " + addresses.get(0)
                                 + ", but the cluster has IPv4 and IPv6",
-                        Help.of(Help.manual("turn on both IP families in the pod network, then run "), Help.command(List.of(), "kubectl -n kube-system delete pod "
-                                + pod.name())));
+                        Help.of(
+                                Help.manual("turn on both IP families in the pod network, then run "),
+                                Help.command(List.of(), "kubectl -n kube-system delete pod " + pod.name())));
             }
         }
     }

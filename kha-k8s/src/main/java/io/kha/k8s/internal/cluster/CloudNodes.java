@@ -29,15 +29,26 @@ final class CloudNodes extends ApiCheck {
                         host.name(),
                         "no cloud-controller-manager has initialized the node, so it has the taint "
                                 + InitializedNodes.TAINT + " and accepts no ordinary pods",
-                        Help.of(cloud.controller().isPresent()
-                                                || cloud.controllerChart().isPresent() ? Remedy.APPLY.as("apply the cluster").or("if the controller runs,") : Help.of("install the cloud controller manager").orAfter(", ", "or give its manifest to the definition's cloudProvider").or("if it runs,"), " its log says why it does not find the machine"));
+                        Help.of(
+                                cloud.controller().isPresent()
+                                                || cloud.controllerChart().isPresent()
+                                        ? Remedy.APPLY.as("apply the cluster").or("if the controller runs,")
+                                        : Help.of("install the cloud controller manager")
+                                                .orAfter(", ", "or give its manifest to the definition's cloudProvider")
+                                                .or("if it runs,"),
+                                " its log says why it does not find the machine"));
             } else if (!has.equals(wanted)) {
                 findings.error(
                         Sign.DIFFERS,
                         host.name(),
                         "the node has " + (has.isEmpty() ? "no provider id" : "the provider id " + has)
                                 + ", but the definition has " + wanted,
-                        Help.of("correct the definition").or("or if it is right, reset the host with ", Remedy.RESET_HOSTS.on(host), Remedy.APPLY.as(" and apply"), ", because a node keeps its id"));
+                        Help.of("correct the definition")
+                                .or(
+                                        "or if it is right, reset the host with ",
+                                        Remedy.RESET_HOSTS.on(host),
+                                        Remedy.APPLY.as(" and apply"),
+                                        ", because a node keeps its id"));
             }
         });
     }

@@ -38,7 +38,9 @@ final class DnsAsDefined extends ApiCheck {
                     "",
                     "the ConfigMap kube-system/coredns is missing, so no new pod of the DNS can start",
                     cluster.binaries().isPresent()
-                                    || DnsChanges.replacement(cluster, api).isPresent() ? Remedy.APPLY.as("apply the cluster") : Help.of(installing("coredns")));
+                                    || DnsChanges.replacement(cluster, api).isPresent()
+                            ? Remedy.APPLY.as("apply the cluster")
+                            : Help.of(installing("coredns")));
             return;
         }
         if (cluster.dns().equals(Dns.defaults())) {

@@ -30,7 +30,9 @@ final class DnsPods extends ApiCheck {
             findings.warning(
                     "",
                     "the cluster has no DNS",
-                    cluster.binaries().isPresent() ? Remedy.APPLY.as("apply the cluster") : Help.of(installing("coredns")));
+                    cluster.binaries().isPresent()
+                            ? Remedy.APPLY.as("apply the cluster")
+                            : Help.of(installing("coredns")));
         }
         if (CloudInitialized.isAwaited(api, fleet)
                 && DnsNodes.of(api).isEmpty()
@@ -43,7 +45,9 @@ final class DnsPods extends ApiCheck {
             findings.error(
                     "",
                     "no DNS pod is ready: pods cannot resolve names",
-                    Help.of("run ", Help.command(List.of(), "kubectl -n kube-system describe pod -l k8s-app=kube-dns")));
+                    Help.of(
+                            "run ",
+                            Help.command(List.of(), "kubectl -n kube-system describe pod -l k8s-app=kube-dns")));
         }
         var staying = new Pods(pods).staying();
         var crowded = staying.onlyNode();
@@ -53,8 +57,16 @@ final class DnsPods extends ApiCheck {
             findings.warning(
                     crowded.get(),
                     "all DNS pods are on this node: if the node fails, pods cannot resolve names",
-                    Help.of("run ", Help.command(List.of(), "kubectl -n kube-system delete pod "
-                            + staying.on(crowded.get()).all().get(0).name()), ", so that Kubernetes starts another pod on another node"));
+                    Help.of(
+                            "run ",
+                            Help.command(
+                                    List.of(),
+                                    "kubectl -n kube-system delete pod "
+                                            + staying.on(crowded.get())
+                                                    .all()
+                                                    .get(0)
+                                                    .name()),
+                            ", so that Kubernetes starts another pod on another node"));
         }
         for (var pod : staying.all()) {
             if (!Pods.ready(pod)) {

@@ -5,7 +5,6 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
@@ -67,7 +66,12 @@ final class FlannelHealthy extends ApiCheck {
                     host.name(),
                     "flannel has told the other nodes the address " + told + ", not " + host.address()
                             + ": pods on other nodes cannot reach pods on this node",
-                    Remedy.APPLY.as("apply the cluster, then verify again").or("if the address stays, run `kubectl -n kube-flannel delete pods --field-selector spec.nodeName=", host, "`, and read the log of the new pod"));
+                    Remedy.APPLY
+                            .as("apply the cluster, then verify again")
+                            .or(
+                                    "if the address stays, run `kubectl -n kube-flannel delete pods --field-selector spec.nodeName=",
+                                    host,
+                                    "`, and read the log of the new pod"));
         }
     }
 }

@@ -53,7 +53,8 @@ final class KubeProxyHealthy extends ApiCheck {
                     Remedy.APPLY.as("apply the cluster"));
         }
         if (!KubeProxyConfig.isInForce(configMap.get(), daemonSet.get())) {
-            findings.warning("", "kube-proxy may run with an older configuration", Remedy.APPLY.as("apply the cluster"));
+            findings.warning(
+                    "", "kube-proxy may run with an older configuration", Remedy.APPLY.as("apply the cluster"));
         }
         var pods = Pods.of(api).labelled("k8s-app", "kube-proxy");
         var having = pods.nodes();

@@ -44,7 +44,9 @@ final class KubeletsReached extends ApiCheck {
                         question.getKey().name(),
                         "the API does not reach the kubelet, so `kubectl logs` and `exec` fail for its pods: "
                                 + PodsReached.words(answer),
-                        answer.body().contains("x509:") ? untrusted(fleet.cluster()) : Help.of(ServedPorts.toReachKubelet(question.getKey(), fleet.cluster())));
+                        answer.body().contains("x509:")
+                                ? untrusted(fleet.cluster())
+                                : Help.of(ServedPorts.toReachKubelet(question.getKey(), fleet.cluster())));
             }
             if (answer.status() == 0) {
                 return; // after a timeout, the other kubelets were not asked
@@ -80,7 +82,9 @@ final class KubeletsReached extends ApiCheck {
                 .as("remove its flag " + flag + " from the definition, and ");
         return Help.of(
                         "the apiserver refuses the kubelet's certificate: ",
-                        removal.when(cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey(flag)),
+                        removal.when(cluster.kubeadm()
+                                .extraArgs(Kubeadm.Component.APISERVER)
+                                .containsKey(flag)),
                         Help.set("pki.kubeletServingCertificates", true),
                         Remedy.APPLY.as("apply a plan with pki.kubeletServingCertificates"))
                 .orAfter(", ", "or renew the certificate that you gave the kubelet");

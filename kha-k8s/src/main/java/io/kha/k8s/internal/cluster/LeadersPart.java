@@ -140,7 +140,11 @@ final class LeadersPart extends ApiPart implements AsksFurther {
 
     private static boolean isBeingTaken(String component, Leadership leadership, Fleet fleet) {
         try {
-            return leadership.isBeingTaken(component, fleet.seen(Fleet.API), fleet.cluster(), now(fleet).orElseThrow());
+            return leadership.isBeingTaken(
+                    component,
+                    fleet.seen(Fleet.API),
+                    fleet.cluster(),
+                    now(fleet).orElseThrow());
         } catch (UnknownRead | UnexpectedAnswer e) {
             return false; // another part reads the pods, and tells if it cannot
         }

@@ -82,7 +82,8 @@ final class ManifestsServe extends ApiCheck {
                             .map(each -> each.name() + " " + changes.state(each))
                             .toList());
             if (!kinds.isEmpty()) {
-                var remedy = Help.manual("install the CRD, unless an earlier add-on has it; then ").and(Remedy.APPLY.as("apply the cluster"));
+                var remedy = Help.manual("install the CRD, unless an earlier add-on has it; then ")
+                        .and(Remedy.APPLY.as("apply the cluster"));
                 findings.error(Sign.DIFFERS, "", what + "; there is no CRD for " + Lists.few(kinds), remedy);
             } else if (due.stream()
                     .anyMatch(each -> Doc.object(api, each.path()).isEmpty())) {

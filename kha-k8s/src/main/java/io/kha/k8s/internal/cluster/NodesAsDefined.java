@@ -37,7 +37,17 @@ final class NodesAsDefined extends ApiCheck {
                         host.name(),
                         "the node has the address " + String.join(", ", addresses(node)) + ", but the definition has "
                                 + host.address(),
-                        master ? Help.of("if the master has both addresses, start its kubelet with --node-ip=", host.address()).or("otherwise give the master its former address again").orAfter(", ", "or replace it (a master cannot move to another address)") : Remedy.APPLY.as("apply the cluster").or("if the plan has no changes, start the kubelet with --node-ip=", host.address()));
+                        master
+                                ? Help.of(
+                                                "if the master has both addresses, start its kubelet with --node-ip=",
+                                                host.address())
+                                        .or("otherwise give the master its former address again")
+                                        .orAfter(", ", "or replace it (a master cannot move to another address)")
+                                : Remedy.APPLY
+                                        .as("apply the cluster")
+                                        .or(
+                                                "if the plan has no changes, start the kubelet with --node-ip=",
+                                                host.address()));
             }
             var roles = NodeRoles.KEYS.stream()
                     .filter(node.at("metadata", "labels").texts()::containsKey)
@@ -57,7 +67,11 @@ final class NodesAsDefined extends ApiCheck {
                 findings.warning(
                         host.name(),
                         "the worker's node has the label of a master",
-                        Help.of("run ", Help.command(List.of(), "kubectl label node " + host + " " + String.join("- ", roles) + "-")));
+                        Help.of(
+                                "run ",
+                                Help.command(
+                                        List.of(),
+                                        "kubectl label node " + host + " " + String.join("- ", roles) + "-")));
             }
         });
         if (nodes.values().stream().anyMatch(node -> !node.text("metadata", "annotations", NodeRoles.READY_BEFORE)
@@ -78,11 +92,21 @@ final class NodesAsDefined extends ApiCheck {
             findings.warning(
                     node.name(),
                     "the master's node has no taint, so it accepts ordinary pods",
-                    Help.of("run ", Help.command(List.of(), "kubectl taint node " + node.name() + " "
-                            + NodeRoles.masterTaint(cluster.kubernetes())
-                            + ":NoSchedule")).or("or, to allow pods on all masters, set mastersRunPods in the definition", Help.set("mastersRunPods", true)).or("or, to allow pods on this master only, run ", Help.command(List.of(), "kubectl annotate node "
-                            + node.name() + " "
-                            + RUNS_PODS + "=true")));
+                    Help.of(
+                                    "run ",
+                                    Help.command(
+                                            List.of(),
+                                            "kubectl taint node " + node.name() + " "
+                                                    + NodeRoles.masterTaint(cluster.kubernetes())
+                                                    + ":NoSchedule"))
+                            .or(
+                                    "or, to allow pods on all masters, set mastersRunPods in the definition",
+                                    Help.set("mastersRunPods", true))
+                            .or(
+                                    "or, to allow pods on this master only, run ",
+                                    Help.command(
+                                            List.of(),
+                                            "kubectl annotate node " + node.name() + " " + RUNS_PODS + "=true")));
         }
     }
 

@@ -56,7 +56,8 @@ final class NodesHealthy extends ApiCheck {
                 continue;
             }
             if (node == null) {
-                findings.error(Sign.NO_NODE, host.name(), "the host is not a node of the cluster", NodesReady.join(host));
+                findings.error(
+                        Sign.NO_NODE, host.name(), "the host is not a node of the cluster", NodesReady.join(host));
                 continue;
             }
             if (!node.is("Ready")) {
@@ -87,7 +88,9 @@ final class NodesHealthy extends ApiCheck {
                 findings.warning(
                         host.name(),
                         "the node is cordoned, so it accepts no new pods",
-                        repair(node).isEmpty() ? Help.of("run ", Help.command(List.of(), "kubectl uncordon " + host.name())) : Remedy.APPLY.as("apply the cluster, which returns the repaired host to service"));
+                        repair(node).isEmpty()
+                                ? Help.of("run ", Help.command(List.of(), "kubectl uncordon " + host.name()))
+                                : Remedy.APPLY.as("apply the cluster, which returns the repaired host to service"));
             }
         }
         DaemonSets.stalled(api, findings);
@@ -114,7 +117,12 @@ final class NodesHealthy extends ApiCheck {
             findings.warning(
                     "",
                     "the definition does not name these nodes of the cluster: " + String.join(", ", others),
-                    Help.of("add them to the definition").orAfter(", ", "or name them in ", Remedy.LEAVING.on(others), "; nodes that joined with a join command from kha need not be listed"));
+                    Help.of("add them to the definition")
+                            .orAfter(
+                                    ", ",
+                                    "or name them in ",
+                                    Remedy.LEAVING.on(others),
+                                    "; nodes that joined with a join command from kha need not be listed"));
         }
     }
 }

@@ -32,8 +32,10 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
     public static final String NODES = "/api/v1/nodes";
 
     /** The usual remedy for a kubelet of another version. */
-    static final Help KEEP =
-            Remedy.APPLY.as("apply a plan if the node has missed an upgrade or one was interrupted").or("otherwise define the version that the nodes have. A kubelet that was replaced by hand needs a restart");
+    static final Help KEEP = Remedy.APPLY
+            .as("apply a plan if the node has missed an upgrade or one was interrupted")
+            .or(
+                    "otherwise define the version that the nodes have. A kubelet that was replaced by hand needs a restart");
 
     /** How a host becomes a node that is none: a kubelet registers only when it starts. */
     static Help join(Host host) {
@@ -92,7 +94,11 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
         var version = node.text("status", "nodeInfo", "kubeletVersion");
         return version.isEmpty() || KubeletSkew.isAsDefined(version, host, cluster)
                 ? Optional.empty()
-                : Optional.of(Reported.refused(fleet, host.name(), otherVersion(version, cluster), remedy(host, version, fleet.seen(Fleet.API), cluster)));
+                : Optional.of(Reported.refused(
+                        fleet,
+                        host.name(),
+                        otherVersion(version, cluster),
+                        remedy(host, version, fleet.seen(Fleet.API), cluster)));
     }
 
     /** No apply takes a kubelet back by a minor version. */
@@ -104,7 +110,8 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
         }
         var upgraded = NodesAsDefined.nodes(api, cluster).entrySet().stream()
                 .filter(node -> cluster.masters().contains(node.getKey()))
-                .flatMap(node -> KubeletSkew.version(node.getValue().text("status", "nodeInfo", "kubeletVersion")).stream())
+                .flatMap(node ->
+                        KubeletSkew.version(node.getValue().text("status", "nodeInfo", "kubeletVersion")).stream())
                 .anyMatch(newer);
         return upgraded
                 ? Help.of("if the cluster was upgraded, define ", Remedy.SET_VERSION.of(has.get()))
@@ -120,7 +127,10 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
                         fleet,
                         host.name(),
                         "the node at " + host.address() + " has the name " + n.name(),
-                        Help.of("use that name in the definition: ", Remedy.HOST.of(n.name(), host.address()).on(host)).or("or if the node no longer exists: kubectl delete node ", n.name())));
+                        Help.of(
+                                        "use that name in the definition: ",
+                                        Remedy.HOST.of(n.name(), host.address()).on(host))
+                                .or("or if the node no longer exists: kubectl delete node ", n.name())));
     }
 
     /** The message about a kubelet that is not of the cluster's version. The steps that install programs use the same words. */

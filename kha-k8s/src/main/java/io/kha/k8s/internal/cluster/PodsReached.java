@@ -51,7 +51,13 @@ final class PodsReached extends ApiCheck {
     private static Help remedy(String node, Cluster cluster) {
         var defined =
                 NodesReady.nodes(cluster).stream().anyMatch(host -> host.name().equals(node));
-        return cluster.network().kind() == Cni.Kind.BRIDGE && !defined ? Help.of("only the definition's nodes have routes to their pods: add the node").orAfter(", ", "or name it in ", Remedy.LEAVING.on(node)) : Help.of(PodTraffic.advice(cluster.network()), ", and check that net.ipv4.ip_forward is 1 there", PodTraffic.offloading(cluster.network()));
+        return cluster.network().kind() == Cni.Kind.BRIDGE && !defined
+                ? Help.of("only the definition's nodes have routes to their pods: add the node")
+                        .orAfter(", ", "or name it in ", Remedy.LEAVING.on(node))
+                : Help.of(
+                        PodTraffic.advice(cluster.network()),
+                        ", and check that net.ipv4.ip_forward is 1 there",
+                        PodTraffic.offloading(cluster.network()));
     }
 
     /** The answer that is none of the pod's. */

@@ -150,9 +150,11 @@ class ChecksTest {
                 List.of(
                         "ERROR nodes/healthy m1: not Ready: Kubelet stopped posting node status.: read the"
                                 + " kubelet's log on the host with `journalctl -u kubelet`",
-                        "ERROR nodes/healthy m2: the node has Kubernetes 1.36.1, not 1.36.2: " + NodesReady.KEEP.text(Wording.JAVA),
+                        "ERROR nodes/healthy m2: the node has Kubernetes 1.36.1, not 1.36.2: "
+                                + NodesReady.KEEP.text(Wording.JAVA),
                         "WARNING nodes/healthy m3: the node is cordoned, so it accepts no new pods: run `kubectl uncordon m3`",
-                        "ERROR nodes/healthy w1: the host is not a node of the cluster: " + "apply the cluster to join the host. If the host had joined before, run `systemctl restart kubelet` there",
+                        "ERROR nodes/healthy w1: the host is not a node of the cluster: "
+                                + "apply the cluster to join the host. If the host had joined before, run `systemctl restart kubelet` there",
                         "WARNING nodes/healthy: the definition does not name these nodes of the cluster: w9:"
                                 + " add them to the definition,"
                                 + " or name them in .leaving(..); nodes that joined with a join command from kha need not be listed"),
@@ -226,7 +228,8 @@ class ChecksTest {
         pods.path("items").forEach(pod -> pod.withObject("/status/containerStatuses/0/state/running")
                 .put("startedAt", "2026-11-21T" + started + "Z"));
         var lease = ApiDocs.lease("kube-scheduler", "m2_4b1e", "2026-11-21T" + renewed + ".000000Z");
-        return found(new Leaders(), healthy().there(Pods.PATH, pods.toString()).there(LEASES + "kube-scheduler", lease));
+        return found(
+                new Leaders(), healthy().there(Pods.PATH, pods.toString()).there(LEASES + "kube-scheduler", lease));
     }
 
     @Test
