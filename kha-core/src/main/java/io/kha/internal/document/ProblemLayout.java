@@ -53,7 +53,7 @@ public final class ProblemLayout {
         return all(problems, hosts, Optional.empty());
     }
 
-    /** @param wording lets a merged remedy name a call for all its hosts */
+    /** The same; with a wording, a merged remedy names one call for all its hosts. */
     public static String all(List<Diagnostic> problems, List<Host> hosts, Optional<Wording> wording) {
         return groups(problems, hosts).stream()
                 .map(alike -> alike(alike, Integer.MAX_VALUE, wording))
