@@ -78,7 +78,7 @@ make_image() {
         k8s-dns-sidecar) image_old_dns "$root" /sidecar '"DNS_PORTS=","HTTP_PORTS=10054"' ;;
         etcd)
             image_add "$root" "$programs/node/etcdctl" /usr/local/bin/etcdctl
-            image_add "$root" "$programs/node/etcd" /usr/local/bin/etcd.real
+            image_add "$root" "$programs/node/etcd" /usr/local/libexec/etcd
             image_shell "$root"
             install -m 755 "$lab_home/files/etcd" "$root/usr/local/bin/etcd" ;;
         nginx)
