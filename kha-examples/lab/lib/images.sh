@@ -79,6 +79,7 @@ make_image() {
         etcd)
             image_add "$root" "$programs/node/etcdctl" /usr/local/bin/etcdctl
             image_add "$root" "$programs/node/etcd" /usr/local/libexec/etcd
+            ln -s etcd "$root/usr/local/libexec/etcd.real"
             image_shell "$root"
             install -m 755 "$lab_home/files/etcd" "$root/usr/local/bin/etcd" ;;
         nginx)

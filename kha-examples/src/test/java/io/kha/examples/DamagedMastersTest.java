@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Three masters that are up, but damaged: verify has the cause first and the right tolerance, advises no restore, and its remedy works.
- * Each test can run alone on a lab that is up.
+ * Each test can run alone on a lab that is up. The stalled disk needs a process called etcd, which the stand-in for etcd 3.6 is not.
  */
 @Tag("proof")
 @Tag("kept")
