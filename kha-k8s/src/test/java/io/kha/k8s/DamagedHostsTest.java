@@ -243,7 +243,7 @@ class DamagedHostsTest {
         lacks(verified(CLUSTER, "cause: h1, h2"), "DOWN", "is down");
         lacks(kha.plan(CLUSTER).problems(), "restore", "is down");
         refuseLogin("h3");
-        verified(CLUSTER, "UNKNOWN", "cause: h1, h2, h3");
+        verified(CLUSTER, "UNKNOWN", "cause: h1, h2, h3: kha cannot log in");
         lacks(kha.plan(CLUSTER).problems(), "restore");
     }
 

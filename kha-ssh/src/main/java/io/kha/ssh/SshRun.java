@@ -152,7 +152,7 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
         var what = unknownHost()
                 .map(name -> "the host key of " + name + " is unknown: " + Remedy.HOST_KEYS.in(login.wording)
                         + " lists the fingerprints of nodes, and ssh itself shows that of a bastion")
-                .orElse(headline(kind) + ": " + said.substring(Math.max(0, said.length() - MOST_SHOWN)));
+                .orElse(headline(kind) + ". " + said.substring(Math.max(0, said.length() - MOST_SHOWN)));
         return new TransportException(
                 kind,
                 host.name(),

@@ -414,7 +414,7 @@ class SystemSshTest extends WithSshd {
     void a_lost_network_is_no_mistake_in_the_configuration(String lines) throws Exception {
         try (var ssh = ssh("Host m1", lines)) {
             var e = refused(Kind.UNREACHABLE, ssh, M1);
-            assertTrue(e.getMessage().contains("ssh could not connect: ssh: "), e.getMessage());
+            assertTrue(e.getMessage().contains("ssh could not connect. ssh: "), e.getMessage());
         }
     }
 

@@ -205,9 +205,11 @@ final class Facts {
         if (!refuses(host) || host.equals(Fleet.API)) {
             return Remedies.reach(host);
         }
-        return of(host).kind == TransportException.Kind.AUTHENTICATION
-                ? Remedy.FIX_LOGIN.on(host)
-                : Help.manual("fix the cause that this error names");
+        return refusesLogin(host) ? Remedy.FIX_LOGIN.on(host) : Help.manual("fix the cause that this error names");
+    }
+
+    boolean refusesLogin(Host host) {
+        return of(host).kind == TransportException.Kind.AUTHENTICATION;
     }
 
     /** Why the host does not answer; null when it does. */

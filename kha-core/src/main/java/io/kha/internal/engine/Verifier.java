@@ -156,7 +156,9 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         }
         var without = help.or("during a long repair, list it in ", Remedy.OUT_FOR_REPAIR.on(host))
                 .or("if it is lost for good, move it to ", Remedy.LEAVING.on(host), " and ", Remedy.APPLY.run());
-        var why = facts.refuses(host) ? silence : "the host does not answer";
+        var headline = symptom.diagnostic().headline();
+        var refusal = facts.refusesLogin(host) ? "kha cannot log in" : headline;
+        var why = facts.refuses(host) ? refusal : "the host does not answer";
         return symptom.root(Rank.SILENT, List.of(host.name()), why, canLeave ? without : help, cluster.wording());
     }
 
