@@ -52,6 +52,11 @@ public final class Diagnostic implements JsonDocument {
     /** Returns this diagnostic with another headline and other details, from which {@link #what()} follows. */
     public Diagnostic withText(String headline, List<String> details) {
         var what = details.isEmpty() ? headline : headline + ": " + String.join("; ", details);
+        return withText(what, headline, details);
+    }
+
+    /** The same with a {@link #what()} that joins the headline and the details by other punctuation. */
+    public Diagnostic withText(String what, String headline, List<String> details) {
         var shown = details.stream().map(Shown::visible).toList();
         return with(what, remedy(), new Parts(Shown.visible(headline), shown, hosts(), remedies()));
     }
@@ -70,9 +75,12 @@ public final class Diagnostic implements JsonDocument {
     public Diagnostic redacted(UnaryOperator<String> mask) {
         var what = Shown.visible(mask.apply(what()));
         var inParts =
-                withText(mask.apply(headline()), details().stream().map(mask).toList());
+                withText(what, mask.apply(headline()), details().stream().map(mask).toList());
         // A secret may reach across parts, or be known only by the words before it.
-        return (inParts.what().equals(what) ? inParts : withText(what, List.of()))
+        boolean safe = !details().isEmpty()
+                && what.startsWith(inParts.headline())
+                && inParts.details().stream().allMatch(what::contains);
+        return (safe ? inParts : withText(what, List.of()))
                 .withRemedies(
                         mask.apply(remedy()),
                         remedies().stream().map(it -> it.redacted(mask)).toList());

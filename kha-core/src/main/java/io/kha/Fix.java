@@ -12,9 +12,11 @@ import java.util.function.UnaryOperator;
 /** One way to solve a problem: actions to take in order. See {@link Diagnostic#remedies()}. Immutable. */
 public final class Fix implements JsonDocument {
     private final String text;
+    private final List<String> lines;
     private final List<Action> actions;
 
-    private Fix(String text, List<Action> actions) {
+    private Fix(String text, List<String> lines, List<Action> actions) {
+        this.lines = lines.stream().map(Shown::visible).toList();
         this.text = Shown.visible(text);
         this.actions = List.copyOf(actions);
     }
@@ -22,7 +24,19 @@ public final class Fix implements JsonDocument {
     /** Returns a fix with these actions. Without any, it gets the one action {@code manual}. */
     public static Fix of(String text, List<Action> actions) {
         return new Fix(
-                text, actions.isEmpty() ? List.of(Action.of(Action.MANUAL, "manual", List.of(), Map.of())) : actions);
+                text,
+                List.of(text),
+                actions.isEmpty() ? List.of(Action.of(Action.MANUAL, "manual", List.of(), Map.of())) : actions);
+    }
+
+    /** Returns this fix with other {@link #lines()}. Without any, its text is the only line. */
+    public Fix withLines(List<String> lines) {
+        return new Fix(text, lines.isEmpty() ? List.of(text) : lines, actions);
+    }
+
+    /** The {@link #text()} for display. A line that is a command or a setting to type is indented by two spaces. Equality ignores this. */
+    public List<String> lines() {
+        return lines;
     }
 
     /** The fix in words, with the conditions under which it applies. */
@@ -39,7 +53,10 @@ public final class Fix implements JsonDocument {
         var masked = mask.apply(text);
         // Some secrets are known only by the words before them, which an argument lacks.
         Predicate<String> secret = it -> !mask.apply(it).equals(it) || (text.contains(it) && !masked.contains(it));
-        return new Fix(masked, actions.stream().map(it -> it.without(secret)).toList());
+        return new Fix(
+                masked,
+                masked.equals(text) ? lines : List.of(masked),
+                actions.stream().map(it -> it.without(secret)).toList());
     }
 
     @Override

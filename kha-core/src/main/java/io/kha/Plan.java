@@ -448,7 +448,7 @@ public final class Plan implements JsonDocument {
     public String toString() {
         var errors = ProblemsText.errorCount(this);
         var others = problems.stream()
-                .filter(it -> !it.code().equals(ErrorCode.POSTPONED))
+                .filter(it -> errors > 0 || !it.code().equals(ErrorCode.POSTPONED))
                 .toList();
         var warnings = Problem.merged(Diagnostics.problems(others)).stream()
                 .filter(it -> it.severity() == Problem.Severity.WARNING)

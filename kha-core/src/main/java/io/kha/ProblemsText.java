@@ -50,9 +50,9 @@ final class ProblemsText {
     /** The root causes, with the number of steps that cannot be decided because of them. */
     static String causes(Plan plan) {
         long open = plan.steps().stream().filter(PlannedStep::open).count();
-        var causes = plan.problems().stream()
-                .filter(ProblemsText::isCause)
-                .map(cause -> "cause: " + cause.what() + "\n" + ProblemLayout.items("  help: ", cause.remedy()))
+        var causes = plan.diagnostics().stream()
+                .filter(it -> isCause(it.problem()))
+                .map(cause -> ProblemLayout.block("cause", "", ProblemLayout.what(List.of(cause)), cause.remedies()))
                 .collect(Collectors.joining());
         return causes.isEmpty() || open == 0 || !plan.errors().isEmpty()
                 ? causes
@@ -84,6 +84,7 @@ final class ProblemsText {
         return plan.highlights().stream().anyMatch(it -> repeats(problem, it));
     }
 
+    /** The released Problem has no id, so a saved highlight can refer to one only by having its text. */
     private static boolean repeats(Problem problem, Highlight it) {
         return it.kind().equals(Highlight.EFFECT) && it.toString().equals(problem.what());
     }

@@ -3,10 +3,12 @@ package io.kha;
 import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.document.Unhealthy;
 import io.kha.internal.model.CheckIds;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Diagnostics;
 import io.kha.transport.CommandAnswer;
+import io.kha.transport.TransportException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,8 +33,11 @@ final class ResultLayout {
             return of(cause.report().get()) + "\n" + cause.getMessage();
         }
         var message = String.valueOf(error.getMessage()).strip();
-        var whole =
-                ProblemLayout.block(ProblemLayout.label(Problem.Severity.ERROR, error.code()), "", message, List.of());
+        var whole = ProblemLayout.label(Problem.Severity.ERROR, error.code()) + ": " + message;
+        if (error instanceof TransportException
+                && !error.diagnostics().get(0).details().isEmpty()) {
+            return ProblemLayout.all(error.diagnostics(), List.of());
+        }
         if (error instanceof RunFailedException run) {
             return run.outcome()
                     .map(ResultLayout::of)
@@ -56,25 +61,25 @@ final class ResultLayout {
     /** The start of a long output comes before the block, where it may scroll away without taking the headline along. */
     private static String failed(Outcome.Failed outcome) {
         var it = outcome.failure();
+        // The released Failure has one text for kha's message and for a command's output.
         var output = it.said().strip().lines().toList();
-        var what = new StringBuilder();
+        var what = new ArrayList<String>();
         if (it.operation().isEmpty() && !output.isEmpty()) {
-            what.append(output.get(0)).append('\n');
+            what.add(output.get(0));
             output = output.subList(1, output.size());
         } else if (outcome.code().equals(ErrorCode.WAIT_TIMED_OUT)
                 && !it.operation().isEmpty()) {
-            what.append("timed out: ").append(it.operation()).append('\n');
+            what.add("timed out: " + it.operation());
         } else {
-            what.append("an operation ")
-                    .append(it.exit() == CommandAnswer.NO_TIME ? "timed out or was killed" : "failed")
-                    .append(it.exit() < 0 ? "\n" : " (exit status " + it.exit() + ")\n")
-                    .append(it.operation().isEmpty() ? "" : "  operation: " + it.operation() + "\n");
+            what.add("an operation " + (it.exit() == CommandAnswer.NO_TIME ? "timed out or was killed" : "failed")
+                    + (it.exit() < 0 ? "" : " (exit status " + it.exit() + ")"));
+            what.addAll(it.operation().isEmpty() ? List.of() : List.of("  operation: " + it.operation()));
         }
         int early = output.size();
         for (int rows = 0; early > 0 && rows < OUTPUT_ROWS; ) {
             rows += 1 + output.get(--early).length() / 96;
         }
-        what.append(quoted(output.subList(early, output.size())));
+        output.stream().skip(early).forEach(line -> what.add(ProblemLayout.OUTPUT + line));
         var step = outcome.remaining().steps().stream()
                 .filter(planned -> planned.id().equals(it.step()))
                 .findFirst()
@@ -86,7 +91,7 @@ final class ResultLayout {
                 ? outcome.diagnostics().get(0).remedies()
                 : List.of(Fix.of(it.remedy(), List.of()));
         return (early == 0 ? "" : "Earlier output of the failure below:\n" + quoted(output.subList(0, early)) + "\n")
-                + ProblemLayout.block(label, it.host() + step, what.toString(), help)
+                + ProblemLayout.block(label, it.host() + step, what, help)
                 + (outcome.isRefusal() ? "" : "the apply failed: ")
                 + outcome.counts();
     }
@@ -111,7 +116,7 @@ final class ResultLayout {
         if (summary.isPresent() && hasSummary(groups.get(0).get(0))) {
             next = next(groups.get(0), summary.get().next());
             text.append("  cause: " + summary.get().cause() + "\n");
-            next.forEach(fix -> text.append(ProblemLayout.items("  next: ", fix.text())));
+            text.append(ProblemLayout.items("  next: ", next));
         }
         text.append(groups.isEmpty() ? "  " : "\n");
         for (var group : groups) {
@@ -142,7 +147,7 @@ final class ResultLayout {
             var alike = root.stream()
                     .map(it -> it.diagnostic().withRemedies("", it.brief().fixes()))
                     .toList();
-            ProblemLayout.merged(alike, 0, Optional.empty()).ifPresent(text -> next.set(0, Fix.of(text, List.of())));
+            ProblemLayout.merged(alike, 0, Optional.empty()).ifPresent(fix -> next.set(0, fix));
         } else if (advice.equals(first.finding().remedy())) {
             return below;
         } else if (next.isEmpty() || !advice.equals(first.brief().next())) {
@@ -171,8 +176,7 @@ final class ResultLayout {
     /** A finding without the advice that the summary has given. */
     private static Diagnostic brief(Diagnostic it, Symptom symptom, List<Fix> said) {
         boolean repeats = !said.isEmpty() && (isUnreachable(symptom) || said.containsAll(it.remedies()));
-        var found = symptom.brief().found();
-        var shorter = it.withText(found.headline(), found.details());
+        var shorter = Statement.of(symptom.brief().found()).to(it);
         return repeats ? shorter.withRemedies("", List.of()) : shorter;
     }
 }

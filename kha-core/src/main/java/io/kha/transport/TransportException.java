@@ -6,6 +6,7 @@ import io.kha.KhaException;
 import io.kha.internal.util.Diagnostics;
 import io.kha.step.Fleet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown if a host could not be reached, has another identity than expected, or stopped answering. The message has the host's name and says
@@ -37,6 +38,7 @@ public class TransportException extends KhaException {
     private final Kind kind;
     private final String host;
     private final String reason;
+    private transient @Nullable Diagnostic parts;
 
     /** Creates an exception about the host of this name. */
     public TransportException(Kind kind, String host, String message) {
@@ -54,8 +56,17 @@ public class TransportException extends KhaException {
         this.reason = String.valueOf(message);
     }
 
+    /** Creates an exception with a headline and details, about the host that is the diagnostic's place. The kind gives the code. */
+    public TransportException(Kind kind, Diagnostic why, @Nullable Throwable cause) {
+        super(behind(codeOf(kind, why.where()), cause), why.where() + ": " + why.what(), cause);
+        this.kind = kind;
+        this.host = why.where();
+        this.reason = why.what();
+        this.parts = why;
+    }
+
     /** No retry reaches the API if the reason is lasting, such as an sshd that forbids forwarding. */
-    private static ErrorCode behind(ErrorCode own, Throwable cause) {
+    private static ErrorCode behind(ErrorCode own, @Nullable Throwable cause) {
         var code = own;
         for (var each = cause; each != null && code.retryable(); each = each.getCause()) {
             code = Diagnostics.code(each, own);
@@ -85,7 +96,7 @@ public class TransportException extends KhaException {
     @Override
     public List<Diagnostic> diagnostics() {
 
-        return List.of(Diagnostics.error(code(), host, reason, ""));
+        return List.of(parts != null ? parts.withCode(code()) : Diagnostics.error(code(), host, reason, ""));
     }
 
     /** The message without the name of the host. */

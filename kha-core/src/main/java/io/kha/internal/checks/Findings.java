@@ -6,6 +6,7 @@ import io.kha.Problem;
 import io.kha.Wording;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
@@ -39,7 +40,7 @@ final class Findings {
 
     /** The same words, with the edit that they stand for. */
     Help edit(Remedy setting, Object... arguments) {
-        return setting.of(arguments).as(syntax(setting, arguments));
+        return document ? setting.ofDocument(arguments) : setting.of(arguments);
     }
 
     void error(String where, String what, String remedy) {
@@ -48,6 +49,10 @@ final class Findings {
 
     void error(String where, String what, Help help) {
         problems.add(help.error(ErrorCode.INVALID_DEFINITION, wording, where, what));
+    }
+
+    void error(String where, Statement what, Help help) {
+        problems.add(help.to(what.error(where), wording).withCode(ErrorCode.INVALID_DEFINITION));
     }
 
     /** A file that an apply sends to hosts is missing or unusable. */
@@ -75,7 +80,7 @@ final class Findings {
     /** Adds the problems of files as problems of the setting that names the files. */
     void beneath(String where, Findings files) {
         files.problems.forEach(p -> problems.add(
-                p.withText(p.where() + ": " + p.headline(), p.details()).as(p.severity(), where)));
+                Statement.of(p).prefixed(p.where() + ": ").to(p).as(p.severity(), where)));
     }
 
     void port(String where, int port) {

@@ -93,7 +93,7 @@ public final class Forms {
                     .key("retryable", it -> it.code().retryable())
                     .keys("severity", "where", "what", "remedy", "source", "line", "column")
                     .keys("headline", "details", "hosts", "remedies"),
-            new Form<>(Fix.class).keys("text", "actions"),
+            new Form<>(Fix.class).keys("text", "lines", "actions"),
             new Form<>(Fix.Action.class).keys("kind", "id", "hosts", "arguments"),
             new Form<>(Report.class).keys("healthy", "health", "diagnostics").optional("health"),
             new Form<>(Health.class).keys("state", "failuresTolerated", "reason", "differs"),

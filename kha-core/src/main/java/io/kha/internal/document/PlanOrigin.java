@@ -38,6 +38,7 @@ public record PlanOrigin(String kha, String definition, List<String> job, List<S
         return (Plan) call(rest, "ended", (Object) why.toArray(Diagnostic[]::new));
     }
 
+    /** The released Outcome records can carry data only in their Plan, whose public methods may name no internal type. */
     private static Object call(Plan plan, String name, Object... arguments) {
         try {
             var method = Plan.class.getDeclaredMethod(

@@ -8,6 +8,7 @@ import io.kha.Problem;
 import io.kha.Wording;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
@@ -37,7 +38,15 @@ public final class ProblemLayout {
     private static final String SNIPPET = " ".repeat(10);
     private static final String CONTINUED = " ".repeat(8);
     private static final int SHORT = 60;
-    private static final Pattern WORD = Pattern.compile("( *)((?:" + Clauses.QUOTED + "|--pin |[^ ])++)");
+    
+    /** A longer line stays whole, because unbalanced quotes and braces take quadratic time. */
+    private static final int LONGEST = 10_000;
+
+    /** Text in quotes of any kind, or a YAML key with a map. An apostrophe opens no quote. */
+    private static final String UNBROKEN = "`[^`]*+`|\"(?:[^\"\\\\]++|\\\\.)*+\"|(?<![^ =(])'[^']*+'(?!\\w)"
+            + "|(?<![^ ])\\w++: \\{(?:[^{}]++|\\{[^{}]*+\\})*+\\}";
+
+    private static final Pattern WORD = Pattern.compile("( *)((?:" + UNBROKEN + "|--pin |[^ ])++)");
 
     /** A heading of a plan, such as "Effects:". The prose below it is indented as far as snippets are. */
     private static final Pattern SECTION = Pattern.compile("(?=.{9} \\S)[A-Z][a-z ]{1,7}: ");
@@ -75,9 +84,9 @@ public final class ProblemLayout {
         var remedies = new ArrayList<Fix>();
         boolean forAll = true;
         for (var fix : first.remedies()) {
-            var text = merged(alike, remedies.size(), wording);
-            remedies.add(Fix.of(text.orElse(fix.text()), List.of()));
-            forAll &= text.isPresent();
+            var merged = merged(alike, remedies.size(), wording);
+            remedies.add(merged.orElse(fix));
+            forAll &= merged.isPresent();
         }
         boolean few = facts.size() == 1 || (facts.size() <= 3 && first.what().length() <= SHORT);
         var what = what(few ? alike : List.of(first));
@@ -85,24 +94,23 @@ public final class ProblemLayout {
         return block(label(first), named(places, most), what, remedies) + (few && forAll ? "" : example);
     }
 
-    /** The headline of a problem with its details below, or the texts of several. */
-    public static String what(List<Diagnostic> alike) {
-        var facts = alike.stream().map(Diagnostic::what).distinct().toList();
-        return facts.size() > 1
-                ? String.join("\n  also: ", facts)
-                : String.join(
-                        "\n  ",
-                        Lists.concat(
-                                List.of(alike.get(0).headline()), alike.get(0).details()));
+    /** The first problem's headline, then the indented lines of its details and of the other problems. */
+    public static List<String> what(List<Diagnostic> alike) {
+        var lines = new ArrayList<String>();
+        for (var it : alike.stream().map(Statement::of).distinct().toList()) {
+            lines.add((lines.isEmpty() ? "" : "  also: ") + it.headline());
+            it.details().forEach(detail -> lines.add("  " + detail));
+        }
+        return lines;
     }
 
     /** One alternative in words that hold for all these problems; empty if its actions have no such words. */
-    public static Optional<String> merged(List<Diagnostic> alike, int index, Optional<Wording> wording) {
+    public static Optional<Fix> merged(List<Diagnostic> alike, int index, Optional<Wording> wording) {
         var fixes = alike.stream()
                 .flatMap(it -> it.remedies().stream().skip(index).limit(1))
                 .toList();
         if (fixes.stream().map(Fix::text).distinct().count() <= 1) {
-            return fixes.stream().findFirst().map(Fix::text);
+            return fixes.stream().findFirst();
         }
         var actions = fixes.get(0).actions();
         var hosts = fixes.stream()
@@ -110,11 +118,11 @@ public final class ProblemLayout {
                 .distinct()
                 .toList();
         if (Remedy.REACH.is(actions.get(0)) && actions.stream().skip(1).allMatch(Remedy.RETRY::is)) {
-            return Optional.of(Remedy.REACH.in(Wording.COMMAND, Lists.few(hosts))
-                    + (actions.size() > 1 ? ", then plan again" : ""));
+            var then = actions.size() > 1 ? ", then plan again" : "";
+            return Optional.of(Fix.of(Remedy.REACH.in(Wording.COMMAND, Lists.few(hosts)) + then, List.of()));
         }
         return wording.filter(any -> actions.stream().allMatch(Remedy.RETRY::is) && hosts.size() > 1)
-                .map(it -> "or plan without them: " + Remedy.PLAN_WITHOUT.in(it, hosts));
+                .map(it -> Fix.of("or plan without them: " + Remedy.PLAN_WITHOUT.in(it, hosts), List.of()));
     }
 
     private static String named(List<String> places, int most) {
@@ -127,7 +135,7 @@ public final class ProblemLayout {
 
     private static String place(Diagnostic it) {
         if (it.where().contains("line " + it.line().orElse(0) + ",")) {
-            return it.where(); // a plan's problems have their positions in words too
+            return it.where(); // the released Problem can hold a position only in its place
         }
         var position = it.line().isEmpty()
                 ? it.source().orElse("")
@@ -149,46 +157,28 @@ public final class ProblemLayout {
         return severity.name().toLowerCase(Locale.ROOT) + (code.equals(ErrorCode.UNKNOWN) ? "" : "[" + code + "]");
     }
 
-    /** One problem. An empty place or remedy is left out, and further lines of {@code what} stay as they are. */
-    public static String block(String label, String where, String what, List<Fix> remedies) {
-        var lines = what.strip().split("\n", 2);
-        var facts = lines[0].length() <= SHORT ? List.of(lines[0]) : Clauses.lines(lines[0]);
-        var text = new StringBuilder(label + ": " + facts.get(0) + "\n");
-        if (!where.isEmpty()) {
-            text.append("  --> ").append(where).append('\n');
-        }
-        facts.stream().skip(1).forEach(fact -> text.append("  ").append(fact).append('\n'));
-        if (lines.length > 1) {
-            text.append(lines[1]).append('\n');
-        }
-        remedies.forEach(fix -> text.append(items("  help: ", fix.text())));
-        return text.toString();
+    /** One problem: its headline, its place unless that is empty, the other lines of {@code what}, and its remedies. */
+    public static String block(String label, String where, List<String> what, List<Fix> remedies) {
+        return label + ": " + what.get(0) + "\n" + (where.isEmpty() ? "" : "  --> " + where + "\n")
+                + what.stream().skip(1).map(line -> line + "\n").collect(Collectors.joining())
+                + items("  help: ", remedies);
     }
 
-    /** The sentences of a remedy, one below the other. */
-    public static String items(String prefix, String remedy) {
-        return Clauses.sentences(remedy).stream().map(it -> item(prefix, it)).collect(Collectors.joining());
+    /** Alternatives, one below the other. */
+    public static String items(String prefix, List<Fix> remedies) {
+        return remedies.stream()
+                .filter(fix -> !fix.text().isEmpty())
+                .map(fix -> prefix + String.join("\n" + CONTINUED, fix.lines()) + "\n")
+                .collect(Collectors.joining());
     }
 
-    /** What the reader has to type gets its own line, and the sentence continues below it. */
-    private static String item(String prefix, String sentence) {
-        var parts = Clauses.aroundSnippets(sentence);
-        var text = new StringBuilder(prefix + parts.get(0).strip() + "\n");
-        for (int i = 1; i < parts.size(); i += 2) {
-            text.append(SNIPPET + parts.get(i).replaceAll("^`|`$", "") + "\n");
-            var rest = parts.get(i + 1).replaceFirst("^[,.:]", "").strip();
-            text.append(rest.isEmpty() ? "" : CONTINUED + rest + "\n");
-        }
-        return text.toString();
-    }
-
-    /** Breaks long lines between words. Commands, YAML, quotations and the output of programs stay whole. */
+    /** For the released {@link io.kha.Messages#wrap}, which is given nothing but finished text. */
     public static String wrapped(String text, int columns) {
         var lines = new ArrayList<String>();
         boolean section = false;
         for (var line : text.split("\n", -1)) {
             section = line.startsWith(SNIPPET) ? section : SECTION.matcher(line).lookingAt();
-            boolean whole = line.length() > Clauses.LONGEST
+            boolean whole = line.length() > LONGEST
                     || line.startsWith(OUTPUT)
                     || (line.startsWith(SNIPPET) && !section);
             int depth = Math.max(

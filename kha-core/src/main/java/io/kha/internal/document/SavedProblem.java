@@ -24,13 +24,14 @@ public record SavedProblem(
         List<SavedFix> remedies) {
     static final List<String> BEFORE_FORMAT_4 = List.of("severity", "where", "what", "remedy");
 
-    public record SavedFix(String text, List<SavedAction> actions) {
+    public record SavedFix(String text, List<String> lines, List<SavedAction> actions) {
         Fix read() {
             return Fix.of(
                     text,
                     actions.stream()
                             .map(it -> Fix.Action.of(it.kind, it.id, it.hosts, it.arguments))
-                            .toList());
+                            .toList())
+                    .withLines(lines);
         }
     }
 
@@ -55,7 +56,7 @@ public record SavedProblem(
     public Diagnostic read() {
         var plain = Diagnostics.of(new Problem(severity, where, what, remedy), ErrorCode.of(code))
                 .withHosts(hosts);
-        var it = details.isEmpty() ? plain : plain.withText(headline, details);
+        var it = details.isEmpty() ? plain : plain.withText(what, headline, details);
         return remedies.isEmpty()
                 ? it
                 : it.withRemedies(remedy, remedies.stream().map(SavedFix::read).toList());

@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.step.Fleet;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ final class AbsenceProblems {
     private final Cluster cluster;
     private final Facts facts;
     private final Job job;
+    // By value, like the refusals in the same list: the released Problem has no id.
     private final Map<Problem, Host> errors = new HashMap<>();
 
     AbsenceProblems(Cluster cluster, Facts facts, Job job) {
@@ -32,18 +34,19 @@ final class AbsenceProblems {
         if (leftOut != null || silence == null || host.equals(Fleet.API)) {
             return Optional.ofNullable(leftOut);
         }
+        var why = facts.whySilent(host).aside(lostLogin(host));
         if (cluster.leaving().contains(host) && !facts.refuses(host)) {
-            return Optional.of(
-                    Problem.warning(
-                            host.name(),
-                            "the leaving host is neither drained nor reset: " + silence + lostLogin(host),
-                            "check the address, and keep the host switched off; if the host comes back, keep it in `leaving` and apply again to reset it"));
+            return warning(
+                    host,
+                    why.prefixed("the leaving host is neither drained nor reset: "),
+                    Help.of("check the address, and keep the host switched off")
+                            .line("; ", "if the host comes back, keep it in `leaving` and apply again to reset it"));
         }
         if (job.absent().contains(host.name())) {
-            return Optional.of(facts.helped(
-                    Problem.warning(host.name(), "the host is left out as requested: " + silence, ""),
-                    Remedy.REACH.of(host).as("bring the host back").and(AGAIN),
-                    cluster.wording()));
+            return warning(
+                    host,
+                    facts.whySilent(host).prefixed("the host is left out as requested: "),
+                    Remedy.REACH.of(host).as("bring the host back").and(AGAIN));
         }
         var lost = cluster.etcdMembers().stream()
                 .filter(member -> facts.silence(member) != null && !facts.refuses(member))
@@ -52,18 +55,23 @@ final class AbsenceProblems {
                 ? AGAIN
                 : job.silentAdvice(host, lost, cluster, Remedies.canLeave(host, cluster, facts));
         var error = facts.helped(
-                Problem.error(host.name(), silence + lostLogin(host), ""),
+                facts.reports.add(why.error(host.name())),
                 facts.remedy(host).and(instead),
                 cluster.wording());
         errors.put(error, host);
         return Optional.of(facts.coded(facts.trouble(host).code(), error));
     }
 
+    private Optional<Problem> warning(Host host, Statement what, Help help) {
+        var it = help.to(what.error(""), cluster.wording());
+        return Optional.of(facts.reports.add(it.as(Problem.Severity.WARNING, host.name())));
+    }
+
     /** A likely reason why a host cannot be reached any more. */
     private String lostLogin(Host host) {
         return cluster.leaving().contains(host)
                         && cluster.pools().stream().anyMatch(pool -> !pool.ssh().isEmpty())
-                ? " (a leaving host belongs to no pool, so copy any SSH settings of its former pool to the host)"
+                ? "a leaving host belongs to no pool, so copy any SSH settings of its former pool to the host"
                 : "";
     }
 

@@ -8,6 +8,7 @@ import io.kha.Problem;
 import io.kha.Wording;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
@@ -142,6 +143,12 @@ final class Facts {
         silent(host, trouble.code(), why);
         of(host).kind = trouble.kind();
         of(host).trouble = redactor.masked(trouble);
+    }
+
+    /** The {@link #silence} with its details, unless masking has changed it. */
+    Statement whySilent(Host host) {
+        var it = trouble(host).diagnostics().get(0);
+        return it.what().equals(silence(host)) ? Statement.of(it) : Statement.of(String.valueOf(silence(host)));
     }
 
     /** The {@link #silence} as an exception. */

@@ -43,7 +43,7 @@ final class OneCause {
 
     void add(String cause, Symptom symptom) {
         once(new Symptom(
-                symptom.finding(), symptom.sign(), cause, symptom.brief(), symptom.code(), symptom.remedies()));
+                symptom.finding(), symptom.sign(), cause, symptom.brief(), symptom.code(), symptom.parts()));
     }
 
     private void once(Symptom symptom) {
@@ -63,12 +63,9 @@ final class OneCause {
     }
 
     private static Symptom symptom(Told told) {
-        var first = told.symptom().finding();
-        var what = first.what()
-                + listed("; so these checks could not be made: ", told.hindered())
-                + listed("; this may also explain what these checks found: ", told.following());
         return told.symptom()
-                .worded(what, first.remedy())
+                .adding("; ", listed("so these checks could not be made: ", told.hindered()))
+                .adding("; ", listed("this may also explain what these checks found: ", told.following()))
                 .explaining(told.hindered().size() + told.following().size());
     }
 

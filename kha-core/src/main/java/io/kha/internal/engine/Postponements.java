@@ -5,6 +5,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.Area;
 import io.kha.internal.step.Reported;
@@ -149,14 +150,14 @@ final class Postponements {
     /** A warning for each cause. It does not name steps that would only wait. */
     List<Problem> warnings(Reported.Table reports) {
         return Lists.grouped(List.copyOf(waiting.entrySet()), Map.Entry::getValue).entrySet().stream()
-                .map(cause -> reports.of(cause.getKey(), ErrorCode.POSTPONED)
-                        .withText(
-                                cause.getValue().stream()
-                                        .flatMap(step -> Stream.ofNullable(words.get(step.getKey())))
-                                        .distinct()
-                                        .collect(Collectors.joining(
-                                                ", ", cause.getKey().what() + " (waiting: ", ")")),
-                                List.of()))
+                .map(cause -> {
+                    var why = reports.of(cause.getKey(), ErrorCode.POSTPONED);
+                    var work = cause.getValue().stream()
+                            .flatMap(step -> Stream.ofNullable(words.get(step.getKey())))
+                            .distinct()
+                            .collect(Collectors.joining(", "));
+                    return Statement.of(why).aside("waiting: " + work).to(why);
+                })
                 .map(reports::add)
                 .toList();
     }

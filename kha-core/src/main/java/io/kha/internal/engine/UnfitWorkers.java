@@ -33,6 +33,7 @@ final class UnfitWorkers {
     private final Cluster cluster;
     private final Facts facts;
     private final Job job;
+    // By value, because these come from the released Decision.Refused, which has no id.
     private final Map<Problem, Set<Host>> causes = new HashMap<>();
 
     /** The errors that must not be avoided by leaving out workers. */

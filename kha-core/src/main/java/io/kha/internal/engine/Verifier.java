@@ -20,6 +20,7 @@ import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Lists;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
@@ -144,11 +145,12 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         }
         boolean api = host.equals(Fleet.API);
         var cause = api ? SilentApi.cause(cluster, facts, survey).strip().replace("\n  ", " ") : "";
-        var what = cause.isEmpty() ? silence : silence + "; " + cause.replace("\n", "; ");
+        var what = facts.whySilent(host).detail("; ", cause.replace("\n", "; "));
         var help = cause.isEmpty() ? remedy(host) : Help.manual("fix that cause");
         boolean canLeave = Remedies.canLeave(host, cluster, facts);
-        var symptom = new Symptom(new Finding(Finding.Severity.ERROR, ANSWERS, host.name(), what, ""))
-                .helped(help.and(", then verify again", Remedies.ifLost(host).when(canLeave)), cluster.wording());
+        var symptom = new Symptom(new Finding(Finding.Severity.ERROR, ANSWERS, host.name(), what.text(), ""))
+                .helped(help.and(", then verify again", Remedies.ifLost(host).when(canLeave)), cluster.wording())
+                .stating(what);
         if (api) {
             var next = help.or(Remedy.DIAGNOSE, " collects the logs");
             return symptom.root(
@@ -198,7 +200,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         for (int round = 0; round < ROUNDS; round++) {
             try {
                 readFurther(check, fleet);
-                Symptom.in(check.findings(fleet)).stream()
+                SymptomCheck.run(check, fleet).stream()
                         .map(it -> it.remedies().isEmpty()
                                 ? it.with(facts.reports.of(it.diagnostic().problem(), it.code()))
                                 : it)

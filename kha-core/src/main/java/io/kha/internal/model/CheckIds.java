@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.RandomAccess;
 
-/**
- * The check ids of a report, with the line about leaders in the report's text. A report is a record, whose components can never change, so
- * the line travels with this list. Immutable.
- */
+/** A report's check ids. The released record Report cannot get a component, so its other data travels with this list. Immutable. */
 public final class CheckIds extends AbstractList<String> implements RandomAccess {
     private final List<String> ids;
     private final String leaders;

@@ -32,14 +32,11 @@ final class LostQuorum {
             return symptoms;
         }
         int count = symptoms.stream().filter(follows).mapToInt(Symptom::weight).sum();
-        var more = "; this may also explain what these checks found: " + following;
+        var more = "this may also explain what these checks found: " + following;
         return symptoms.stream()
                 .filter(follows.negate())
                 .map(symptom -> symptom.is(cause)
-                        ? symptom.worded(
-                                        symptom.finding().what() + more,
-                                        symptom.finding().remedy())
-                                .explaining(count)
+                        ? symptom.adding("; ", more).explaining(count)
                         : symptom)
                 .toList();
     }

@@ -32,6 +32,15 @@ public final class Help {
 
     private record Alternative(String separator) {}
 
+    private record Break(String separator) {}
+
+    /** Words that are shown as these lines if nothing follows in their sentence. The first continues the current line. */
+    record Lines(String text, List<String> lines) {
+        static Lines typed(String text, String snippet) {
+            return new Lines(text, List.of("", "  " + snippet));
+        }
+    }
+
     private Help(List<Object> parts) {
         this.parts = parts;
     }
@@ -47,7 +56,8 @@ public final class Help {
 
     /** A shell command for a host, shown in backticks. */
     public static Help command(Object hosts, String command) {
-        return of("`" + command + "`", Actions.command(command)).on(hosts);
+        return of(Lines.typed("`" + command + "`", command), Actions.command(command))
+                .on(hosts);
     }
 
     /** For a setting that a node gets only when it joins. */
@@ -98,6 +108,11 @@ public final class Help {
         return new Help(List.copyOf(all));
     }
 
+    /** Continues the last alternative on a new line. Only its text has the separator. */
+    public Help line(String separator, Object... more) {
+        return and(new Break(separator), of(more));
+    }
+
     /** Adds an alternative after a semicolon, unless it is empty. */
     public Help or(Object... more) {
         return orAfter("; ", more);
@@ -136,20 +151,39 @@ public final class Help {
 
     public List<Fix> fixes(Wording wording) {
         var fixes = new ArrayList<Fix>();
-        var text = new StringBuilder();
+        var text = new ArrayList<Object>();
         var actions = new ArrayList<Fix.Action>();
         for (var part : Lists.with(parts.stream().flatMap(Help::opened).toList(), new Alternative(""))) {
             if (part instanceof Fix.Action action) {
                 actions.add(action);
             } else if (!(part instanceof Alternative)) {
-                text.append(words(part, wording));
-            } else if (!text.isEmpty()) {
-                fixes.add(Fix.of(text.toString(), actions));
-                text.setLength(0);
+                text.add(
+                        part instanceof Named it && wording == Wording.COMMAND
+                                ? it.remedy.typed(words(it, wording), it.arguments.toArray())
+                                : part);
+            } else if (!new Help(text).text(wording).isEmpty()) {
+                fixes.add(Fix.of(new Help(text).text(wording), actions).withLines(lines(text, wording)));
+                text.clear();
                 actions.clear();
             }
         }
         return fixes;
+    }
+
+    private static List<String> lines(List<Object> parts, Wording wording) {
+        var lines = new ArrayList<>(List.of(""));
+        for (int i = 0; i < parts.size(); i++) {
+            var part = parts.get(i);
+            var line = lines.remove(lines.size() - 1);
+            boolean last = i + 1 == parts.size() || parts.get(i + 1) instanceof Break;
+            var shown = part instanceof Break ? List.of("", "") : List.of(words(part, wording));
+            if (last && part instanceof Lines it && !(line + it.lines.get(0)).isEmpty()) {
+                shown = it.lines;
+            }
+            lines.add(line + shown.get(0));
+            lines.addAll(shown.subList(1, shown.size()));
+        }
+        return lines.stream().map(String::stripTrailing).toList();
     }
 
     /** The problem with this help in place of its own. */
@@ -168,7 +202,8 @@ public final class Help {
     private static Stream<Object> opened(Object part) {
         return part instanceof Diagnostic it
                 ? it.remedies().stream()
-                        .map(fix -> of(fix.text()).and(fix.actions().toArray()))
+                        .map(fix -> of(new Lines(fix.text(), fix.lines()))
+                                .and(fix.actions().toArray()))
                         .reduce(NONE, Help::or)
                         .parts
                         .stream()
@@ -180,6 +215,10 @@ public final class Help {
             return it.remedy.in(wording, it.arguments.toArray());
         } else if (part instanceof Words it) {
             return wording == Wording.JAVA ? it.java : it.command;
+        } else if (part instanceof Lines it) {
+            return it.text;
+        } else if (part instanceof Break it) {
+            return it.separator;
         } else if (part instanceof Alternative it) {
             return it.separator;
         } else if (part instanceof Diagnostic it) {

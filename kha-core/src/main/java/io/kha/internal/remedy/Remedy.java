@@ -265,13 +265,16 @@ public enum Remedy {
         return filled(command.replace("`", ""), Wording.COMMAND, arguments);
     }
 
-    /** Returns a regular expression for the settings of the form {@code key: value}, which a layout cannot tell from prose otherwise. */
-    public static String plainSettings() {
-        return Stream.of(values())
-                .map(it -> it.command.replace("`", ""))
-                .filter(form -> form.matches("\\w+: [\\w.%/]+"))
-                .map(form -> form.replace(".", "\\.").replace("%s", "[^ ,;]+"))
-                .collect(Collectors.joining("|"));
+    /** The words of {@link #inDocument}, and the action. */
+    public Help ofDocument(Object... arguments) {
+        return of(arguments).as("").and(typed(inDocument(arguments), arguments));
+    }
+
+    /** Marks the words as something to type, if this form is a whole command or setting. */
+    Object typed(String words, Object... arguments) {
+        return command.matches("`[^` ]+ [^`]+`|\\w+: (\\S+|[{\\[].*[}\\]])")
+                ? Help.Lines.typed(words, inDocument(arguments))
+                : words;
     }
 
     /** Returns a constant, such as a stage or a key of a rotation, as whoever has given the fleet's cluster writes it. */

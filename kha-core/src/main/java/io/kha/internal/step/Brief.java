@@ -1,10 +1,9 @@
 package io.kha.internal.step;
 
 import io.kha.Diagnostic;
-import io.kha.ErrorCode;
 import io.kha.Finding;
 import io.kha.Fix;
-import io.kha.Problem;
+import io.kha.internal.remedy.Statement;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -46,7 +45,7 @@ public record Brief(
                 finding.what(),
                 finding.remedy(),
                 List.of(),
-                Diagnostic.of(ErrorCode.UNKNOWN, Problem.error("", finding.what(), "")),
+                Statement.of(finding.what()).error(""),
                 0);
     }
 
@@ -58,7 +57,7 @@ public record Brief(
     Brief detailed(Diagnostic it) {
         return it.details().isEmpty()
                 ? this
-                : new Brief(rank, hosts, cause, next, fixes, found.withText(it.headline(), it.details()), consequences);
+                : new Brief(rank, hosts, cause, next, fixes, Statement.of(it).to(found), consequences);
     }
 
     Brief redacted(UnaryOperator<String> mask) {

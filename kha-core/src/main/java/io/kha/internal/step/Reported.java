@@ -6,6 +6,7 @@ import io.kha.Finding;
 import io.kha.Outcome;
 import io.kha.Problem;
 import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Diagnostics;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -33,6 +34,14 @@ public final class Reported {
         return new Decision.Refused(it.where(), it.what(), it.remedy());
     }
 
+    public static Decision.Refused refused(Fleet fleet, String where, Statement what, Help help) {
+        return refused(fleet, what.to(diagnostic(fleet, where, "", help)));
+    }
+
+    public static Decision postponed(Fleet fleet, Statement what, Help help) {
+        return refused(fleet, Outcome.Cancelled.POSTPONED, what, help);
+    }
+
     public static Decision postponed(Fleet fleet, String what, Help help) {
         return refused(fleet, Outcome.Cancelled.POSTPONED, what, help);
     }
@@ -43,11 +52,19 @@ public final class Reported {
     }
 
     public static Problem error(Fleet fleet, String where, String what, Help help) {
-        return problem(fleet, diagnostic(fleet, where, what, help));
+        return error(fleet, where, Statement.of(what), help);
+    }
+
+    public static Problem error(Fleet fleet, String where, Statement what, Help help) {
+        return problem(fleet, what.to(diagnostic(fleet, where, "", help)));
     }
 
     public static Problem warning(Fleet fleet, String where, String what, Help help) {
-        return problem(fleet, diagnostic(fleet, where, what, help).as(Problem.Severity.WARNING, where));
+        return warning(fleet, where, Statement.of(what), help);
+    }
+
+    public static Problem warning(Fleet fleet, String where, Statement what, Help help) {
+        return problem(fleet, what.to(diagnostic(fleet, where, "", help)).as(Problem.Severity.WARNING, where));
     }
 
     public static Problem problem(Fleet fleet, Diagnostic it) {
@@ -85,6 +102,7 @@ public final class Reported {
 
     /** The diagnostics behind the records of one call. A refusal, a problem and a finding with the same components share one. */
     public static final class Table {
+        // Steps and checks return the released Decision.Refused and Finding, which hold only text and cannot grow.
         private final Map<Problem, Diagnostic> all = new HashMap<>();
 
         /** The first code counts. */

@@ -5,6 +5,7 @@ import io.kha.Outcome;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.transport.Op;
@@ -48,6 +49,10 @@ public interface Reviewer {
         }
 
         public void postpone(String step, String what, Help help) {
+            postpone(step, Statement.of(what), help);
+        }
+
+        public void postpone(String step, Statement what, Help help) {
             requests.postponed().putIfAbsent(step, Reported.warning(fleet, Outcome.Cancelled.POSTPONED, what, help));
         }
     }

@@ -7,10 +7,10 @@ import io.kha.Fix;
 import io.kha.Problem;
 import io.kha.Wording;
 import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
-import java.util.AbstractList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -20,9 +20,9 @@ import java.util.function.UnaryOperator;
  *
  * @param cause names what other checks may have met too, and a report tells once; empty for none
  * @param code {@link ErrorCode#UNKNOWN} for the one that follows from the sign, or else from the check
- * @param remedies the finding's remedy as data; empty if there are only its words
+ * @param parts the finding's headline, details and remedies; it has no remedies if there are only their words
  */
-public record Symptom(Finding finding, Sign sign, String cause, Brief brief, ErrorCode code, List<Fix> remedies) {
+public record Symptom(Finding finding, Sign sign, String cause, Brief brief, ErrorCode code, Diagnostic parts) {
     public Symptom {
         if (code.equals(ErrorCode.UNKNOWN)) {
             code = switch (sign) {
@@ -53,7 +53,7 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
     }
 
     public Symptom(Finding finding, Sign sign, String cause) {
-        this(finding, sign, cause, Brief.of(finding), ErrorCode.UNKNOWN, List.of());
+        this(finding, sign, cause, Brief.of(finding), ErrorCode.UNKNOWN, Statement.of(finding.what()).error(""));
     }
 
     public Symptom(Finding finding) {
@@ -64,46 +64,20 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
         this(finding, sign, "");
     }
 
-    /** The findings as a check returns them; {@link #in} gives the symptoms back. */
-    public static List<Finding> findings(List<Symptom> symptoms) {
-        return new Findings(List.copyOf(symptoms));
-    }
-
     /** Marks all findings of a check as {@link Sign#DIFFERS}. */
-    public static List<Finding> differences(List<Finding> findings) {
+    public static List<Symptom> differences(List<Finding> findings) {
         return differences(findings, any -> true);
     }
 
     /** Marks some of them. */
-    public static List<Finding> differences(List<Finding> findings, Predicate<Finding> which) {
-        return findings(findings.stream()
+    public static List<Symptom> differences(List<Finding> findings, Predicate<Finding> which) {
+        return findings.stream()
                 .map(it -> new Symptom(it, which.test(it) ? Sign.DIFFERS : Sign.NONE))
-                .toList());
+                .toList();
     }
 
-    public static List<Symptom> in(List<Finding> findings) {
-        return findings instanceof Findings own
-                ? own.symptoms
-                : findings.stream().map(it -> new Symptom(it, Sign.NONE)).toList();
-    }
-
-    /** A copy of this list has all findings, but a report cannot put them down to one cause. */
-    private static final class Findings extends AbstractList<Finding> {
-        private final List<Symptom> symptoms;
-
-        Findings(List<Symptom> symptoms) {
-            this.symptoms = symptoms;
-        }
-
-        @Override
-        public Finding get(int index) {
-            return symptoms.get(index).finding();
-        }
-
-        @Override
-        public int size() {
-            return symptoms.size();
-        }
+    public List<Fix> remedies() {
+        return parts.remedies();
     }
 
     public boolean is(Sign other) {
@@ -111,17 +85,17 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
     }
 
     public Symptom coded(ErrorCode other) {
-        return new Symptom(finding, sign, cause, brief, other, remedies);
+        return new Symptom(finding, sign, cause, brief, other, parts);
     }
 
-    public Symptom worded(String what, String remedy) {
-        return new Symptom(
-                new Finding(finding.severity(), finding.check(), finding.host(), what, remedy),
-                sign,
-                cause,
-                brief,
-                code,
-                remedy.equals(finding.remedy()) ? remedies : List.of());
+    /** The symptom with this headline and these details. */
+    public Symptom stating(Statement what) {
+        return with(what.to(diagnostic()));
+    }
+
+    /** Adds a detail about consequences, which the {@link Brief} only counts. */
+    public Symptom adding(String separator, String detail) {
+        return with(Statement.of(parts).detail(separator, detail).to(diagnostic()), brief);
     }
 
     /** The symptom with this help in place of its finding's remedy. */
@@ -131,21 +105,22 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
 
     /** The symptom with the words and remedies of a diagnostic. */
     public Symptom with(Diagnostic it) {
-        var worded = worded(it.what(), it.remedy()).finding;
-        return new Symptom(
-                worded,
-                sign,
-                cause,
-                (brief.equals(Brief.of(finding)) ? Brief.of(worded) : brief).detailed(it),
-                code,
-                it.remedies());
+        var fresh = brief.equals(Brief.of(finding)) ? Brief.of(worded(it)) : brief;
+        return with(it, Statement.of(it).equals(Statement.of(parts)) ? fresh : fresh.detailed(it));
+    }
+
+    private Symptom with(Diagnostic it, Brief other) {
+        return new Symptom(worded(it), sign, cause, other, code, it);
+    }
+
+    private Finding worded(Diagnostic it) {
+        return new Finding(finding.severity(), finding.check(), finding.host(), it.what(), it.remedy());
     }
 
     /** The symptom as a report keeps it. */
     public Symptom redacted(UnaryOperator<String> mask) {
-        var it = with(diagnostic().redacted(mask));
-        return new Symptom(
-                it.finding, sign, "", brief.redacted(text -> Shown.visible(mask.apply(text))), code, it.remedies);
+        var it = diagnostic().redacted(mask);
+        return new Symptom(worded(it), sign, "", brief.redacted(text -> Shown.visible(mask.apply(text))), code, it);
     }
 
     public Diagnostic diagnostic() {
@@ -154,10 +129,7 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
                 .withHosts(brief.hosts().stream()
                         .filter(host -> !host.equals(Fleet.API.name()))
                         .toList());
-        if (brief.detail().equals(it.what())) { // unless the finding also lists its consequences
-            it = it.withText(brief.found().headline(), brief.found().details());
-        }
-        return remedies.isEmpty() ? it : it.withRemedies(finding.remedy(), remedies);
+        return Statement.of(parts).to(remedies().isEmpty() ? it : it.withRemedies(finding.remedy(), remedies()));
     }
 
     /** Marks this as a root cause, whose own words are short enough for the top of a report. */
@@ -184,12 +156,12 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
                 cause,
                 new Brief(rank, hosts, what, next, fixes, brief.found(), brief.consequences()),
                 code,
-                remedies);
+                parts);
     }
 
     /** Counts more consequences. */
     public Symptom explaining(int more) {
-        return new Symptom(finding, sign, cause, brief.explaining(more), code, remedies);
+        return new Symptom(finding, sign, cause, brief.explaining(more), code, parts);
     }
 
     /** What this adds to the consequences of its own cause. */

@@ -14,6 +14,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -27,7 +28,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** {@code addons/charts}: each chart's release is as defined, and its workloads have their pods. */
-public final class ChartsCheck extends NamedCheck {
+public final class ChartsCheck extends NamedCheck implements SymptomCheck {
     public ChartsCheck() {
         super("addons/charts", cluster -> Charts.of(cluster).isEmpty() ? List.of() : List.of(Fleet.API));
     }
@@ -38,7 +39,7 @@ public final class ChartsCheck extends NamedCheck {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         askTogether(PlannedFleet.advisory(fleet));
         var findings = new ArrayList<Finding>();
         var differences = new HashSet<Finding>();

@@ -138,7 +138,7 @@ final class Revision {
     }
 
     boolean isSameRelease(Revision other) {
-        return toString().equals(other.toString());
+        return name().equals(other.name()) && namespace().equals(other.namespace());
     }
 
     boolean isKept(Fleet fleet) {

@@ -14,6 +14,7 @@ import io.kha.internal.render.SnapshotUnits;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -23,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks that each member's timer runs and has a recent snapshot, and tells why one has failed. */
-public final class TimerCheck extends NamedCheck implements NeedsControlPlane {
+public final class TimerCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
     /** The program's last words. Those of systemd about the unit have another identifier. */
     private static final Read.Command SAID = Read.passing(
             "journalctl",
@@ -53,12 +54,12 @@ public final class TimerCheck extends NamedCheck implements NeedsControlPlane {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
-        return Symptom.findings(fleet.answering(TimerTried.members(fleet.cluster())).stream()
+    public List<Symptom> symptoms(Fleet fleet) {
+        return fleet.answering(TimerTried.members(fleet.cluster())).stream()
                 .map(fleet::seen)
                 .filter(seen -> seen.file(Notes.ETCD_FORMED).exists()) // etcd's own check tells of the others
                 .flatMap(seen -> finding(seen, fleet).stream().map(finding -> new Symptom(finding, sign(seen, fleet))))
-                .toList());
+                .toList();
     }
 
     /** Asks what the timer's program has printed on the host. */

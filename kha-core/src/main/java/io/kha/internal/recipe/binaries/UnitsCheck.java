@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.binaries;
 
-import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
@@ -9,6 +8,7 @@ import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Checks that every program of a cluster from binaries runs, says that it is well, and starts at boot. */
-public final class UnitsCheck extends NamedCheck implements NeedsControlPlane {
+public final class UnitsCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
     public UnitsCheck() {
         super("binaries/units", UnitProgram.KUBELET::hosts);
     }
@@ -31,7 +31,7 @@ public final class UnitsCheck extends NamedCheck implements NeedsControlPlane {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var findings = new ArrayList<Symptom>();
         for (var host : fleet.answering(hosts(fleet.cluster()))) {
             for (var program : HostUnit.programs(host, fleet.cluster())) {
@@ -65,6 +65,6 @@ public final class UnitsCheck extends NamedCheck implements NeedsControlPlane {
                 }
             }
         }
-        return Symptom.findings(findings);
+        return findings;
     }
 }

@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.certificates;
 
 import io.kha.Cluster;
-import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
 import io.kha.internal.model.KubeletServing;
@@ -22,6 +21,7 @@ import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -34,7 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Checks that no certificate of masters, etcd members and kubelets has expired or will expire soon. */
-public final class CertificatesCheck extends NamedCheck {
+public final class CertificatesCheck extends NamedCheck implements SymptomCheck {
     static final String ID = "pki/ends";
 
     /** The time before the end of a certificate at which a warning begins. */
@@ -111,7 +111,7 @@ public final class CertificatesCheck extends NamedCheck {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var findings = new ArrayList<Symptom>();
         for (var host : fleet.answering(fleet.cluster().hosts())) {
             stale(host, fleet).ifPresent(findings::add);
@@ -122,7 +122,7 @@ public final class CertificatesCheck extends NamedCheck {
                 }
             }
         }
-        return Symptom.findings(findings);
+        return findings;
     }
 
     private Optional<Symptom> stale(Host host, Fleet fleet) {

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
@@ -17,7 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 
 /** Checks that each kubelet of kubeadm has the right serving certificate and is set to use it, and that the apiservers check it. */
-public final class ServingCertificatesCheck extends NamedCheck {
+public final class ServingCertificatesCheck extends NamedCheck implements SymptomCheck {
     private static final Help REMEDY = Remedy.APPLY.as("apply a plan");
 
     public ServingCertificatesCheck() {
@@ -30,7 +31,7 @@ public final class ServingCertificatesCheck extends NamedCheck {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var findings = new ArrayList<Finding>();
         var faults = new HashSet<Finding>();
         for (var node : fleet.answering(ServingCertificate.nodes(fleet.cluster()))) {

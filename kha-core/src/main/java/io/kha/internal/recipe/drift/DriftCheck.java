@@ -1,13 +1,13 @@
 package io.kha.internal.recipe.drift;
 
 import io.kha.Cluster;
-import io.kha.Finding;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.Brief;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.step.Scope;
@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reports the files of nodes that are missing, edited by hand, or not in force. */
-public final class DriftCheck extends NamedCheck {
+public final class DriftCheck extends NamedCheck implements SymptomCheck {
     private final OwnFiles own;
 
     public DriftCheck(Recipe recipe) {
@@ -54,7 +54,7 @@ public final class DriftCheck extends NamedCheck {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var found = new ArrayList<Symptom>();
         for (var host : fleet.answering(hosts(fleet.cluster()))) {
             var seen = fleet.seen(host);
@@ -65,7 +65,7 @@ public final class DriftCheck extends NamedCheck {
                         .forEach(drift -> found.add(symptom(fleet, host.name(), drift))));
             }
         }
-        return Symptom.findings(found);
+        return found;
     }
 
     private Symptom symptom(Fleet fleet, String host, Drift drift) {

@@ -11,6 +11,7 @@ import io.kha.internal.render.NginxConfig;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -20,7 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 
 /** Checks that the proxy of every node runs, and that it knows the definition's masters and no others. */
-public final class ProxyCheck extends NamedCheck implements NeedsControlPlane {
+public final class ProxyCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
     public ProxyCheck() {
         super(StepId.ENDPOINT_PROXY.id(), ProxyCheck::nodes);
     }
@@ -36,7 +37,7 @@ public final class ProxyCheck extends NamedCheck implements NeedsControlPlane {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var cluster = fleet.cluster();
         var masters = cluster.masters().stream().map(Host::address).sorted().toList();
         var findings = new ArrayList<Finding>();

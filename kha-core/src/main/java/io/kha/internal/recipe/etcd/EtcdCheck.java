@@ -23,6 +23,7 @@ import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -39,7 +40,7 @@ import java.util.TreeMap;
  * Checks that every member is healthy, that all have the same leader, and that etcd has no other members and no alarms. Reports how
  * close etcd is to losing its quorum.
  */
-public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
+public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
     static final String ID = "etcd/health";
 
     public EtcdCheck() {
@@ -56,16 +57,16 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         if (isBare(fleet)) {
-            return Symptom.findings(List.of(new Symptom(
+            return List.of(new Symptom(
                             error(
                                     fleet,
                                     "",
                                     "the cluster has not been built: no host has etcd's data or is a node",
                                     Remedy.APPLY.as("apply a plan first")),
                             Sign.UNBUILT)
-                    .root(Rank.OPERATION)));
+                    .root(Rank.OPERATION));
         }
         var divided = EtcdUndivided.refusal(fleet);
         if (divided.isPresent()) { // what they say of leaders and of each other would only mislead
@@ -187,7 +188,7 @@ public final class EtcdCheck extends NamedCheck implements NeedsControlPlane {
                             : new Symptom(error(host, what, "repair the unhealthy etcd members first")))
                     .ifPresent(symptoms::add);
         }
-        return Symptom.findings(symptoms);
+        return symptoms;
     }
 
     private static Optional<StartFault> fault(String member, Fleet fleet) {

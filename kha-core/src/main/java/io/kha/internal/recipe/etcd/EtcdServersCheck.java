@@ -9,6 +9,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Checks that every apiserver knows all etcd members. kubeadm writes the list when it makes the master, so later members are missing. */
-public final class EtcdServersCheck extends NamedCheck implements NeedsControlPlane {
+public final class EtcdServersCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
     private static final Pattern SERVERS = Pattern.compile("(?m)^\\s*- --etcd-servers=(\\S+)\\s*$");
 
     public EtcdServersCheck() {
@@ -25,7 +26,7 @@ public final class EtcdServersCheck extends NamedCheck implements NeedsControlPl
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var findings = new ArrayList<Finding>();
         for (var master : fleet.answering(hosts(fleet.cluster()))) {
             var servers = servers(fleet.seen(master));

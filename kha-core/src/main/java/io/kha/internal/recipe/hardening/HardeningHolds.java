@@ -14,6 +14,7 @@ import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -23,7 +24,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** Names the flags, fields, modes and owners of a hardened cluster that fail the benchmark. */
-public final class HardeningHolds extends NamedCheck {
+public final class HardeningHolds extends NamedCheck implements SymptomCheck {
     private static final Help APPLY = Remedy.APPLY.as("apply a plan");
     private static final Read.Command FOREIGN_KEYS = Drift.notOwnedBy("root", PkiFiles.FOLDER);
 
@@ -43,7 +44,7 @@ public final class HardeningHolds extends NamedCheck {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var cluster = fleet.cluster();
         var findings = new ArrayList<Symptom>();
         // The definition itself may go against the benchmark, so not every finding is a difference.
@@ -71,7 +72,7 @@ public final class HardeningHolds extends NamedCheck {
                                     Help.command(host, "chown -R -h " + NeededOps.ROOT + " " + PkiFiles.FOLDER),
                                     " on the host"))));
         }
-        return Symptom.findings(findings);
+        return findings;
     }
 
     private static List<String> files(Seen seen, Cluster cluster) {

@@ -1,12 +1,12 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
-import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reports a wrong clock, a full, read-only or stalled disk, a missing file that a flag names, and files for another processor. */
-public final class HostFitCheck extends NamedCheck {
+public final class HostFitCheck extends NamedCheck implements SymptomCheck {
     private static final String REFUSED = ", so plans refuse the host";
 
     public HostFitCheck() {
@@ -32,7 +32,7 @@ public final class HostFitCheck extends NamedCheck {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var hosts = fleet.answering(fleet.cluster().hosts());
         var found = new ArrayList<Symptom>();
         for (var host : hosts) {
@@ -64,7 +64,7 @@ public final class HostFitCheck extends NamedCheck {
                                 : new Symptom(finding, Symptom.Sign.DIFFERS));
             }
         }
-        return Symptom.findings(found);
+        return found;
     }
 
     private Symptom full(Decision disk, String effect) {

@@ -13,6 +13,7 @@ import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Scope;
@@ -24,7 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Checks that Docker's bridge on every node has the subnet that etcd has for the node, to which the other nodes route. */
-public final class FlannelLeasesCheck extends NamedCheck implements NeedsControlPlane {
+public final class FlannelLeasesCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
     private static final String LEASES = Flanneld.PREFIX + "/subnets";
 
     /** A key and the host in its value, in the output of either API. */
@@ -48,7 +49,7 @@ public final class FlannelLeasesCheck extends NamedCheck implements NeedsControl
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var cluster = fleet.cluster();
         if (!Flanneld.isUsed(cluster)) {
             return List.of();
@@ -58,12 +59,12 @@ public final class FlannelLeasesCheck extends NamedCheck implements NeedsControl
                 .filter(CommandAnswer::ok)
                 .findFirst();
         if (told.isEmpty()) {
-            return Symptom.findings(List.of(new Symptom(
+            return List.of(new Symptom(
                     error(
                             "",
                             "no etcd member lists " + LEASES,
                             "make etcd healthy, then restart flanneld on the nodes"),
-                    Sign.NEEDS_QUORUM)));
+                    Sign.NEEDS_QUORUM));
         }
         var leases = LEASE.matcher(told.get().out())
                 .results()
@@ -90,6 +91,6 @@ public final class FlannelLeasesCheck extends NamedCheck implements NeedsControl
                                 Remedy.APPLY.as("apply a plan"))));
             }
         }
-        return findings;
+        return findings.stream().map(Symptom::new).toList();
     }
 }

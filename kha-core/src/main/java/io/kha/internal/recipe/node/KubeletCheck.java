@@ -14,6 +14,7 @@ import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -25,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reports a kubelet or a runtime that does not run, and the two most frequent reasons: swap, and another cgroup driver than the runtime's. */
-public final class KubeletCheck extends NamedCheck {
+public final class KubeletCheck extends NamedCheck implements SymptomCheck {
     public KubeletCheck() {
         super("kubelet/starts", Where::nodes);
     }
@@ -39,7 +40,7 @@ public final class KubeletCheck extends NamedCheck {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var findings = new ArrayList<Symptom>();
         for (var node : fleet.answering(Where.nodes(fleet.cluster()))) {
             var seen = fleet.seen(node);
@@ -61,7 +62,7 @@ public final class KubeletCheck extends NamedCheck {
                 stopped(seen, fleet.cluster()).ifPresent(findings::add);
             }
         }
-        return Symptom.findings(findings);
+        return findings;
     }
 
     /** kha keeps the kubelet from starting a stacked member without its data, and etcd's check reports that. */

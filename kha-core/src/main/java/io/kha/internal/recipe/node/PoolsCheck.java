@@ -12,6 +12,7 @@ import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** {@code nodes/pools}: nodes have the definition's labels and taints, and kubelets say that they run with their pool's fields. */
-public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
+public final class PoolsCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
     private static final String DURATION = "([0-9]+(\\.[0-9]+)?(h|ms|m|s|us|µs|ns))+";
 
     public PoolsCheck() {
@@ -52,7 +53,7 @@ public final class PoolsCheck extends NamedCheck implements NeedsControlPlane {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var cluster = fleet.cluster();
         if (hosts(cluster).isEmpty()) {
             return List.of();

@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
-import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Version;
 import io.kha.internal.nodes.KubeletSkew;
@@ -13,6 +12,7 @@ import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Compares the version of each control plane with the definition's. Kubelets do not tell, because they are upgraded later. */
-public final class VersionsCheck extends NamedCheck {
+public final class VersionsCheck extends NamedCheck implements SymptomCheck {
     public VersionsCheck() {
         super("control-plane/version", Cluster::masters, Pending.versionReads());
     }
@@ -69,7 +69,7 @@ public final class VersionsCheck extends NamedCheck {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var wanted = fleet.cluster().kubernetes();
         return Symptom.differences(running(fleet).entrySet().stream()
                 .filter(has -> !has.getValue().equals(wanted))

@@ -16,7 +16,7 @@ import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
-import io.kha.step.Check;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Refuses other plans while a restore is under way: they would start members with data of two different times. Tells verify and backups too. */
-public final class RestoreFinished extends FixedReadsStep implements MaintenanceStep, Check, NeedsControlPlane {
+public final class RestoreFinished extends FixedReadsStep implements MaintenanceStep, SymptomCheck, NeedsControlPlane {
     public RestoreFinished() {
         super(StepId.ETCD_WHOLE, "no restore is under way", RestoreProgress.READS);
     }
@@ -42,12 +42,12 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
-        return Symptom.findings(problem(fleet).stream()
+    public List<Symptom> symptoms(Fleet fleet) {
+        return problem(fleet).stream()
                 .map(found -> Reported.finding(
                         fleet, Finding.Severity.ERROR, id(), "", found.what(), Reported.help(fleet, found)))
                 .map(finding -> new Symptom(finding).root(Rank.OPERATION))
-                .toList());
+                .toList();
     }
 
     /** Whether a plan's hosts show a restore that an ordinary plan can finish, by {@link Restore#finishing}. */

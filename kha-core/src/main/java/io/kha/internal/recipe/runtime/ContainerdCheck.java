@@ -8,6 +8,7 @@ import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -16,21 +17,21 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reports nodes whose containerd or runc from kha is incomplete, older than the definition's, or not in use. */
-public final class ContainerdCheck extends NamedCheck {
+public final class ContainerdCheck extends NamedCheck implements SymptomCheck {
     public ContainerdCheck() {
         super(StepId.RUNTIME_PROGRAMS.id(), ContainerdNeed::hosts, ContainerdPlaced.hostReads());
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var cluster = fleet.cluster();
-        return Symptom.findings(fleet.answering(ContainerdNeed.hosts(cluster)).stream()
+        return fleet.answering(ContainerdNeed.hosts(cluster)).stream()
                 .map(fleet::seen)
                 .filter(seen -> seen.get(Roles.KUBELET).exists() && ContainerdNeed.isFromKha(seen, cluster))
                 .flatMap(seen -> finding(seen, fleet).stream())
                 .map(found ->
                         new Symptom(found).root(found.severity() == Finding.Severity.ERROR ? Rank.SETTING : Rank.NONE))
-                .toList());
+                .toList();
     }
 
     private Optional<Finding> finding(Seen seen, Fleet fleet) {

@@ -1,12 +1,12 @@
 package io.kha.internal.recipe.runtime;
 
-import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.TomlText;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reports nodes whose containerd lacks the definition's settings, or has some that it has dropped. */
-public final class ContainerdHolds extends NamedCheck {
+public final class ContainerdHolds extends NamedCheck implements SymptomCheck {
     public ContainerdHolds() {
         super(StepId.RUNTIME_SETTINGS.id(), ContainerdSet::hosts);
     }
@@ -26,7 +26,7 @@ public final class ContainerdHolds extends NamedCheck {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         return Symptom.differences(fleet.answering(hosts(fleet.cluster())).stream()
                 .filter(host -> ContainerdSet.mayBeTakenBack(fleet.seen(host), fleet))
                 .flatMap(host -> fault(fleet.seen(host), fleet).stream()

@@ -16,6 +16,7 @@ import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -25,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** {@code settings/files}: hosts have the definition's files, and the control plane is started with them and with the patches. */
-public final class DefinedFilesCheck extends NamedCheck {
+public final class DefinedFilesCheck extends NamedCheck implements SymptomCheck {
     public DefinedFilesCheck() {
         super(StepId.SETTINGS_FILES.id(), DefinedFilesCheck::checked);
     }
@@ -57,7 +58,7 @@ public final class DefinedFilesCheck extends NamedCheck {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var cluster = fleet.cluster();
         var findings = new ArrayList<Finding>();
         for (var host : fleet.answering(List.copyOf(hosts(cluster)))) {

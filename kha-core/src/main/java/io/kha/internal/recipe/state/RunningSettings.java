@@ -130,7 +130,7 @@ public record RunningSettings(Seen master, Cluster cluster) {
     /** As {@link Cni#toString}. A host tells only whether it has kha's bridge; other networks are objects in the snapshot. */
     public String network() {
         var notes = noted("network").map(text -> text.split(" ", -1));
-        var defined = cluster.network().toString().split(" ", -1)[0];
+        var defined = cluster.network().name();
         var kind = master.get(BRIDGE).exists()
                 ? "bridge"
                 : notes.map(words -> words[0])

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -19,7 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** {@code system/holds}: hosts have the definition's packages, modules, kernel settings, services and ports, also after a boot, and none that it has dropped. */
-public final class SystemHolds extends NamedCheck {
+public final class SystemHolds extends NamedCheck implements SymptomCheck {
     private static final List<Step> STEPS = List.of(
             new SystemPackages(), new SystemModules(), new SystemSysctl(), new SystemServices(), new SystemPorts());
 
@@ -51,7 +52,7 @@ public final class SystemHolds extends NamedCheck {
     }
 
     @Override
-    public List<Finding> findings(Fleet fleet) {
+    public List<Symptom> symptoms(Fleet fleet) {
         var findings = new ArrayList<Finding>();
         for (var host : fleet.answering(hosts(fleet.cluster()))) {
             if (!hasAny(fleet.cluster().node(host).system()) && !hadAny(fleet.seen(host))) {

@@ -78,7 +78,7 @@ public final class SystemPorts extends NamedStep {
         }
 
         private String forUfw() {
-            return port.toString().replace('-', ':');
+            return port.first() + (port.first() == port.last() ? "" : ":" + port.last()) + "/" + port.protocol();
         }
 
         /** firewalld's permanent configuration comes last, because it tells whether both are done. */

@@ -9,6 +9,8 @@ import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Cells;
 import io.kha.step.Check;
 import io.kha.step.Decision;
@@ -187,7 +189,7 @@ public final class OlderApi {
         }
     }
 
-    private record CheckOfRelease(Check check) implements Check, NeedsControlPlane {
+    private record CheckOfRelease(Check check) implements SymptomCheck, NeedsControlPlane {
         @Override
         public boolean needsControlPlane() {
             return NeedsControlPlane.is(check);
@@ -220,8 +222,8 @@ public final class OlderApi {
         }
 
         @Override
-        public List<Finding> findings(Fleet fleet) {
-            return check.findings(older(fleet.cluster()) ? new FleetOfRelease(fleet) : fleet);
+        public List<Symptom> symptoms(Fleet fleet) {
+            return SymptomCheck.run(check, older(fleet.cluster()) ? new FleetOfRelease(fleet) : fleet);
         }
     }
 

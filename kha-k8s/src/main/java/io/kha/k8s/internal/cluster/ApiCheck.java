@@ -11,7 +11,7 @@ import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
-import io.kha.step.Check;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** A check that asks the cluster's API. */
-abstract class ApiCheck implements Check, NeedsControlPlane {
+abstract class ApiCheck implements SymptomCheck, NeedsControlPlane {
     private final String id;
     private final Predicate<Cluster> applies;
     private final List<String> paths;
@@ -85,7 +85,7 @@ abstract class ApiCheck implements Check, NeedsControlPlane {
     }
 
     @Override
-    public final List<Finding> findings(Fleet fleet) {
+    public final List<Symptom> symptoms(Fleet fleet) {
         if (!applies.test(fleet.cluster())) {
             return List.of();
         }
@@ -99,7 +99,7 @@ abstract class ApiCheck implements Check, NeedsControlPlane {
                             new Finding(Severity.ERROR, id(), "", e.what(), e.remedy()), sign, "status " + e.status())
                     .coded(ErrorCodes.ofStatus(e.status())));
         }
-        return Symptom.findings(findings.all);
+        return findings.all;
     }
 
     /** The findings of a check. */
