@@ -28,7 +28,7 @@ final class Adoption {
         } catch (KhaException e) {
             throw last.map(revision -> ErrorCode.INVALID_DEFINITION.exception(
                             "the definition of revision " + revision.number() + " needs " + needs(revision)
-                                    + ": get that definition from the cluster's history, and provide what it needs. A definition cannot be read from the hosts alone: "
+                                    + ":\n  get that definition from the cluster's history, and provide what it needs.\n  A definition cannot be read from the hosts alone: "
                                     + e.getMessage(),
                             e))
                     .orElse(e);

@@ -130,7 +130,7 @@ final class UpgradeStages {
         } catch (InvalidClusterException e) {
             throw ErrorCode.VERSION_SKEW.exception(
                     "the upgrade goes through Kubernetes " + version
-                            + ", which does not support some settings of the definition. Upgrade first, and add these settings afterwards. "
+                            + ", which does not support some settings of the definition.\n  Upgrade first, and add these settings afterwards.\n  "
                             + e.getMessage(),
                     e);
         }

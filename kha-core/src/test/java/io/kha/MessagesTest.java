@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Symptom;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,20 +20,51 @@ class MessagesTest {
 
     @Test
     void aProblemOfSeveralHostsIsOneBlock() {
-        var what = "the kubelet does not start. It has failed twice; its log says: no disk; giving up. Bye";
-        var remedy = "run `sync; reboot`; or set runtime: containerd; or write a: {b: [c; d]} and apply";
+        var what = Statement.of("the kubelet does not start")
+                .detail(". ", "It has failed twice")
+                .aside("its log says: no disk; giving up. Bye");
+        var help = Help.of("run ", Help.command(List.of(), "sync; reboot"))
+                .or("or set ", Remedy.CONTAINERD.ofDocument())
+                .line(" ", "and apply")
+                .or("or ", Remedy.RENEW.run(), " first");
+        var first = help.to(what.to(error("w1", "", "")), Wording.COMMAND);
+        var passedOn = Help.of(first).to(what.to(error("w2", "", "")), Wording.COMMAND);
+        assertEquals(
+                "w1: the kubelet does not start. It has failed twice (its log says: no disk; giving up. Bye): "
+                        + "run `sync; reboot`; or set runtime: containerd and apply; or run `kha renew` first",
+                first.problem().toString());
         assertEquals("""
                 error[node-problem]: the kubelet does not start
-                  --> w1, w2
+                  --> w2, w1
                   It has failed twice
                   its log says: no disk; giving up. Bye
                   help: run
                           sync; reboot
                   help: or set
                           runtime: containerd
-                  help: or write
-                          a: {b: [c; d]}
-                        and apply""", Messages.of(List.of(error("w1", what, remedy), error("w2", what, remedy))));
+                        and apply
+                  help: or run `kha renew` first""", Messages.of(List.of(passedOn, first)));
+    }
+
+    @Test
+    void aSecretLeavesDetailsAndLines() {
+        var what = Statement.of("it has the token").detail(" ", "abc123");
+        var masked = Help.of("give the token ", Help.command("m1", "echo abc123"))
+                .to(what.error(""), Wording.COMMAND)
+                .redacted(text -> text.replaceAll("token .*", "token ***"));
+        assertEquals("error: it has the token ***\n  help: give the token ***", Messages.of(List.of(masked)));
+    }
+
+    @Test
+    void consequencesAreDetailsForPrograms_andLeftOutForPeople() {
+        var found = new Symptom(new Finding(Finding.Severity.ERROR, "host/answers", "w1", "no route", ""))
+                .adding("; ", "so a check failed")
+                .helped(Help.of("wait"), Wording.JAVA)
+                .redacted(text -> text);
+        assertEquals("no route; so a check failed", found.finding().what());
+        assertEquals("no route", found.diagnostic().headline());
+        assertEquals(List.of("so a check failed"), found.diagnostic().details());
+        assertEquals("no route", found.brief().detail());
     }
 
     @Test
@@ -48,7 +80,8 @@ class MessagesTest {
         var command = "kubectl get pods --all-namespaces --output wide";
         var text = Messages.of(List.of(error("", "the node's label " + value + " is wrong", "run `" + command + "`")));
         var wrapped = Messages.wrap(text, 30);
-        assertTrue(wrapped.contains(value) && wrapped.endsWith("  " + command), wrapped);
+        assertTrue(wrapped.contains(value) && wrapped.endsWith("  `" + command + "`"), wrapped);
+        assertEquals("write\n  a: {b: {c: d}}", Messages.wrap("write a: {b: {c: d}}", 10));
         assertEquals("  | a b c", Messages.wrap("  | a b c", 5));
         assertEquals("Effects:  a\n          b\n            c", Messages.wrap("Effects:  a\n          b c", 12));
     }
@@ -71,9 +104,9 @@ class MessagesTest {
     }
 
     @Test
-    void aColonDoesNotCutAMessage() {
-        var what = "the label of this update may have only letters, digits, _, : and - in it";
-        var remedy = "give the worker's address: {name: w3, address: ..}";
+    void punctuationDoesNotCutAMessage() {
+        var what = "the label of this update may have only letters, digits, _, : and - in it. It has a; b";
+        var remedy = "give the worker's address: {name: w3, address: ..}; its name. Then run `a b`";
         assertEquals(
                 "error[node-problem]: " + what + "\n  help: " + remedy, Messages.of(List.of(error("", what, remedy))));
     }

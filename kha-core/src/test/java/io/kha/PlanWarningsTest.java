@@ -3,6 +3,8 @@ package io.kha;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +35,23 @@ class PlanWarningsTest {
                   help: edit
                 """, plan.summary());
         assertEquals(plan.summary(), Plan.read(CLUSTER, plan.toJson()).summary());
+    }
+
+    @Test
+    void aRefusedPlanCountsItsPostponements() {
+        var waits = plan.plus(List.of(Diagnostic.of(ErrorCode.POSTPONED, Problem.warning("postponed", "a", "b"))));
+        assertEquals("prod: no changes now, other work is postponed, 3 warnings", waits.toString());
+        var refused = waits.plus(List.of(Diagnostic.of(ErrorCode.DRIFT, Problem.error("", "bad", "fix"))));
+        assertEquals("prod: cannot be applied: 1 problem, 4 warnings", refused.toString());
+    }
+
+    @Test
+    void aSavedPlanKeepsItsLayout() {
+        var what = Statement.of("old").aside("by a day").error("");
+        var refused = plan.plus(List.of(Remedy.RENEW.run().to(what, Wording.COMMAND)));
+        var read = Plan.read(CLUSTER, refused.toJson());
+        assertEquals(refused.problems(), read.problems());
+        assertTrue(read.summary().contains("old\n  by a day\n  help: run\n          kha renew\n"), read::summary);
     }
 
     @Test

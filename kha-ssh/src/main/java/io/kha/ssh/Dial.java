@@ -2,6 +2,7 @@ package io.kha.ssh;
 
 import io.kha.Host;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.shell.BackgroundThreads;
 import io.kha.ssh.SharedConnection.Share;
 import io.kha.transport.TransportException;
@@ -141,19 +142,13 @@ final class Dial {
                     e);
         }
         if (e instanceof SocketTimeoutException) {
-            return new TransportException(
-                    Kind.UNREACHABLE,
-                    host.name(),
-                    "no answer from " + where + " within " + settings.connectTimeout.toSeconds()
-                            + " s (check that the host is up and the address right)" + otherWay(),
+            return unreachable(
+                    Statement.of("no answer from " + where + " within " + settings.connectTimeout.toSeconds() + " s")
+                            .aside("check that the host is up and the address right"),
                     e);
         }
         if (e instanceof ConnectException) {
-            return new TransportException(
-                    Kind.UNREACHABLE,
-                    host.name(),
-                    where + ": " + e.getMessage() + " (check that sshd listens there)" + otherWay(),
-                    e);
+            return unreachable(Statement.of(where + ": " + e.getMessage()).aside("check that sshd listens there"), e);
         }
         if (turnedAway(client, e)) {
             return new TurnedAwayException(host.name(), where, e);
@@ -164,23 +159,24 @@ final class Dial {
         }
         if (message.startsWith("Unable to reach a settlement")) {
             // sshj names first what kha speaks, then what sshd offers
-            return new TransportException(
-                    Kind.REFUSED,
-                    host.name(),
-                    "sshd offers no algorithm that kha supports. kha does not support algorithms that are known to be weak. "
-                            + message
-                            + " (the first list is kha's and the second is sshd's, so update sshd, or allow an algorithm of the first list in sshd_config, or use "
-                            + Remedy.SYSTEM_SSH.in(settings.wording) + ")",
-                    e);
+            var what = Statement.of("sshd offers no algorithm that kha supports")
+                    .detail(". ", "kha does not support algorithms that are known to be weak")
+                    .detail(". ", message)
+                    .aside(
+                            "the first list is kha's and the second is sshd's, so update sshd, or allow an algorithm of the first list in sshd_config, or use "
+                                    + Remedy.SYSTEM_SSH.in(settings.wording));
+            return new TransportException(Kind.REFUSED, what.error(host.name()), e);
         }
-        return new TransportException(Kind.UNREACHABLE, host.name(), where + ": " + message + otherWay(), e);
+        return unreachable(Statement.of(where + ": " + message), e);
     }
 
-    private String otherWay() {
-        return ". If ssh reaches the host, use " + Remedy.SYSTEM_SSH.in(settings.wording)
+    private TransportException unreachable(Statement what, Exception cause) {
+        var otherWay = "If ssh reaches the host, use " + Remedy.SYSTEM_SSH.in(settings.wording)
                 + (settings.configGiven
                         ? ""
                         : ", or name your SSH configuration with " + Remedy.SSH_CONFIG.in(settings.wording));
+        return new TransportException(
+                Kind.UNREACHABLE, what.detail(". ", otherWay).error(host.name()), cause);
     }
 
     /** Whether the host took the connection and ended it before sshd said what it is. */

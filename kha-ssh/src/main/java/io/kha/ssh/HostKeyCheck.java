@@ -4,6 +4,7 @@ import com.hierynomus.sshj.userauth.certificate.Certificate;
 import io.kha.Host;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import java.io.IOException;
@@ -76,17 +77,19 @@ final class HostKeyCheck implements HostKeyVerifier {
 
     @Override
     public boolean verify(String hostname, int port, PublicKey offered) {
-        String reason;
+        Statement reason;
         if (offered instanceof Certificate<?> certificate && !small(certificate.getKey())) {
             reason = judge(HostKey.inside(certificate), certificate);
         } else if (offered instanceof Certificate<?> || small(offered)) {
-            reason = "the host key is an RSA key of less than " + SMALLEST_RSA + " bits. Make a new host key.";
+            reason = Statement.of("the host key is an RSA key of less than " + SMALLEST_RSA + " bits")
+                    .detail(". ", "Make a new host key");
         } else {
             reason = judge(HostKey.of(offered), null);
         }
         refusal = reason == null
                 ? null
-                : new TransportException(Kind.HOST_KEY, host.name(), reason + " Nothing was sent.");
+                : new TransportException(
+                        Kind.HOST_KEY, reason.detail(". ", "Nothing was sent.").error(host.name()), null);
         return reason == null;
     }
 
@@ -111,18 +114,20 @@ final class HostKeyCheck implements HostKeyVerifier {
     }
 
     /** Why a key is refused, or null. */
-    private @Nullable String judge(HostKey key, @Nullable Certificate<?> certificate) {
+    private @Nullable Statement judge(HostKey key, @Nullable Certificate<?> certificate) {
         HostKey signer = certificate == null ? null : HostKey.signer(certificate);
         for (var line : known.anyPort(host.address(), host.port(), KnownHosts.Mark.REVOKED)) {
             if (line.key().equals(key) || line.key().equals(signer)) {
-                return "the host key " + line.key() + " is revoked by " + line.place() + ".";
+                return Statement.of("the host key " + line.key() + " is revoked by " + line.place());
             }
         }
         if (!pins.isEmpty()) {
             return pins.contains(key.fingerprint())
                     ? null
-                    : "the host key is " + key + ", but the pinned key is " + String.join(" or ", pins)
-                            + ". If the host was reinstalled, pin the new key; otherwise somebody may be intercepting the connection.";
+                    : Statement.of("the host key is " + key)
+                            .detail(", ", "but the pinned key is " + String.join(" or ", pins))
+                            .detail(". ", "If the host was reinstalled, pin the new key")
+                            .detail("; ", "otherwise somebody may be intercepting the connection");
         }
         if (certificate != null) {
             String place = authorities().stream()
@@ -132,7 +137,7 @@ final class HostKeyCheck implements HostKeyVerifier {
                     .orElse(null);
             if (place != null) {
                 String flaw = flaw(certificate);
-                return flaw == null ? null : "the host certificate, signed by the CA in " + place + ", " + flaw + ".";
+                return flaw == null ? null : Statement.of("the host certificate, signed by the CA in " + place + ", " + flaw);
             }
         }
         List<KnownHosts.Line> lines = lines(KnownHosts.Mark.KEY);
@@ -141,16 +146,19 @@ final class HostKeyCheck implements HostKeyVerifier {
         }
         if (!lines.isEmpty()) {
             var line = lines.get(0);
-            return "the host key has changed: the host shows " + key + ", " + line.place() + " has " + line.key()
-                    + ". If the host was reinstalled, remove the old key (ssh-keygen -f " + line.file() + " -R '"
-                    + KnownHosts.name(host.address(), host.port())
-                    + "') and add the new key; otherwise somebody may be intercepting the connection.";
+            return Statement.of("the host key has changed")
+                    .detail(": ", "the host shows " + key + ", " + line.place() + " has " + line.key())
+                    .detail(
+                            ". ",
+                            "If the host was reinstalled, remove the old key (ssh-keygen -f " + line.file() + " -R '"
+                                    + KnownHosts.name(host.address(), host.port()) + "') and add the new key")
+                    .detail("; ", "otherwise somebody may be intercepting the connection");
         }
         unknown = key;
         return unknownAccepted ? null : unknown(key);
     }
 
-    private String unknown(HostKey key) {
+    private Statement unknown(HostKey key) {
         // With the port, for hosts behind one address; a shell would take brackets for a pattern.
         var pinned = KnownHosts.name(host.address(), host.port()).replaceFirst("^\\[([^:]*)]", "$1");
         var file = files.stream()
@@ -159,12 +167,14 @@ final class HostKeyCheck implements HostKeyVerifier {
                 .filter(name -> !name.matches("(?i)[/\\\\]dev[/\\\\]null|nul"))
                 .findFirst()
                 .orElse("FILE, and name that file with " + Remedy.KNOWN_HOSTS.in(wording));
-        return "the host key " + key + " is not known. Compare the key with what ssh-keygen -lf /etc/ssh/ssh_host_"
+        return Statement.of("the host key " + key + " is not known")
+                .detail(". ", "Compare the key with what ssh-keygen -lf /etc/ssh/ssh_host_"
                 + key.type().replaceAll("^ssh-|-sha2.*$", "")
-                + "_key.pub prints on the host's own console. Then pin the key ("
+                + "_key.pub prints on the host's own console")
+                .detail(". ", "Then pin the key ("
                 + Remedy.PIN.in(wording, pinned, key.fingerprint()) + ") or add the key (ssh-keyscan -p "
                 + host.port() + " " + host.address()
-                + " >> " + file + ").";
+                + " >> " + file + ")");
     }
 
     /** The lines about this host; those without a port count when there are none with it. */

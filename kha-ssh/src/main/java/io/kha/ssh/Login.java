@@ -2,6 +2,7 @@ package io.kha.ssh;
 
 import io.kha.Host;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.shell.BackgroundThreads;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
@@ -17,7 +18,6 @@ import net.schmizz.sshj.common.DisconnectReason;
 import net.schmizz.sshj.common.SSHException;
 import net.schmizz.sshj.userauth.UserAuthException;
 import net.schmizz.sshj.userauth.method.AuthMethod;
-import org.jspecify.annotations.Nullable;
 
 /** Says who we are to a host whose key has been verified. */
 final class Login {
@@ -57,7 +57,7 @@ final class Login {
     void in(SSHClient client) throws IOException {
         LoginMethods means = means();
         if (means.methods().isEmpty() && !means.passedOver().isEmpty()) {
-            throw refused(String.join("; ", means.passedOver()), null);
+            throw refused(String.join("; ", means.passedOver()));
         }
         if (means.methods().isEmpty()) {
             throw refused(
@@ -65,8 +65,7 @@ final class Login {
                             ? "no key, agent or password to log in with as " + settings.user + ": give "
                                     + Remedy.CREDENTIALS.in(settings.wording) + "; if ssh can log in, use "
                                     + Remedy.SYSTEM_SSH.in(settings.wording)
-                            : "the agent at " + settings.agent + " holds no key: add a key (ssh-add)",
-                    null);
+                            : "the agent at " + settings.agent + " holds no key: add a key (ssh-add)");
         }
         SSHException last = null;
         for (AuthMethod method : means.methods()) {
@@ -100,20 +99,22 @@ final class Login {
         var system = Remedy.SYSTEM_SSH.in(settings.wording);
         if (client.getUserAuth().hadPartialSuccess()) {
             return refused(
-                    "sshd wants a second factor from user " + settings.user + " (" + String.join(", ", takes)
-                            + "): use the system's ssh, which can ask for it, with " + system,
+                    Statement.of("sshd wants a second factor from user " + settings.user + " ("
+                                    + String.join(", ", takes) + ")")
+                            .detail(": ", "use the system's ssh, which can ask for it, with " + system),
                     e);
         }
         return refused(
-                "refused user " + settings.user + " with " + String.join(" and ", means.names())
-                        + (inner == e ? "" : ": " + message)
-                        + (takes.isEmpty() ? "" : "; sshd takes " + String.join(", ", takes))
-                        + (settings.agent != null && saysNo(inner)
-                                ? " (each key of the agent counts for MaxAuthTries: name the right key with "
-                                        + Remedy.KEY.in(settings.wording) + ")"
-                                : " (check that the key is in the user's ~/.ssh/authorized_keys there, and that the user may log in)")
-                        + (means.passedOver().isEmpty() ? "" : ". Also, " + String.join("; ", means.passedOver()))
-                        + ". If ssh can log in, use " + system,
+                Statement.of("refused user " + settings.user + " with " + String.join(" and ", means.names()))
+                        .detail(": ", inner == e ? "" : message)
+                        .detail("; ", takes.isEmpty() ? "" : "sshd takes " + String.join(", ", takes))
+                        .aside(
+                                settings.agent != null && saysNo(inner)
+                                        ? "each key of the agent counts for MaxAuthTries: name the right key with "
+                                                + Remedy.KEY.in(settings.wording)
+                                        : "check that the key is in the user's ~/.ssh/authorized_keys there, and that the user may log in")
+                        .detail(". Also, ", String.join("; ", means.passedOver()))
+                        .detail(". ", "If ssh can log in, use " + system),
                 e);
     }
 
@@ -137,16 +138,18 @@ final class Login {
         try {
             return LoginMethods.of(settings, background);
         } catch (KeyFile.UnusableException e) {
-            throw refused(String.valueOf(e.getMessage()), null);
+            throw refused(String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw (IOException) new InterruptedIOException().initCause(e);
         }
     }
 
-    private TransportException refused(String message, @Nullable Exception cause) {
-        return cause == null
-                ? new TransportException(Kind.AUTHENTICATION, host.name(), message)
-                : new TransportException(Kind.AUTHENTICATION, host.name(), message, cause);
+    private TransportException refused(String why) {
+        return new TransportException(Kind.AUTHENTICATION, host.name(), why);
+    }
+
+    private TransportException refused(Statement why, Exception cause) {
+        return new TransportException(Kind.AUTHENTICATION, why.error(host.name()), cause);
     }
 }

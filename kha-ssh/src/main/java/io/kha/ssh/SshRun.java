@@ -2,6 +2,7 @@ package io.kha.ssh;
 
 import io.kha.Host;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import java.io.IOException;
@@ -150,13 +151,16 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
                 };
         var unused = ConfiguredLogins.unusedLine(login.hostLines, host, arguments.alias());
         var what = unknownHost()
-                .map(name -> "the host key of " + name + " is unknown: " + Remedy.HOST_KEYS.in(login.wording)
-                        + " lists the fingerprints of nodes, and ssh itself shows that of a bastion")
-                .orElse(headline(kind) + ". " + said.substring(Math.max(0, said.length() - MOST_SHOWN)));
-        return new TransportException(
-                kind,
-                host.name(),
-                what + " (" + advice + ")" + unused.map(". Also, "::concat).orElse(""));
+                .map(name -> Statement.of("the host key of " + name + " is unknown")
+                        .detail(
+                                ": ",
+                                Remedy.HOST_KEYS.in(login.wording)
+                                        + " lists the fingerprints of nodes, and ssh itself shows that of a bastion"))
+                .orElse(Statement.of(headline(kind))
+                        .detail(". ", said.substring(Math.max(0, said.length() - MOST_SHOWN))))
+                .aside(advice)
+                .detail(". Also, ", unused.orElse(""));
+        return new TransportException(kind, what.error(host.name()), null);
     }
 
     private String headline(Kind kind) {

@@ -55,8 +55,8 @@ public final class BundleSource implements ReleaseSource {
             return Optional.of(new GivenManifest(
                     url.toString(), text, GivenManifest.of(text).trouble()));
         } catch (KhaException e) {
-            return Optional.of(new GivenManifest(
-                    url.toString(), "", String.valueOf(e.getMessage()).replaceAll("\n *- ", " ")));
+            var oneLine = KhaException.about(e.diagnostics().get(0)).getMessage();
+            return Optional.of(new GivenManifest(url.toString(), "", String.valueOf(oneLine)));
         }
     }
 

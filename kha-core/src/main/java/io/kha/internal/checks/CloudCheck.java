@@ -5,7 +5,9 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
@@ -69,10 +71,10 @@ final class CloudCheck implements Check {
         if (!unnamed.isEmpty()) {
             findings.error(
                     WHERE,
-                    "the cloud controller manager cannot find the machines of nodes that are named after their addresses: "
-                            + String.join(", ", unnamed),
-                    "give these hosts the names that their machines have in the cloud, or their ids: "
-                            + findings.syntax(Remedy.PROVIDER_ID));
+                    Statement.of("the cloud controller manager cannot find the machines of nodes that are named after their addresses")
+                            .detail(": ", String.join(", ", unnamed)),
+                    Help.of("give these hosts the names that their machines have in the cloud, or their ids: "
+                            + findings.syntax(Remedy.PROVIDER_ID)));
         }
     }
 

@@ -5,6 +5,7 @@ import io.kha.Secret;
 import io.kha.internal.model.UnreadSecrets;
 import io.kha.internal.pki.DerText;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.userfiles.ArmouredKey;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
@@ -264,10 +265,11 @@ record ContentCodec<T>(
         }
         var reference = references.of(where, value);
         if (reference == null || reference.size() != 1 || !KINDS.keySet().containsAll(reference.keySet())) {
-            throw ErrorCode.UNSUPPORTED.exception(
-                    where + " is a secret, which cannot be written into a definition. Name the file, the environment"
+            throw Statement.of(where + " is a secret, which cannot be written into a definition")
+                            .detail(". ", "Name the file, the environment"
                             + " variable or the secret that has the key:"
-                            + " Definition.toYaml(cluster, where -> Map.of(\"file\", where)), or \"env\" or \"secret\"");
+                            + " Definition.toYaml(cluster, where -> Map.of(\"file\", where)), or \"env\" or \"secret\"")
+                            .exception(ErrorCode.UNSUPPORTED);
         }
         return reference;
     }

@@ -10,6 +10,7 @@ import io.kha.SshLogin;
 import io.kha.Wording;
 import io.kha.internal.checks.Validation;
 import io.kha.internal.model.Draft;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.userfiles.AllowedFolder;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.SecretRule;
@@ -130,8 +131,9 @@ public final class DefinitionText {
 
     private static String withoutKeys(String text) {
         if (SecretRule.hasPrivateKey(text)) {
-            throw ErrorCode.UNSUPPORTED.exception(
-                    "a flag or field of the cluster has a private key, which cannot be written into a definition. Put the key in a file, and give the component the path of that file");
+            throw Statement.of("a flag or field of the cluster has a private key, which cannot be written into a definition")
+                            .detail(". ", "Put the key in a file, and give the component the path of that file")
+                            .exception(ErrorCode.UNSUPPORTED);
         }
         return text;
     }

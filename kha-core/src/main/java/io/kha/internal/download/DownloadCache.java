@@ -2,6 +2,7 @@ package io.kha.internal.download;
 
 import io.kha.ErrorCode;
 import io.kha.KhaException;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.TextDigest;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -213,13 +214,15 @@ public final class DownloadCache {
                     address + " gives a web page instead of the file",
                     "check the address, and whether a" + " proxy or a login page answers in its place");
         }
-        return ErrorCode.CHECKSUM_MISMATCH.exception(
-                address + " has the SHA-256 " + found + ", but "
+        return Statement.of(address + " has the SHA-256 " + found + ", but "
                         + wanted.checksums()
                                 .map(list -> Addresses.shown(list) + " says ")
                                 .orElse("the pinned one is ")
-                        + sha256
-                        + ", so kha has discarded the file. Check that the server has the original file. If you built the file yourself, put its digest in downloads.digests");
+                        + sha256)
+                        .detail(", ", "so kha has discarded the file")
+                        .detail(". ", "Check that the server has the original file")
+                        .detail(". ", "If you built the file yourself, put its digest in downloads.digests")
+                        .exception(ErrorCode.CHECKSUM_MISMATCH);
     }
 
     private Path file(Wanted wanted, String sha256) {

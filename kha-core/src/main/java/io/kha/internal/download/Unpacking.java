@@ -2,6 +2,7 @@ package io.kha.internal.download;
 
 import io.kha.ErrorCode;
 import io.kha.KhaException;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Shown;
 import java.io.EOFException;
 import java.io.IOException;
@@ -148,8 +149,10 @@ final class Unpacking {
     }
 
     private KhaException refused(String what) {
-        return ErrorCode.INVALID_FILE.exception(
-                archive + " has " + what + ". kha does not unpack this archive. Use an archive without this entry");
+        return Statement.of(archive + " has " + what)
+                        .detail(". ", "kha does not unpack this archive")
+                        .detail(". ", "Use an archive without this entry")
+                        .exception(ErrorCode.INVALID_FILE);
     }
 
     private KhaException tooLarge(String limit) {

@@ -15,7 +15,7 @@ import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreWarnings;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.Sha256;
-import io.kha.internal.util.Diagnostics;
+import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
@@ -69,7 +69,7 @@ public final class Restores implements AutoCloseable {
         // A member that does not answer may have the only note.
         var notes = Recipe.of(List.of(Placement.on(Cluster::etcdMembers, new RestoreFinished())));
         var plan = engine.plan(cluster, ClusterJob.apply(notes, apply.inventory(), apply.absent()));
-        return plan.errors().isEmpty() ? with(plan, List.of(RestoreWarnings.nothingToUndo(members))) : plan;
+        return plan.errors().isEmpty() ? with(plan, members, List.of(RestoreWarnings.nothingToUndo(members))) : plan;
     }
 
     private Fleet members(Cluster cluster) throws InterruptedException {
@@ -78,11 +78,13 @@ public final class Restores implements AutoCloseable {
 
     private Plan plan(Restore restore, Fleet members, Job apply) throws InterruptedException {
         var plan = engine.plan(members.cluster(), ClusterJob.restore(apply, restore));
-        return plan.errors().isEmpty() || !restore.swaps() ? with(plan, RestoreWarnings.of(restore, members)) : plan;
+        return plan.errors().isEmpty() || !restore.swaps() ? with(plan, members, RestoreWarnings.of(restore, members)) : plan;
     }
 
-    private static Plan with(Plan plan, List<Problem> warnings) {
-        return plan.plus(Diagnostics.all(ErrorCode.UNSAFE_CHANGE, warnings));
+    private static Plan with(Plan plan, Fleet members, List<Problem> warnings) {
+        return plan.plus(warnings.stream()
+                .map(it -> Reported.diagnostic(members, it, ErrorCode.UNSAFE_CHANGE))
+                .toList());
     }
 
     public Plan plan(Cluster cluster, Job apply, Backup backup) throws InterruptedException {

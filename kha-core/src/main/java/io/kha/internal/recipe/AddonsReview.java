@@ -14,6 +14,7 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.workloads.RepairExcuse;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Reported;
@@ -79,11 +80,12 @@ final class AddonsReview {
                 .forEach((release, pods) -> warnings.add(Reported.warning(
                         fleet,
                         "add-on " + release,
-                        Repairs.absence(out, cluster)
-                                + ", and the apply fails if a Helm hook needs that node or its pods. The Helm release has the hooks "
+                        Statement.of(Repairs.absence(out, cluster)
+                                + ", and the apply fails if a Helm hook needs that node or its pods")
+                                .detail(". ", "The Helm release has the hooks "
                                 + Lists.few(pods.stream()
                                         .map(pod -> hook(pod, excuse))
-                                        .toList()),
+                                        .toList())),
                         Help.of(
                                 "if a hook needs the node, leave the add-on unchanged until the host is back, then ",
                                 Remedy.END_REPAIR.of(Lists.few(names)).on(names)))));

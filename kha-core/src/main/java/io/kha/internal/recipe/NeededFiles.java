@@ -13,6 +13,9 @@ import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.Artifact;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.ReleaseFile;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
+import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -118,7 +121,7 @@ public final class NeededFiles {
                 .filter(file -> file.digest().isEmpty())
                 .toList();
         if (!unpinned.isEmpty()) {
-            problems.add(unpinned(unpinned, marks));
+            problems.add(unpinned(fleet, unpinned, marks));
         }
         return problems;
     }
@@ -143,20 +146,22 @@ public final class NeededFiles {
                 .anyMatch(program -> sent.contains(program.getValue()));
     }
 
-    private static Problem unpinned(List<ReleaseFile> files, Map<String, String> marks) {
+    private static Problem unpinned(Fleet fleet, List<ReleaseFile> files, Map<String, String> marks) {
         var entries = files.stream()
                 .filter(file -> !"".equals(marks.get(Artifacts.mark(file))))
                 .map(file -> "`" + file.id() + ": " + marks.get(Artifacts.mark(file)) + "`")
                 .collect(Collectors.joining(", "));
-        return Problem.warning(
+        return Reported.warning(
+                fleet,
                 "downloads.digests",
-                "some downloads have no pinned digest. This affects "
-                        + Lists.few(files.stream().map(ReleaseFile::toString).toList())
-                        + ". The site's checksum files detect corruption, but not tampering",
-                entries.isEmpty()
+                Statement.of("some downloads have no pinned digest")
+                        .detail(". ", "This affects "
+                        + Lists.few(files.stream().map(ReleaseFile::toString).toList()))
+                        .detail(". ", "The site's checksum files detect corruption, but not tampering"),
+                Help.of(entries.isEmpty()
                         ? "plan on real hosts to see the digests, because a simulation downloads nothing"
                         : "verify these digests, then add them under `downloads.digests` in the definition: "
-                                + entries);
+                                + entries));
     }
 
     private static String listed(List<ReleaseFile> files) {

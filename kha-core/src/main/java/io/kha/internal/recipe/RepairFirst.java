@@ -15,6 +15,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.PlannedFleet;
@@ -200,8 +201,9 @@ record RepairFirst(Draft plan, Fleet fleet) {
             } else if (!Pending.hasBegun(fleet) && VersionSkew.running(fleet).equals(Optional.of(stored))) {
                 plan.postpone(
                         upgrade,
-                        "the upgrade would stop the API while etcd has only two members. Until the upgrade, a master can join only with Kubernetes "
-                                + stored,
+                        Statement.of("the upgrade would stop the API while etcd has only two members")
+                                .detail(". ", "Until the upgrade, a master can join only with Kubernetes "
+                                + stored),
                         Help.of(
                                 "apply the definition with ",
                                 Remedy.SET_VERSION.of(stored),

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
@@ -130,10 +131,12 @@ record RepairReview(Draft plan, Fleet fleet) {
                 .filter(host -> !drained.contains(host))
                 .forEach(
                         host -> problems.add(
-                                Problem.warning(
+                                Reported.warning(
+                                        fleet(),
                                         host.name(),
-                                        "the node is not Ready, so it is only cordoned. Kubernetes replaces its pods after five minutes, except StatefulSet pods",
-                                        "to move StatefulSet pods too, make sure that the host is powered off, and delete them with `kubectl delete pod --force`")));
+                                        Statement.of("the node is not Ready, so it is only cordoned")
+                                                .detail(". ", "Kubernetes replaces its pods after five minutes, except StatefulSet pods"),
+                                        Help.of("to move StatefulSet pods too, make sure that the host is powered off, and delete them with `kubectl delete pod --force`"))));
         return problems;
     }
 }

@@ -7,8 +7,10 @@ import io.kha.ConfigFile;
 import io.kha.Finding;
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
@@ -43,6 +45,20 @@ class VerifierTest {
         @Override
         public List<Finding> findings(Fleet fleet) {
             return finds.apply(fleet);
+        }
+    }
+
+    private static final class Forbidden extends NamedCheck implements SymptomCheck {
+        private final Finding finding;
+
+        Forbidden(Finding finding) {
+            super(finding.check(), Cluster::hosts);
+            this.finding = finding;
+        }
+
+        @Override
+        public List<Symptom> symptoms(Fleet fleet) {
+            return List.of(new Symptom(finding, Sign.NONE, "status 403"));
         }
     }
 
@@ -155,11 +171,7 @@ class VerifierTest {
                     }));
             var refused = new Finding(
                     Finding.Severity.ERROR, "own/asks-" + name, "", "GET /" + name + " answered 403", "log in");
-            checks.add(new Given(
-                    refused.check(),
-                    Cluster::hosts,
-                    scope -> List.of(),
-                    fleet -> Symptom.findings(List.of(new Symptom(refused, Sign.NONE, "status 403")))));
+            checks.add(new Forbidden(refused));
         }
         try (var kha = Kha.over(bench.fleet, o -> {
             o.executor(Runnable::run).recipe(Recipe.of(List.of()));

@@ -77,6 +77,7 @@ public final class ChartsCheck extends NamedCheck implements SymptomCheck {
             }
             var unexcused = ChartReady.unexcused(chart, fleet);
             for (var what : ChartReady.lacking(chart, fleet)) {
+                // These are the lines of the released ClusterApi.lacking, which begin with namespace/Kind/name.
                 var look = "run `kubectl -n " + what.replaceFirst("(?s)/.*", "") + " describe pods`";
                 boolean excused = !unexcused.contains(what);
                 var text = about + what + (excused ? RepairWaits.EXCUSE : "");

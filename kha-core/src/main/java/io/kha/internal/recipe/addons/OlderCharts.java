@@ -3,6 +3,9 @@ package io.kha.internal.recipe.addons;
 import io.kha.Problem;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
+import io.kha.internal.step.Reported;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -25,11 +28,12 @@ public final class OlderCharts {
             var installed = before.map(Revision::chart).orElse("");
             var wanted = ChartState.version(chart, fleet);
             if (isOlder(wanted, installed)) {
-                warnings.add(Problem.warning(
+                warnings.add(Reported.warning(
+                        fleet,
                         "add-on " + chart.name(),
-                        "the chart is downgraded from " + Shown.plain(installed) + " to " + Shown.plain(wanted)
-                                + ". The older version may not read the data that the newer one has written",
-                        "check that the definition and the chart are the current ones"));
+                        Statement.of("the chart is downgraded from " + Shown.plain(installed) + " to " + Shown.plain(wanted))
+                                .detail(". ", "The older version may not read the data that the newer one has written"),
+                        Help.of("check that the definition and the chart are the current ones")));
             }
         }
         return warnings;

@@ -17,6 +17,7 @@ import io.kha.internal.recipe.state.KnownNetworks;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
@@ -59,6 +60,10 @@ public final class NetworkProblems {
     }
 
     private Stream<Problem> warning(boolean holds, String what, Object... help) {
+        return warning(holds, Statement.of(what), help);
+    }
+
+    private Stream<Problem> warning(boolean holds, Statement what, Object... help) {
         return holds ? Stream.of(Reported.warning(fleet, "network", what, Help.of(help))) : Stream.empty();
     }
 
@@ -119,10 +124,12 @@ public final class NetworkProblems {
                 .filter(addon ->
                         !fleet.cluster().network().name().equals("none") && isApplied(addon) && isNetwork(addon))
                 .map(
-                        addon -> Problem.warning(
+                        addon -> Reported.warning(
+                                fleet,
                                 "add-on " + addon.name(),
-                                "this add-on is a second CNI plugin, in addition to the network setting. Pods use the plugin whose configuration file sorts first",
-                                "unless the two plugins are set up to run together, remove the add-on or move it to the network setting"));
+                                Statement.of("this add-on is a second CNI plugin, in addition to the network setting")
+                                        .detail(". ", "Pods use the plugin whose configuration file sorts first"),
+                                Help.of("unless the two plugins are set up to run together, remove the add-on or move it to the network setting")));
     }
 
     private static boolean isNetwork(Addon addon) {
@@ -142,7 +149,8 @@ public final class NetworkProblems {
                                                         .map(Chart::values)
                                                         .toList())
                                         .find()),
-                "the former VIP is removed before the CNI plugin's pods use the new endpoint, because they have the update strategy OnDelete or kha is set not to wait for them",
+                Statement.of("the former VIP is removed before the CNI plugin's pods use the new endpoint")
+                        .detail(", ", "because they have the update strategy OnDelete or kha is set not to wait for them"),
                 "if these pods use the endpoint, first apply a definition with a rolling update and with wait set to true");
     }
 }

@@ -23,6 +23,7 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
@@ -194,10 +195,13 @@ public record BackupContents(
                         && lacking(master, cluster).isEmpty())
                 .findFirst()
                 .orElseThrow(
-                        () -> ErrorCode.BACKUP_PROBLEM.exception(
-                                "no backup was made, because a restore would need "
+                        () -> Statement.of("no backup was made")
+                                        .detail(", ", "because a restore would need "
                                         + String.join(", ", lacking(first, cluster)) + ", which " + first.host()
-                                        + " does not have as a regular file. No other reachable master has all keys. Put the file there, and make the backup again"));
+                                        + " does not have as a regular file")
+                                        .detail(". ", "No other reachable master has all keys")
+                                        .detail(". ", "Put the file there, and make the backup again")
+                                        .exception(ErrorCode.BACKUP_PROBLEM));
     }
 
     private static List<String> lacking(Seen master, Cluster cluster) {

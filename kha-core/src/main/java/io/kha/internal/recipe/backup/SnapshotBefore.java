@@ -29,6 +29,7 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
@@ -223,17 +224,19 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                 && names.isEmpty()
                 && occasion.copies() > 1
                 && BackupContents.masters(fleet).size() > 1) {
-            return Optional.of(Problem.warning(
+            return Optional.of(Reported.warning(
+                    fleet,
                     "snapshot",
-                    "only " + takers.get(0) + " keeps a snapshot before the " + occasion.kind()
-                            + ": the other masters lack disk space, keys or a working etcd member",
-                    "to be able to roll back if that master fails, make a backup first"));
+                    Statement.of("only " + takers.get(0) + " keeps a snapshot before the " + occasion.kind())
+                            .detail(": ", "the other masters lack disk space, keys or a working etcd member"),
+                    Help.of("to be able to roll back if that master fails, make a backup first")));
         }
-        return Optional.of(Problem.warning(
-                        "snapshot",
-                        "the " + occasion.kind() + " reuses the snapshot of an earlier attempt: "
-                                + String.join(", ", names),
-                        "to be able to roll back to what was written since, make a backup first"))
+        return Optional.of(Reported.warning(
+                fleet,
+                "snapshot",
+                Statement.of("the " + occasion.kind() + " reuses the snapshot of an earlier attempt")
+                        .detail(": ", String.join(", ", names)),
+                Help.of("to be able to roll back to what was written since, make a backup first")))
                 .filter(any -> takers.isEmpty() && !names.isEmpty());
     }
 

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.settings.FixedSettings;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
@@ -98,10 +99,11 @@ public final class LostEdits {
                     .map(edit -> Reported.error(
                             fleet,
                             master.name(),
-                            "the plan would make "
+                            Statement.of("the plan would make "
                                     + (edit.name().equals(FixedSettings.PREFIX) ? "all objects" : "Secrets")
-                                    + " unreadable: it overwrites " + edit.path() + ", in which "
-                                    + edit.name() + " " + edit.verb(),
+                                    + " unreadable")
+                                    .detail(": ", "it overwrites " + edit.path() + ", in which "
+                                    + edit.name() + " " + edit.verb()),
                             edit.howToKeep(fleet)))
                     .forEach(problems::add);
         }

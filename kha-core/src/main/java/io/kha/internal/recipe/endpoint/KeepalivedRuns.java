@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -159,8 +160,9 @@ public final class KeepalivedRuns extends NamedStep implements NamedStep.Restori
                 return Optional.of(Reported.refused(
                         fleet,
                         seen.host().name(),
-                        "keepalived on " + master + " still lists " + String.join(", ", retired)
-                                + ", which is no longer a master; the VIP could end up on two hosts",
+                        Statement.of("keepalived on " + master + " still lists " + String.join(", ", retired)
+                                + ", which is no longer a master")
+                                .detail("; ", "the VIP could end up on two hosts"),
                         Help.of(
                                 "name ",
                                 String.join(", ", retired),

@@ -70,7 +70,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
         }
         var divided = EtcdUndivided.refusal(fleet);
         if (divided.isPresent()) { // what they say of leaders and of each other would only mislead
-            return List.of(IdentityCheck.finding(ID, divided.get(), fleet));
+            return List.of(new Symptom(IdentityCheck.finding(ID, divided.get(), fleet)));
         }
         var findings = new ArrayList<Finding>();
         var dataless = new ArrayList<Finding>();

@@ -75,11 +75,11 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
                                 what + ": an interrupted apply has removed it, or a restore left it out",
                                 Help.of(
                                         "after a restore, first save the host's data if you may need it, by giving its name to ",
-                                        Remedy.BACKUP_FROM_ANY.mention(),
-                                        ". Then let the host leave, which resets it: apply a definition that has it only in ",
+                                        Remedy.BACKUP_FROM_ANY.mention())
+                                        .line(". ", "Then let the host leave, which resets it: apply a definition that has it only in ",
                                         Remedy.LEAVING.on(name),
-                                        Remedy.APPLY.as(""),
-                                        ". After that, add it again"))
+                                        Remedy.APPLY.as(""))
+                                        .line(". ", "After that, add it again"))
                         : Reported.refused(
                                 fleet,
                                 name,

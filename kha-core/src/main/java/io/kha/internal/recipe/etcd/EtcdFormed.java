@@ -8,6 +8,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.NamedStep;
@@ -100,10 +101,15 @@ public final class EtcdFormed extends NamedStep {
                 .filter(host -> EtcdJoined.isBegun(fleet.seen(host), fleet))
                 .findFirst()
                 .map(
-                        joining -> Decision.refused(
+                        joining -> Reported.refused(
+                                fleet,
                                 joining.name(),
-                                "an earlier apply began to add the host to an etcd, but no other host of the definition is a member of that etcd. An apply would bootstrap a second etcd cluster",
-                                "the definition may be out of date: take the host out of it. If this is the cluster that you mean, add its other members to the definition; if those are lost, restore a backup. To use the host for a new cluster, first let it leave the old one, or reinstall the host if the old cluster is gone"));
+                                Statement.of("an earlier apply began to add the host to an etcd")
+                                        .detail(", ", "but no other host of the definition is a member of that etcd")
+                                        .detail(". ", "An apply would bootstrap a second etcd cluster"),
+                                Help.of("the definition may be out of date: take the host out of it")
+                                        .orAfter(". ", "If this is the cluster that you mean, add its other members to the definition; if those are lost, restore a backup")
+                                        .orAfter(". ", "To use the host for a new cluster, first let it leave the old one, or reinstall the host if the old cluster is gone")));
     }
 
     /**

@@ -5,7 +5,10 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -66,7 +69,7 @@ public final class EtcdRenewed extends NamedStep {
                         ? Optional.empty()
                         : member.strangers(seen, fleet))
                 .or(() ->
-                        absent.isEmpty() ? Optional.empty() : Optional.of(absentRefusal(seen.host(), reason, absent)));
+                        absent.isEmpty() ? Optional.empty() : Optional.of(absentRefusal(fleet, seen.host(), reason, absent)));
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -76,12 +79,14 @@ public final class EtcdRenewed extends NamedStep {
         return Decision.change(reason, all);
     }
 
-    private static Decision absentRefusal(Host host, String reason, List<Host> absent) {
-        return Decision.refused(
+    private static Decision absentRefusal(Fleet fleet, Host host, String reason, List<Host> absent) {
+        return Reported.refused(
+                fleet,
                 host.name(),
-                "etcd's certificates on this host need renewal (" + reason
-                        + "), which waits until all other members are healthy, but these do not answer: " + absent,
-                "make these members reachable or replace them, then plan again");
+                Statement.of("etcd's certificates on this host need renewal (" + reason
+                        + ")")
+                        .detail(", ", "which waits until all other members are healthy, but these do not answer: " + absent),
+                Help.of("make these members reachable or replace them, then plan again"));
     }
 
     /** Certificates that this plan makes are new and need no renewal. */

@@ -8,8 +8,11 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdV2;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -59,20 +62,21 @@ public final class StackedEtcdFollows extends NamedStep implements MaintenanceSt
         return fleet.answering(Where.stacked(Cluster::masters).apply(cluster)).stream()
                 .flatMap(master -> replaced(fleet.seen(master), fleet).stream())
                 .sorted()
-                .flatMap(old -> EtcdImage.needed(old).stream().map(needed -> warning(old, needed)))
+                .flatMap(old -> EtcdImage.needed(old).stream().map(needed -> warning(fleet, old, needed)))
                 .limit(1)
                 .toList();
     }
 
-    private static Problem warning(Semver old, String needed) {
+    private static Problem warning(Fleet fleet, Semver old, String needed) {
         var what = "kubeadm upgrades etcd " + old + " to 3." + (old.getMinor() + 1) + ", but etcd's guide asks for "
                 + needed + " or later first";
         return old.getMinor() == 5
-                ? Problem.warning(
+                ? Reported.warning(
+                        fleet,
                         "etcd",
-                        what
-                                + ". If this etcd was ever restored by etcdctl 3.4 or older, its former members come back, and no master can join",
-                        "in that case make a backup and restore it with kha before the upgrade, which removes those members")
+                        Statement.of(what)
+                                .detail(". ", "If this etcd was ever restored by etcdctl 3.4 or older, its former members come back, and no master can join"),
+                        Help.of("in that case make a backup and restore it with kha before the upgrade, which removes those members"))
                 : Problem.warning(
                         "etcd",
                         what,

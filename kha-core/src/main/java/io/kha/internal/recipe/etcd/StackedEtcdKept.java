@@ -134,8 +134,8 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
                 seen.host().name(),
                 "the cluster's etcd is " + has + ", but the definition's is not",
                 Help.of(
-                                has.equals("stacked") ? Remedy.DEFINE_STACKED : Remedy.DEFINE_EXTERNAL,
-                                ". kha does not convert a running etcd")
+                                has.equals("stacked") ? Remedy.DEFINE_STACKED : Remedy.DEFINE_EXTERNAL)
+                                .line(". ", "kha does not convert a running etcd")
                         .orAfter(". ", "If that is not your cluster, take the host out of the definition"));
     }
 }

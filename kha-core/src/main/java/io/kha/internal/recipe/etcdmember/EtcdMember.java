@@ -12,6 +12,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.EtcdUser;
@@ -308,8 +309,8 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                 : Optional.of(Reported.refused(
                         fleet,
                         host.name(),
-                        "etcd has members that are not in the definition: " + strangers.values()
-                                + ". They count for the quorum, which this change could break",
+                        Statement.of("etcd has members that are not in the definition: " + strangers.values())
+                                .detail(". ", "They count for the quorum, which this change could break"),
                         membership(seen).wayOut(cluster, EtcdInstructions.strangers(strangers.values()))));
     }
 
@@ -323,8 +324,8 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                                 + EtcdMembership.peer(host, cluster),
                         Help.of(
                                 "restore the old address and ",
-                                Remedy.ETCD_PEER_PORT,
-                                ". kha does not move etcd members")));
+                                Remedy.ETCD_PEER_PORT)
+                                .line(". ", "kha does not move etcd members")));
     }
 
     /** Waits until the member answers. A learner does so once it has got etcd's data, which may take minutes. */

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
@@ -193,7 +194,8 @@ public final class EtcdProgram extends NamedStep {
                 return Reported.refused(
                         fleet,
                         seen.host().name(),
-                        "the host has etcd data, and kha would install the distribution's etcd for it. Only the same or the next minor version can use the data",
+                        Statement.of("the host has etcd data, and kha would install the distribution's etcd for it")
+                                .detail(". ", "Only the same or the next minor version can use the data"),
                         Help.of(
                                 "provide the etcd version that the members have, or a newer one ("
                                         + EtcdImage.PATCH_RULES + "): ",

@@ -5,6 +5,7 @@ import io.kha.ErrorCode;
 import io.kha.Problem;
 import io.kha.Rotation;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.shell.Words;
 import io.kha.internal.step.Reviewer.Draft;
@@ -27,10 +28,11 @@ public final class ExistingEtcdLimits {
     /** Fails for an existing etcd, which may hold more than this cluster. */
     public static void requireOwnEtcd(Cluster cluster) {
         if (cluster.etcd().existing().isPresent()) {
-            throw ErrorCode.UNSUPPORTED.exception(
-                    "kha neither backs up nor restores an existing etcd, which " + cluster.name()
-                            + " uses. Take snapshots with etcdctl, and keep a copy of " + PkiFiles.FOLDER
-                            + " from one master");
+            throw Statement.of("kha neither backs up nor restores an existing etcd, which " + cluster.name()
+                            + " uses")
+                            .detail(". ", "Take snapshots with etcdctl, and keep a copy of " + PkiFiles.FOLDER
+                            + " from one master")
+                            .exception(ErrorCode.UNSUPPORTED);
         }
     }
 

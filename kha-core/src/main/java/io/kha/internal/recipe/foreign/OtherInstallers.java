@@ -10,6 +10,7 @@ import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
@@ -38,11 +39,12 @@ public final class OtherInstallers {
         }
         var deaf = hosts(fleet, steps, Trait.SETS_KUBELET, host -> new NodeFiles(fleet.seen(host)).ignoresKubeadm());
         if (!deaf.isEmpty()) {
-            problems.add(Problem.error(
+            problems.add(Reported.error(
+                    fleet,
                     "kubeadm",
-                    "the plan gives kubelets new settings, but these kubelets do not read kubeadm's configuration: "
-                            + deaf,
-                    "first " + NodeFiles.HAND_OVER));
+                    Statement.of("the plan gives kubelets new settings, but these kubelets do not read kubeadm's configuration")
+                            .detail(": ", deaf.toString()),
+                    Help.of("first " + NodeFiles.HAND_OVER)));
         }
         if (EndpointReached.isForeignProxy(fleet.cluster())) {
             proxies(fleet, steps, problems);

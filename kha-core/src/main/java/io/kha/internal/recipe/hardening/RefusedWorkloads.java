@@ -10,8 +10,11 @@ import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.AllAddons;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.userfiles.ManifestSecrets;
@@ -109,23 +112,25 @@ final class RefusedWorkloads {
         found.forEach((namespace, workloads) -> {
             workloads.values().removeIf(Set::isEmpty);
             if (!workloads.isEmpty()) {
-                warnings.add(warning(namespace, workloads));
+                warnings.add(warning(fleet, namespace, workloads));
             }
         });
         return warnings;
     }
 
-    private Problem warning(String namespace, Map<String, Set<String>> workloads) {
-        return Problem.warning(
+    private Problem warning(Fleet fleet, String namespace, Map<String, Set<String>> workloads) {
+        return Reported.warning(
+                fleet,
                 cluster.name(),
-                "in the namespace " + namespace
-                        + ", no new pod of these workloads is admitted, because they violate the pod security standard "
+                Statement.of("in the namespace " + namespace
+                        + ", no new pod of these workloads is admitted")
+                        .detail(", ", "because they violate the pod security standard "
                         + admission.level(namespace) + ": "
                         + workloads.entrySet().stream()
                                 .map(each -> each.getKey() + " (" + String.join(", ", each.getValue()) + ")")
-                                .collect(Collectors.joining(", ")),
-                "change the workloads, exempt the namespace in the hardening, or give it the label " + PodSecurity.LABEL
-                        + "=privileged, as podSecurity does for an add-on");
+                                .collect(Collectors.joining(", "))),
+                Help.of("change the workloads, exempt the namespace in the hardening, or give it the label " + PodSecurity.LABEL
+                        + "=privileged, as podSecurity does for an add-on"));
     }
 
     /** The cluster's objects by their kinds; without {@code all} only its namespaces. */

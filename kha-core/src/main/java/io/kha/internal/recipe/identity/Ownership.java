@@ -251,8 +251,8 @@ public final class Ownership {
                                 isLeftOver(host)
                                         ? Help.of(
                                                 "that cluster has no master any more. To reset the host, name it in ",
-                                                Remedy.LEAVING.on(host),
-                                                ". Afterwards it can join this cluster")
+                                                Remedy.LEAVING.on(host))
+                                                .line(". ", "Afterwards it can join this cluster")
                                         : Help.of("the definition may be out of date: take the host out of it")
                                                 .orAfter(
                                                         ". ",

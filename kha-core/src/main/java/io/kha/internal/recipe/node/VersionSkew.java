@@ -54,8 +54,8 @@ public final class VersionSkew {
         return Known.orEmpty(() -> running(plan.fleet())).filter(has -> has.compareTo(to) > 0).stream()
                 .map(has -> Help.of(
                                 "if you do not want that, ",
-                                Remedy.SET_VERSION.of(has).as("define " + has),
-                                ". Your copy of the definition may be outdated")
+                                Remedy.SET_VERSION.of(has).as("define " + has))
+                                .line(". ", "Your copy of the definition may be outdated")
                         .error(
                                 ErrorCode.UNKNOWN,
                                 plan.fleet().cluster().wording(),

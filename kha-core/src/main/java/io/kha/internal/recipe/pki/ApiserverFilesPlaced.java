@@ -45,8 +45,8 @@ public final class ApiserverFilesPlaced extends NamedStep {
                         Help.of(
                                 Remedy.GIVE_KEYS,
                                 ", which are in ",
-                                EncryptionConfig.PATH,
-                                ". kha does not turn encryption off"));
+                                EncryptionConfig.PATH)
+                                .line(". ", "kha does not turn encryption off"));
             }
         } else if (!seen.get(EncryptionFile.READ).exists()) {
             var foreign = EncryptionFile.inUse(seen, cluster).filter(path -> !path.equals(EncryptionConfig.PATH));

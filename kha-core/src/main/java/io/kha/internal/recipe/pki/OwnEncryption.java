@@ -11,9 +11,12 @@ import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YamlTrees;
@@ -161,13 +164,16 @@ public final class OwnEncryption {
                                 .isPresent()
                 ? Optional.empty()
                 : Optional.of(
-                        Decision.refused(
+                        Reported.refused(
+                                fleet,
                                 seen.host().name(),
-                                "the apiserver could no longer decrypt its data. It encrypts with "
+                                Statement.of("the apiserver could no longer decrypt its data")
+                                        .detail(". ", "It encrypts with "
                                         + Shown.plain(String.join(", ", writing))
                                         + ", which is missing from the definition's "
-                                        + EncryptionConfig.FLAG + " or has another secret there",
-                                "keep the current key in the file unchanged, and give a new key another name. Remove the old key in a later apply, after the new key is listed first and all data is re-encrypted, for example with `kubectl get secrets -A -o json | kubectl replace -f -`"));
+                                        + EncryptionConfig.FLAG + " or has another secret there"),
+                                Help.of("keep the current key in the file unchanged, and give a new key another name")
+                                .line(". ", "Remove the old key in a later apply, after the new key is listed first and all data is re-encrypted, for example with `kubectl get secrets -A -o json | kubectl replace -f -`")));
     }
 
     public static List<Loss> losses(String step, Seen seen, Cluster cluster) {

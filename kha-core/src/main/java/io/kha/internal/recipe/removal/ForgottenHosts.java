@@ -17,6 +17,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.step.Reported;
@@ -95,8 +96,8 @@ final class ForgottenHosts {
                 : Optional.of(Reported.error(
                         fleet,
                         cluster.name(),
-                        "the apply would cut off Kubernetes nodes that the definition lists only as etcd members: "
-                                + String.join(", ", names),
+                        Statement.of("the apply would cut off Kubernetes nodes that the definition lists only as etcd members")
+                                .detail(": ", String.join(", ", names)),
                         EtcdInstructions.otherRole(names)));
     }
 
@@ -145,8 +146,9 @@ final class ForgottenHosts {
                 : Optional.of(Reported.error(
                         fleet,
                         cluster.name(),
-                        "the apply would cut off hosts that are not in the definition, but "
-                                + String.join("; or ", parts),
+                        Statement.of("the apply would cut off hosts that are not in the definition")
+                                .detail(", ", "but "
+                                + String.join("; or ", parts)),
                         Help.of("put them back into the definition")
                                 .or(
                                         "or to remove them from the cluster, dead or alive, name them in ",

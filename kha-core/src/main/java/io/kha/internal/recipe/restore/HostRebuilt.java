@@ -26,6 +26,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.KubeletState;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.step.Destructive;
@@ -116,7 +117,8 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
             all.add(Reported.warning(
                     fleet,
                     "restore",
-                    "masters are wiped only because their Kubernetes patch version differs from the backup's, although their version could use the backup's data",
+                    Statement.of("masters are wiped only because their Kubernetes patch version differs from the backup's")
+                            .detail(", ", "although their version could use the backup's data"),
                     Help.of(
                             "to keep them, restore with ",
                             Remedy.SET_VERSION.of(running.get(0)),
@@ -142,8 +144,10 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                     .forEach(host -> all.add(Reported.warning(
                             fleet,
                             "restore",
-                            "this plan keeps no snapshot of the present data, because etcd has no quorum and no master can replay its newest WAL. kha cannot restore from the files that it moves to "
-                                    + Notes.REBUILT,
+                            Statement.of("this plan keeps no snapshot of the present data")
+                                    .detail(", ", "because etcd has no quorum and no master can replay its newest WAL")
+                                    .detail(". ", "kha cannot restore from the files that it moves to "
+                                    + Notes.REBUILT),
                             Help.of(
                                     "if you may need that data and have no copy, first save it by ",
                                     Remedy.BACKUP_FROM.of(host)))));

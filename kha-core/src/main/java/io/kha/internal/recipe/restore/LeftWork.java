@@ -16,6 +16,7 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.recipe.upgrade.PoliciesKept;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.Agenda;
@@ -101,7 +102,8 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                 : List.of(Reported.warning(
                         fleet,
                         "restore",
-                        "the restore leaves work for the next apply: " + String.join(", ", work),
+                        Statement.of("the restore leaves work for the next apply")
+                                .detail(": ", String.join(", ", work)),
                         Help.of("afterwards apply ", Remedy.NEW_PLAN)));
     }
 

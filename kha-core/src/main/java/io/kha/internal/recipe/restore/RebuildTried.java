@@ -11,8 +11,11 @@ import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.KubernetesPackages;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.upgrade.KubeletAsked;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -94,10 +97,12 @@ final class RebuildTried extends FixedReadsStep implements MaintenanceStep, Revi
     private List<Problem> warnings(Fleet fleet) {
         return fleet.answering(Where.mastersAndEtcd(fleet.cluster())).stream()
                 .filter(host -> isDue(fleet.seen(host), fleet) && !canFetch(fleet.seen(host), fleet))
-                .map(host -> Problem.warning(
+                .map(host -> Reported.warning(
+                        fleet,
                         host.name(),
-                        "kha cannot test the download of packages and images before it wipes the host. Either the container runtime is stopped, or the host's files, proxy, repositories, mirrors or registry credentials change",
-                        "check that the host can download the packages and images of the backup's Kubernetes version"))
+                        Statement.of("kha cannot test the download of packages and images before it wipes the host")
+                                .detail(". ", "Either the container runtime is stopped, or the host's files, proxy, repositories, mirrors or registry credentials change"),
+                        Help.of("check that the host can download the packages and images of the backup's Kubernetes version")))
                 .toList();
     }
 }

@@ -9,6 +9,7 @@ import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.RepairWaits;
@@ -46,17 +47,19 @@ public final class RestoreWarnings {
         var progress = new RestoreProgress(fleet);
         var data = fleet.cluster().etcd().dataDir() + "/";
         var all = new ArrayList<Problem>();
-        BiConsumer<String, Object> warn =
+        BiConsumer<Statement, Object> warn =
                 (what, remedy) -> all.add(Reported.warning(fleet, "restore", what, Help.of(remedy)));
         if (restore.kind() == Restore.Kind.UNDO) {
             warn.accept(
-                    "etcd's revision decreases, so clients that watch the API stop seeing changes. kha restarts the node components and the workloads of kube-system, flannel, Calico and Cilium",
+                    Statement.of("etcd's revision decreases, so clients that watch the API stop seeing changes")
+                            .detail(". ", "kha restarts the node components and the workloads of kube-system, flannel, Calico and Cilium"),
                     "afterwards restart all other pods that watch the API, such as operators and ingress controllers, and the kubelets of nodes that this plan leaves out");
         }
         if (!restore.swaps()) {
             if (restore.kind() == Restore.Kind.RESTORE) {
                 warn.accept(
-                        "an earlier restore has put its data in place, so this plan only finishes that restore, and keeps what was written since",
+                        Statement.of("an earlier restore has put its data in place")
+                                .detail(", ", "so this plan only finishes that restore, and keeps what was written since"),
                         Help.of("to restore the same backup again, finish this restore first")
                                 .or(
                                         "if etcd has lost its quorum for good, ",
@@ -65,7 +68,7 @@ public final class RestoreWarnings {
             }
             if (!AllAddons.of(fleet.cluster()).isEmpty()) {
                 warn.accept(
-                        "this plan leaves the add-ons as they are, so that the restore can finish even if they are broken",
+                        Statement.of("this plan leaves the add-ons as they are, so that the restore can finish even if they are broken"),
                         Help.of(
                                 "afterwards apply ",
                                 Remedy.NEW_PLAN,
@@ -75,10 +78,10 @@ public final class RestoreWarnings {
         }
         if (restore.kind() == Restore.Kind.UNDO) {
             warn.accept(
-                    "this plan reverts every change since the restore"
+                    Statement.of("this plan reverts every change since the restore"
                             + FormerCluster.of(fleet)
                                     .map(former -> " of " + Instant.ofEpochSecond(Restore.second(former.id())))
-                                    .orElse(""),
+                                    .orElse("")),
                     "make a backup first if you need these changes. The restored data stays in " + data
                             + Names.UNDONE_RESTORE);
         }
@@ -87,7 +90,8 @@ public final class RestoreWarnings {
                 && progress.unfinished().isPresent()
                 && progress.hasSwapped()) {
             warn.accept(
-                    "an earlier restore has not finished, and this plan starts over: the backup or the members differ, or a member has lost its copy of the restored data",
+                    Statement.of("an earlier restore has not finished, and this plan starts over")
+                            .detail(": ", "the backup or the members differ, or a member has lost its copy of the restored data"),
                     Help.of("if the API has accepted writes since then, make a backup first")
                             .or(Remedy.UNDO_RESTORE, " rolls back to the data from before that restore"));
         }
@@ -97,8 +101,9 @@ public final class RestoreWarnings {
                 .toList();
         if (!others.isEmpty()) {
             warn.accept(
-                    "the cluster had other files or patches when the backup was made. It starts with the files of the definition, and the backup's files are saved on the masters as "
-                            + String.join(", ", others),
+                    Statement.of("the cluster had other files or patches when the backup was made")
+                            .detail(". ", "It starts with the files of the definition, and the backup's files are saved on the masters as "
+                            + String.join(", ", others)),
                     "put what is still needed into the definition, and delete these files afterwards");
         }
         for (var folder : List.of(Names.BEFORE_RESTORE, Names.UNDONE_RESTORE)) {
@@ -109,11 +114,11 @@ public final class RestoreWarnings {
                     .toList();
             if (!hosts.isEmpty()) {
                 warn.accept(
-                        "this plan deletes " + data + folder + " on " + hosts
+                        Statement.of("this plan deletes " + data + folder + " on " + hosts
                                 + ", which may be the only copy of the data "
                                 + (folder.equals(Names.BEFORE_RESTORE)
                                         ? "from before the last restore"
-                                        : "that was set aside when an earlier restore was undone"),
+                                        : "that was set aside when an earlier restore was undone")),
                         Help.of(
                                         "copy the directory elsewhere if you need it and ",
                                         Remedy.SNAPSHOTS.mention(),
@@ -136,28 +141,30 @@ public final class RestoreWarnings {
         }
         return restore.backup().map(backup -> backup.contents().settings().get("kubernetes")).stream()
                 .filter(saved -> !saved.equals(cluster.kubernetes().toString()))
-                .map(saved -> Problem.warning(
+                .map(saved -> Reported.warning(
+                        fleet,
                         "restore",
-                        Repairs.absence(away, cluster) + ". While a node is down, kube-proxy can stay at the backup's "
-                                + saved + " on all nodes",
-                        "afterwards " + RepairWaits.STALLED))
+                        Statement.of(Repairs.absence(away, cluster))
+                                .detail(". ", "While a node is down, kube-proxy can stay at the backup's "
+                                + saved + " on all nodes"),
+                        Help.of("afterwards " + RepairWaits.STALLED)))
                 .toList();
     }
 
-    private static void ofEtcd(Restore.Unpacked backup, Cluster cluster, BiConsumer<String, Object> warn) {
+    private static void ofEtcd(Restore.Unpacked backup, Cluster cluster, BiConsumer<Statement, Object> warn) {
         new SavedEtcd(backup.contents())
                 .alarm()
                 .ifPresent(
                         alarm -> warn.accept(
-                                "etcd had the alarm " + alarm
-                                        + " when the backup was made. The restore removes the alarm",
+                                Statement.of("etcd had the alarm " + alarm
+                                        + " when the backup was made. The restore removes the alarm"),
                                 alarm.equals("CORRUPT")
                                         ? "the members' data differed at that time, so use an earlier backup if you have one"
                                         : "etcd accepted no writes at that time, so check that the quota leaves room for more data"));
         if (backup.bytes() >= FullEtcd.definedQuota(cluster)) {
             warn.accept(
-                    "the backup's database has " + (backup.bytes() >> 20)
-                            + " MiB and fills the definition's quota, so the restored etcd would accept no writes",
+                    Statement.of("the backup's database has " + (backup.bytes() >> 20)
+                            + " MiB and fills the definition's quota, so the restored etcd would accept no writes"),
                     Help.of(
                             "set ",
                             FullEtcd.QUOTA,

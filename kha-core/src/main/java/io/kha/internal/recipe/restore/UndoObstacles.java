@@ -7,6 +7,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
@@ -42,9 +43,10 @@ final class UndoObstacles {
             return Optional.of(Reported.refused(
                     fleet,
                     "restore",
-                    "no member has " + FormerCluster.READ.path()
-                            + ", which an earlier version of kha did not write, so kha cannot tell whether the data in "
-                            + Names.BEFORE_RESTORE + " matches this cluster",
+                    Statement.of("no member has " + FormerCluster.READ.path()
+                            + ", which an earlier version of kha did not write")
+                            .detail(", ", "so kha cannot tell whether the data in "
+                            + Names.BEFORE_RESTORE + " matches this cluster"),
                     otherWay()));
         }
         var defined = cluster.etcdMembers().stream()
@@ -161,7 +163,7 @@ final class UndoObstacles {
     private static Help otherWay() {
         return Help.of(
                 "continue the restore, or restore another backup or snapshot, with ",
-                Remedy.RESTORE,
-                ". If etcd had a quorum before the restore, a master kept a snapshot of that time");
+                Remedy.RESTORE)
+                .line(". ", "If etcd had a quorum before the restore, a master kept a snapshot of that time");
     }
 }

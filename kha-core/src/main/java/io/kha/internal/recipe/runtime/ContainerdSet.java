@@ -11,6 +11,7 @@ import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.TomlText;
@@ -94,7 +95,7 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
                 ? Optional.of(new TomlText(ContainerdFile.first(true, seen, fleet)))
                 : edited(seen, fleet);
         if (edited.isEmpty() && isDefined(seen, cluster)) {
-            return ImageMirrors.notRegular(seen, PATH).orElseGet(() -> notEditable(seen));
+            return ImageMirrors.notRegular(seen, PATH).orElseGet(() -> notEditable(seen, fleet));
         }
         var wanted = edited.orElse(now);
         boolean otherRoot = !ContainerdFile.root(wanted).equals(ContainerdFile.root(now));
@@ -190,12 +191,13 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
                         || ContainerdPlaced.reasonToDrain(seen, fleet).isEmpty());
     }
 
-    private static Decision notEditable(Seen seen) {
-        return Decision.refused(
+    private static Decision notEditable(Seen seen, Fleet fleet) {
+        return Reported.refused(
+                fleet,
                 seen.host().name(),
-                "kha cannot add the definition's settings to " + PATH
-                        + ", which has inline tables, dotted keys, strings of several lines, or no `version` of 2 or more",
-                "write the file with its version and a header for each table, as `containerd config default` does");
+                Statement.of("kha cannot add the definition's settings to " + PATH)
+                        .detail(", ", "which has inline tables, dotted keys, strings of several lines, or no `version` of 2 or more"),
+                Help.of("write the file with its version and a header for each table, as `containerd config default` does"));
     }
 
     private static Decision otherRoot(Seen seen, Fleet fleet, String has, String wanted) {

@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
@@ -25,7 +26,8 @@ public final class Fapolicyd {
                 : List.of(Reported.warning(
                         fleet,
                         String.join(", ", hosts),
-                        "fapolicyd is active. It can block binaries that come from no package, such as the kubelet and the CNI plugins, with \"Operation not permitted\"",
+                        Statement.of("fapolicyd is active")
+                                .detail(". ", "It can block binaries that come from no package, such as the kubelet and the CNI plugins, with \"Operation not permitted\""),
                         Help.of("make sure that the rules in /etc/fapolicyd/rules.d allow them")
                                 .or("or run ", Help.command(hosts, "systemctl disable --now fapolicyd"))));
     }

@@ -15,6 +15,7 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.MaintenanceStep;
@@ -71,8 +72,9 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
             return Reported.refused(
                     fleet,
                     KubeletServing.SETTING,
-                    WOULD_FAIL + "on these hosts, which do not answer and so get no serving certificate: "
-                            + String.join(", ", absent),
+                    Statement.of(WOULD_FAIL + "on these hosts")
+                            .detail(", ", "which do not answer and so get no serving certificate: "
+                            + String.join(", ", absent)),
                     Repairs.wayBackAmong(Where.nodes(fleet.cluster()), fleet));
         }
         // The kubelets restart before the endpoint moves.
@@ -111,13 +113,14 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                 : Reported.refused(
                         fleet,
                         KubeletServing.SETTING,
-                        WOULD_FAIL
-                                + "on these nodes, which are neither masters nor workers of the definition and so get no serving certificate: "
-                                + String.join(", ", others.keySet()),
+                        Statement.of(WOULD_FAIL
+                                + "on these nodes")
+                                .detail(", ", "which are neither masters nor workers of the definition and so get no serving certificate: "
+                                + String.join(", ", others.keySet())),
                         Help.of(
                                 "remove these nodes first: by an apply that has them in ",
-                                Remedy.LEAVING.on(others.keySet()),
-                                ". They can come back as workers of the definition"));
+                                Remedy.LEAVING.on(others.keySet()))
+                                .line(". ", "They can come back as workers of the definition"));
     }
 
     /** Where apiservers ask a node's kubelet. */

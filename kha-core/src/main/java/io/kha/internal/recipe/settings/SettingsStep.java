@@ -11,6 +11,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
@@ -123,11 +124,12 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                 .distinct()
                 .toList();
         if (!lasting.isEmpty()) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     "kubeadm",
-                    "the definition changes a network, a domain or a name that cannot change in a running cluster: "
-                            + String.join(", ", lasting),
-                    "keep these flags and fields as they were");
+                    Statement.of("the definition changes a network, a domain or a name that cannot change in a running cluster")
+                            .detail(": ", String.join(", ", lasting)),
+                    Help.of("keep these flags and fields as they were"));
         }
         var now = PlannedFleet.advisory(fleet);
         if (Pending.upgrade(now) && !Pending.hasBegun(now)) { // once it has begun, a setting may be what lets it end

@@ -7,8 +7,11 @@ import io.kha.Problem;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.KubeletState;
 import io.kha.internal.render.ScriptText;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
@@ -114,11 +117,13 @@ public record ResetScope(Host host, List<String> lines) {
                 scope.paths("absent")
                         .ifPresent(
                                 folder -> warnings.add(
-                                        Problem.warning(
+                                        Reported.warning(
+                                                fleet,
                                                 host.name(),
-                                                "etcd's data is not in " + folder
-                                                        + ", so the reset does not delete it; it may be on a disk that is not mounted",
-                                                "if there is such a disk, mount it and plan again, or erase it yourself, because it contains the cluster's Secrets")));
+                                                Statement.of("etcd's data is not in " + folder
+                                                        + ", so the reset does not delete it")
+                                                        .detail("; ", "it may be on a disk that is not mounted"),
+                                                Help.of("if there is such a disk, mount it and plan again, or erase it yourself, because it contains the cluster's Secrets"))));
                 KubeletState.otherRoot(fleet.cluster())
                         .filter(folder -> Where.isNode(fleet.cluster(), host)
                                 || fleet.cluster().leaving().contains(host))

@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.OtherNodes.Obstacle;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -257,18 +258,15 @@ final class Forecast {
         var problems = new TreeMap<String, Problem>();
         unplaced.keySet().stream().collect(Collectors.groupingBy(Pod::workload)).forEach((workload, own) -> {
             var goes = own.stream().anyMatch(pod -> drains.going().contains(pod.node));
-            problems.put(
-                    workload,
-                    Problem.warning(
-                            WHERE,
-                            (own.size() == 1 ? "a pod" : own.size() + " pods") + " of " + workload + " on "
-                                    + Lists.few(nodes(own)) + (own.size() == 1 ? " fits" : " fit")
-                                    + " on no other node: "
-                                    + obstacle(own.get(0)).words(),
-                            "first add a node that can run these pods, or "
-                                    + (goes
-                                            ? "scale the workload down. Otherwise they stay Pending, and the apply may stop to wait for them"
-                                            : "accept that they are Pending until their node is back")));
+            var what = Statement.of((own.size() == 1 ? "a pod" : own.size() + " pods") + " of " + workload + " on "
+                            + Lists.few(nodes(own)) + (own.size() == 1 ? " fits" : " fit") + " on no other node")
+                    .detail(": ", obstacle(own.get(0)).words());
+            var remedy = "first add a node that can run these pods, or "
+                    + (goes
+                            ? "scale the workload down. Otherwise they stay Pending, and the apply may stop to wait for them"
+                            : "accept that they are Pending until their node is back");
+            var warning = Diagnostic.of(ErrorCode.UNKNOWN, Problem.warning(WHERE, "", remedy));
+            problems.put(workload, report.apply(what.to(warning)));
         });
         return problems;
     }

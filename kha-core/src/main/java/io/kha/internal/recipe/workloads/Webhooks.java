@@ -6,7 +6,10 @@ import io.kha.Problem;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -69,14 +72,16 @@ public final class Webhooks {
                                 hook -> trouble(hook, fleet, drained)
                                         .ifPresent(
                                                 trouble -> warnings.add(
-                                                        Problem.warning(
+                                                        Reported.warning(
+                                                                fleet,
                                                                 fleet.cluster().name(),
-                                                                "evicted pods may not be created again: the webhook "
+                                                                Statement.of("evicted pods may not be created again")
+                                                                        .detail(": ", "the webhook "
                                                                         + hook.path("name")
                                                                                 .asText() + " of "
                                                                         + ApiLists.name(configuration)
-                                                                        + " has to admit them, and " + trouble,
-                                                                "before the apply, run ready pods of the webhook on two nodes, set its failurePolicy to Ignore, or delete it if it is no longer used"))));
+                                                                        + " has to admit them, and " + trouble),
+                                                                Help.of("before the apply, run ready pods of the webhook on two nodes, set its failurePolicy to Ignore, or delete it if it is no longer used")))));
             }
         }
         return warnings;
