@@ -45,7 +45,7 @@ vm_make() {
 
 # vm_run NODE: until it is switched off, or succeeds when it restarts. What the guest has not written is lost with qemu, so the machine need not flush the file.
 vm_run() {
-    local machine=(-accel 'tcg,thread=multi,tb-size=1024' -cpu qemu64)
+    local machine=(-accel 'tcg,thread=multi,tb-size=1024' -cpu 'qemu64,-cx16') # with qemu 7.2, cmpxchg16b can corrupt the flags, and the guest panics
     [ ! -w /dev/kvm ] || machine=(-accel kvm -cpu host)
     inside qemu-system-x86_64 -nodefaults -display none -no-reboot -machine q35 "${machine[@]}" -smp 2 -m 3072 -serial stdio \
         -kernel "$(layer vm)/vmlinuz" -initrd "$(layer vm)/initrd.img" \
