@@ -49,6 +49,14 @@ public final class Fix implements JsonDocument {
         return actions;
     }
 
+    /** Gives hosts to advice that is only text. */
+    Fix about(List<String> hosts) {
+        var work = Action.of(Action.MANUAL, "manual", hosts, Map.of());
+        return actions.equals(of(text, List.of()).actions)
+                ? of(text, List.of(work)).withLines(lines())
+                : this;
+    }
+
     Fix redacted(UnaryOperator<String> mask) {
         var masked = mask.apply(text);
         // Some secrets are known only by the words before them, which an argument lacks.

@@ -28,8 +28,10 @@ public record Report(List<String> checks, List<Finding> findings) implements Jso
     }
 
     /** A check's usual code could be the wrong one, so a report that has lost its symptoms does not guess. */
-    private Diagnostic diagnostic(Symptom it) {
-        return checks instanceof CheckIds ? it.diagnostic() : it.diagnostic().withCode(ErrorCode.UNKNOWN);
+    private Diagnostic diagnostic(Symptom symptom) {
+        var it = symptom.diagnostic();
+        var fixes = it.remedies().stream().map(fix -> fix.about(it.hosts())).toList();
+        return it.withRemedies(it.remedy(), fixes).withCode(checks instanceof CheckIds ? it.code() : ErrorCode.UNKNOWN);
     }
 
     String counts() {

@@ -175,7 +175,8 @@ final class ResultLayout {
 
     /** A finding without the advice that the summary has given. */
     private static Diagnostic brief(Diagnostic it, Symptom symptom, List<Fix> said) {
-        boolean repeats = !said.isEmpty() && (isUnreachable(symptom) || said.containsAll(it.remedies()));
+        var own = symptom.diagnostic().remedies();
+        boolean repeats = !said.isEmpty() && (isUnreachable(symptom) || said.containsAll(own));
         var shorter = Statement.of(symptom.brief().found()).to(it);
         return repeats ? shorter.withRemedies("", List.of()) : shorter;
     }

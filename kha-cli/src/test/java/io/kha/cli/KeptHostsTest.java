@@ -185,12 +185,13 @@ class KeptHostsTest {
 
         kha(0, "simulate --off 10.0.0.11,10.0.0.12 --on 10.0.0.21");
         kha(1, "plan", "2 problems", "the API is down", "make ip-10-0-0-11, ip-10-0-0-12 reachable");
-        said = kha(2, "verify", "at least 1 of", "ip-10-0-0-13\n        delete ", "under leaving", "off: ip-10-0-0-11");
+        said = kha(2, "verify", "at least 1 of", "ip-10-0-0-13\n        move ", "to `leaving`", "hosts powered off");
         assertEquals(said.indexOf("kha backup"), said.lastIndexOf("kha backup"), said);
         kha(0, "backup ./backup --survivor 10.0.0.13");
         define(text.formatted("1.36.4", "") + "leaving: [10.0.0.11, 10.0.0.12]");
         kha(0, "restore ./backup --confirm prod");
         kha(0, "simulate --on 10.0.0.11,10.0.0.12");
+        kha(2, "verify", "a second etcd cluster");
         kha(2, "plan", "wipes 2 hosts");
     }
 
@@ -219,7 +220,7 @@ class KeptHostsTest {
 
         define(text);
         kha(0, "simulate --off 10.0.0.12,10.0.0.14");
-        var said = kha(1, "plan", "--survivor ip-10-0-0-13", "delete ip-10-0-0-14,ip-10-0-0-12 from the definition");
+        var said = kha(1, "plan", "--survivor ip-10-0-0-13", "move ip-10-0-0-14, ip-10-0-0-12 to `leaving`");
         assertFalse(said.contains("--absent"), said);
         kha(2, "verify", "\n  help: if more than half of etcd's members can come back");
         kha(0, "backup ./backup --survivor 10.0.0.13");

@@ -53,6 +53,7 @@ record CrossingAdvice(Fix.Action action) {
         return switch (name()) {
             case "make-reachable", "remove-hosts outForRepair", "move-hosts masters", "repair-disk", "fix-login" ->
                 Collections.disjoint(hosts(), site.lost);
+            case "keep-off" -> hosts().stream().noneMatch(site::answers);
             case "run" ->
                 CrossingDamage.canRun(argument("command")) && hosts().stream().allMatch(site::isOn);
             case "set kubernetes" -> !argument("value").isEmpty();

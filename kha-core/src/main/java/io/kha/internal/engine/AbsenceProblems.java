@@ -1,12 +1,16 @@
 package io.kha.internal.engine;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
+import io.kha.Fix;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Statement;
 import io.kha.step.Fleet;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,8 +79,31 @@ final class AbsenceProblems {
                 : "";
     }
 
+    /** Without a quorum, a host can leave only by the restore that the quorum's own error describes. */
+    List<Diagnostic> diagnostics(List<Problem> problems, Collection<Host> hosts) {
+        var all = facts.diagnostics(advised(problems), hosts);
+        boolean lost = all.stream()
+                .filter(it -> it.code().equals(ErrorCode.ETCD_QUORUM))
+                .flatMap(it -> it.remedies().stream())
+                .anyMatch(fix -> has(fix, Remedy.RESTORE));
+        return lost ? all.stream().map(AbsenceProblems::withoutRemoval).toList() : all;
+    }
+
+    private static Diagnostic withoutRemoval(Diagnostic it) {
+        var kept = it.remedies().stream()
+                .filter(fix -> !has(fix, Remedy.LEAVING) || has(fix, Remedy.RESTORE))
+                .toList();
+        return kept.isEmpty() || kept.equals(it.remedies())
+                ? it
+                : it.withRemedies(String.join("; ", kept.stream().map(Fix::text).toList()), kept);
+    }
+
+    private static boolean has(Fix fix, Remedy remedy) {
+        return fix.actions().stream().anyMatch(remedy::is);
+    }
+
     /** Takes back the advice to plan without a master or a member of etcd, if that plan would be refused too. */
-    List<Problem> advised(List<Problem> problems) {
+    private List<Problem> advised(List<Problem> problems) {
         boolean offered =
                 job.workerAdvice().filter(advice -> !advice.alsoSilent()).isPresent();
         boolean inVain =

@@ -162,7 +162,7 @@ final class Planner {
     }
 
     private List<Diagnostic> diagnostics() {
-        return facts.diagnostics(absent.advised(unfit.advised(problems)), graph.hosts());
+        return absent.diagnostics(unfit.advised(problems), graph.hosts());
     }
 
     private FleetView view(@Nullable Overlay overlay) {

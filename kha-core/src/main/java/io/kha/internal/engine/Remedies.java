@@ -151,7 +151,7 @@ public final class Remedies {
             return Remedy.MAKE_ROOM.as(ReadyWorkloads.REMEDY);
         }
         if (op instanceof Op.AwaitCondition wait && wait.condition().equals(InitializedNodes.CONDITION)) {
-            return Help.manual(InitializedNodes.REMEDY);
+            return InitializedNodes.REMEDY;
         }
         if (op instanceof Op.Unit u) {
             return Help.of(Help.manual("look at "), Help.command(host, "journalctl -u " + u.name()), " on the host");

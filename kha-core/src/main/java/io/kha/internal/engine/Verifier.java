@@ -75,7 +75,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var fleet = new FleetView(cluster, facts, null, inventory, CellBox.PLANNED, now);
         for (var host : wanted.keySet()) {
             var silence = facts.silence(host);
-            if (silence != null) {
+            if (silence != null && !cluster.leaving().contains(host)) { // a leaving host may well be gone
                 findings.add(
                         host.name(),
                         silent(host, silence).coded(facts.trouble(host).code()));
@@ -108,7 +108,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                         .filter(NeedsControlPlane::is)
                         .collect(Collectors.toMap(
                                 Check::id, it -> it.hosts(cluster).contains(Fleet.API), Boolean::logicalAnd)));
-        var shown = explained.stream().map(Symptom::finding).toList();
+        var shown = causes.causesFirst(explained);
         var verdict = Optional.of(Verdict.of(live, this::hasJoined, clean, shown));
         var ids = new CheckIds(checks.stream().map(Check::id).toList(), causes, leaders, verdict, explained);
         return new Engine.Examined(new Report(ids, shown), live);

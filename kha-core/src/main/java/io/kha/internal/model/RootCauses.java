@@ -58,6 +58,19 @@ public final class RootCauses {
         return List.copyOf(Lists.grouped(folded(findings), this::onAnyHost).values());
     }
 
+    /** The findings in their order, except that a cause moves ahead of the first finding that it explains. */
+    public List<Finding> causesFirst(List<Symptom> symptoms) {
+        var ordered = new ArrayList<>(symptoms);
+        for (var root : folded(symptoms.stream().map(Symptom::finding).toList())) {
+            int at = ordered.indexOf(known.get(root.finding()));
+            IntStream.range(0, at)
+                    .filter(earlier -> explains(root, ordered.get(earlier)))
+                    .findFirst()
+                    .ifPresent(earlier -> ordered.add(earlier, ordered.remove(at)));
+        }
+        return ordered.stream().map(Symptom::finding).toList();
+    }
+
     /** The root cause and the first thing to do. */
     public record Summary(String cause, String next) {
         List<String> lines() {

@@ -1,6 +1,7 @@
 package io.kha.internal.nodes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -9,9 +10,11 @@ import java.util.stream.Collectors;
 public final class InitializedNodes {
     public static final String CONDITION = "io.kha/Initialized";
     public static final String TAINT = "node.cloudprovider.kubernetes.io/uninitialized";
-    public static final String REMEDY =
-            "check that the cloud-controller-manager runs (`kubectl get pods -A -o wide`), and read its log. Its pods need"
-                    + " hostNetwork and must tolerate that taint, and it must find each machine by the node's name or provider id";
+    public static final Help REMEDY = Help.of(
+            "check that the cloud-controller-manager runs (",
+            Help.inspect(List.of(), "kubectl get pods -A -o wide"),
+            "), and read its log. Its pods need"
+                    + " hostNetwork and must tolerate that taint, and it must find each machine by the node's name or provider id");
 
     private InitializedNodes() {}
 

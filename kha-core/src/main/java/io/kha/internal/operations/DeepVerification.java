@@ -19,6 +19,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Diagnostics;
@@ -239,9 +240,8 @@ public final class DeepVerification {
     }
 
     private void remove(ProbeObjects objects) throws InterruptedException {
-        var remedy =
-                "the next deep verification deletes them; or run `kubectl -n kube-system delete pod,service,networkpolicy -l "
-                        + ProbeObjects.LABEL + "`";
+        var delete = "kubectl -n kube-system delete pod,service,networkpolicy -l " + ProbeObjects.LABEL;
+        var remedy = Help.of("the next deep verification deletes them").or("or run ", Help.command(List.of(), delete));
         try {
             try {
                 objects.delete();
@@ -261,7 +261,8 @@ public final class DeepVerification {
                         "",
                         left.size() + " of kha's test objects were not deleted within " + STOP.toSeconds()
                                 + " s, such as " + left.get(0),
-                        "check the kubelets of their nodes; " + remedy);
+                        "check the kubelets of their nodes; ",
+                        remedy);
             }
         } catch (KhaException e) {
             findings.warning(CLEANUP, "", "kha's test objects may still exist: " + e.getMessage(), remedy);

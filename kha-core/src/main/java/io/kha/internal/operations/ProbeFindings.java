@@ -78,7 +78,9 @@ final class ProbeFindings {
                         node,
                         "a process in a pod cannot signal its own child: " + result,
                         Help.of(
-                                "look for a denial by AppArmor or SELinux in `journalctl -k` on the host, and ",
+                                "look for a denial by AppArmor or SELinux in ",
+                                Help.inspect(node, "journalctl -k"),
+                                " on the host, and ",
                                 Remedy.APPLY.as("apply a plan"))));
         network(pod, peer, probe.out());
         services(node, probe.out());
@@ -93,8 +95,8 @@ final class ProbeFindings {
                     node,
                     "a pod gets no answer from a pod on " + peer + " (" + address + ")",
                     PodTraffic.advice(cluster.network()) + ", and check on both"
-                            + " that the kernel forwards packets and no firewall drops them"
-                            + PodTraffic.offloading(cluster.network()));
+                            + " that the kernel forwards packets and no firewall drops them",
+                    PodTraffic.offloading(cluster));
         }
         for (var address : ending("peer", " small", output)) {
             error(
@@ -131,7 +133,8 @@ final class ProbeFindings {
                     DNS,
                     node,
                     "a pod cannot look up the name of a new Service, so names outside the cluster were not tested",
-                    "check that pods can reach Services, and read the DNS logs with `kubectl -n kube-system logs -l k8s-app=kube-dns`");
+                    "check that pods can reach Services, and read the DNS logs with ",
+                    Help.inspect(List.of(), "kubectl -n kube-system logs -l k8s-app=kube-dns"));
         } else if (ProbePod.found("upstream", output).contains("silent")) {
             withoutUpstream.add(node);
         }

@@ -30,6 +30,7 @@ import io.kha.internal.recipe.node.ImagesCheck;
 import io.kha.internal.recipe.node.KubeletCheck;
 import io.kha.internal.recipe.node.SigningKeys;
 import io.kha.internal.recipe.node.VersionsCheck;
+import io.kha.internal.recipe.removal.FormerMembersCheck;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.rotation.RotationCheck;
 import io.kha.internal.recipe.runtime.ContainerdCheck;
@@ -53,6 +54,7 @@ public final class StandardChecks {
                 new HostFitCheck(),
                 new IdentityCheck(),
                 new EtcdCheck(),
+                new FormerMembersCheck(),
                 new TimerCheck(),
                 new ExistingEtcdReached(),
                 new EtcdServersCheck(),

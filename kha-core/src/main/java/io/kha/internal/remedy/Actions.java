@@ -90,6 +90,7 @@ final class Actions {
 
             case REACH -> on(manual("make-reachable"), first);
             case FIX_LOGIN -> on(manual("fix-login"), first);
+            case KEEP_OFF -> manual("keep-off");
             case REPAIR_DISK -> manual("repair-disk");
             case ALLOW_EVICTION -> manual("allow-eviction");
             case MAKE_ROOM -> manual("let-pods-run");

@@ -60,6 +60,11 @@ public final class Help {
                 .on(hosts);
     }
 
+    /** A command that only shows the cause, which a person then has to fix. */
+    public static Help inspect(Object hosts, String command) {
+        return command(hosts, command).and(manual("")).on(hosts);
+    }
+
     /** For a setting that a node gets only when it joins. */
     public static Help rejoin(Cluster cluster, Host host) {
         var reset = cluster.masters().contains(host) || cluster.etcdMembers().contains(host)

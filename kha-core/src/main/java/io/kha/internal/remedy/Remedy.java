@@ -71,6 +71,7 @@ public enum Remedy {
 
     // What an operator does in an incident
     REACH("make %s reachable", "make %s reachable"),
+    KEEP_OFF("keep the lost hosts powered off", "keep the lost hosts powered off"),
     FIX_LOGIN("check the user and the key", "check the user and the key"),
     REPAIR_DISK("repair or replace the disk", "repair or replace the disk"),
     ALLOW_EVICTION("let the PDB allow an eviction", "let the PDB allow an eviction"),

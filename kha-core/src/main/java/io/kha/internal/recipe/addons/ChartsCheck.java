@@ -10,6 +10,7 @@ import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;
@@ -78,10 +79,11 @@ public final class ChartsCheck extends NamedCheck implements SymptomCheck {
             var unexcused = ChartReady.unexcused(chart, fleet);
             for (var what : ChartReady.lacking(chart, fleet)) {
                 // These are the lines of the released ClusterApi.lacking, which begin with namespace/Kind/name.
-                var look = "run `kubectl -n " + what.replaceFirst("(?s)/.*", "") + " describe pods`";
+                var describe = "kubectl -n " + what.replaceFirst("(?s)/.*", "") + " describe pods";
+                var look = Help.of("run ", Help.inspect(List.of(), describe));
                 boolean excused = !unexcused.contains(what);
                 var text = about + what + (excused ? RepairWaits.EXCUSE : "");
-                findings.add(chart.waits() && !excused ? error("", text, look) : warning("", text, look));
+                findings.add(chart.waits() && !excused ? error(fleet, "", text, look) : warning(fleet, "", text, look));
             }
         }
         return Symptom.differences(findings, differences::contains);

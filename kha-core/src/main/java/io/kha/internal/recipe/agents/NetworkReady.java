@@ -181,9 +181,8 @@ public final class NetworkReady extends NamedStep {
                             "the pod network is not ready: " + line,
                             Help.of(stalled, Remedy.APPLY.as("apply the definition"))
                                     .or(
-                                            "if that does not help, run `kubectl -n ",
-                                            line.replaceFirst("(?s)/.*", ""),
-                                            " get pods,events`")))
+                                            "if that does not help, run ",
+                                            Help.inspect(List.of(), "kubectl -n " + line.replaceFirst("(?s)/.*", "") + " get pods,events"))))
                     .toList();
         }
     }

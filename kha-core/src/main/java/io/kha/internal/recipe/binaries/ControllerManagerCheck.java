@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NeedsControlPlane;
@@ -22,10 +23,11 @@ import java.util.stream.Stream;
 public final class ControllerManagerCheck extends NamedCheck implements NeedsControlPlane {
     private static final UnitProgram MANAGER = UnitProgram.CONTROLLER_MANAGER;
     private static final List<String> FIRST_LINE = List.of("bash", "-c", "\"$@\" 2>&1 | head -n 1", "first-line");
-    private static final String BINDINGS = "look for changed roles in `kubectl get clusterrolebindings -o wide`";
+    private static final Help BINDINGS =
+            Help.of("look for changed roles in ", Help.inspect(List.of(), "kubectl get clusterrolebindings -o wide"));
 
     /** A question, what its answer begins with, and what is wrong otherwise. */
-    private record Question(Read.Command read, String expected, String otherwise, String remedy) {}
+    private record Question(Read.Command read, String expected, String otherwise, Help remedy) {}
 
     public ControllerManagerCheck() {
         super("controller-manager/rights", MANAGER::hosts);
@@ -57,7 +59,7 @@ public final class ControllerManagerCheck extends NamedCheck implements NeedsCon
                             metrics(Kubeconfig.ADMIN, server),
                             "# HELP",
                             server + "/metrics does not answer the administrator's certificate",
-                            "read `journalctl -u " + MANAGER + "` on the host"));
+                            Help.of("read ", Help.inspect(master, "journalctl -u " + MANAGER), " on the host")));
                     all.add(new Question(
                             metrics(
                                     (cluster.serviceProxy().isKubeProxy() ? UnitProgram.PROXY : UnitProgram.KUBELET)
@@ -65,7 +67,8 @@ public final class ControllerManagerCheck extends NamedCheck implements NeedsCon
                                     server),
                             "Error from server (Forbidden)",
                             server + "/metrics does not refuse an unauthorized client",
-                            "remove authorization-always-allow-paths from the extraArgs, or " + BINDINGS));
+                            Help.of("remove authorization-always-allow-paths from the extraArgs")
+                                    .orAfter(", ", "or ", BINDINGS)));
                 });
         return all;
     }
@@ -119,7 +122,7 @@ public final class ControllerManagerCheck extends NamedCheck implements NeedsCon
                     throw CommandOutput.unknown(seen, question.read());
                 }
                 if (!answer.out().startsWith(question.expected())) {
-                    findings.add(warning(master.name(), question.otherwise(), question.remedy()));
+                    findings.add(warning(fleet, master.name(), question.otherwise(), question.remedy()));
                 }
             }
         }

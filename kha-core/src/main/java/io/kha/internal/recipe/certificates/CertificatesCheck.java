@@ -115,14 +115,29 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
         var findings = new ArrayList<Symptom>();
         for (var host : fleet.answering(fleet.cluster().hosts())) {
             stale(host, fleet).ifPresent(findings::add);
+            var found = new ArrayList<Symptom>();
             for (var path : paths(host, fleet.cluster())) {
                 var pem = fleet.seen(host).get(new Read.Certificates(path));
                 if (!pem.isEmpty()) {
-                    find(host, path, pem, fleet).ifPresent(findings::add);
+                    find(host, path, pem, fleet).ifPresent(found::add);
                 }
             }
+            Lists.grouped(found, it -> List.of(it.finding().severity(), it.finding().remedy()))
+                    .values()
+                    .forEach(alike -> findings.addAll(merged(alike, fleet)));
         }
         return findings;
+    }
+
+    /** One finding for a host's certificates with the same remedy. {@link ExpiredCertificates} merges its own across hosts. */
+    private static List<Symptom> merged(List<Symptom> alike, Fleet fleet) {
+        var first = alike.get(0);
+        if (alike.size() == 1 || first.is(Sign.EXPIRED)) {
+            return alike;
+        }
+        var details = alike.stream().map(it -> it.finding().what()).toList();
+        var all = Reported.diagnostic(fleet, first.diagnostic().problem(), first.code());
+        return List.of(first.with(all.withText(alike.size() + " certificates need to be replaced", details)));
     }
 
     private Optional<Symptom> stale(Host host, Fleet fleet) {
@@ -238,7 +253,8 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
                             .and(APPLY, ": the host joins with a new certificate");
         }
         if (path.equals(KUBELET) || path.equals(KUBELET_CONF)) {
-            return Help.of("read in `journalctl -u kubelet` on the host why the kubelet does not renew it")
+            return Help.of("read in ", Help.inspect(host, "journalctl -u kubelet"))
+                    .and(" on the host why the kubelet does not renew it")
                     .orAfter(
                             ". ",
                             "If the certificate has expired, ",

@@ -71,7 +71,9 @@ final class KubeletOverrides implements Comparison {
                                 "cannot put the definition's " + it.getKey() + " into effect, because " + it.getValue()
                                         + " overrides it",
                                 Help.of(
-                                        "remove that setting on the host, and restart the kubelet (`systemctl cat kubelet` shows the files with its flags)")))
+                                        "remove that setting on the host, and restart the kubelet (",
+                                        Help.inspect(seen.host(), "systemctl cat kubelet"),
+                                        " shows the files with its flags)")))
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.IpFailure;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.util.Lists;
@@ -73,7 +74,7 @@ public final class VipCheck extends NamedCheck implements NeedsControlPlane {
                         "keepalived does not run",
                         Remedy.APPLY
                                 .as("apply a plan")
-                                .orAfter(", ", "or read the log on the host: `journalctl -u kha-keepalived`")));
+                                .orAfter(", ", "or read the log on the host: ", Help.inspect(host, "journalctl -u kha-keepalived"))));
             }
             if (!NginxRuns.runs(seen, Balancer.of(fleet.cluster()).orElseThrow())) {
                 findings.add(error(

@@ -14,6 +14,7 @@ import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -73,9 +74,10 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep, Revi
                         fleet,
                         "etcd",
                         SurvivingMembers.readFirst(fleet).isPresent()
-                                ? "no etcd member that kha could read has a quorum"
-                                : "etcd has no quorum, so the API is down: the members " + lost
-                                        + " do not answer or have no data. Without a quorum, no member can be removed or added",
+                                ? Statement.of("no etcd member that kha could read has a quorum")
+                                : Statement.of("etcd has no quorum, so the API is down")
+                                        .detail(": ", "the members " + lost + " do not answer or have no data")
+                                        .detail(". ", "Without a quorum, no member can be removed or added"),
                         SurvivingMembers.recovery(fleet));
     }
 

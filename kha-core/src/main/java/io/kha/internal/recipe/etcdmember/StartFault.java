@@ -103,7 +103,7 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
     }
 
     private static Help readLog(String unit) {
-        return Help.manual("run `journalctl -eu " + unit + "` there, and fix what it names");
+        return Help.of("run ", Help.inspect(List.of(), "journalctl -eu " + unit), " there, and fix what it names");
     }
 
     /** What {@link #ofMember} uses. */

@@ -83,7 +83,7 @@ public final class SurvivingMembers {
                         "on " + String.join(", ", it.getValue()) + " "
                                 + it.getKey().what() + ": ",
                         it.getKey().byHand(it.getValue())))
-                .reduce((one, other) -> one.and(". Also, ", other))
+                .reduce((one, other) -> one.line(". ", "Also, ", other))
                 .map(all -> Help.of("etcd's data is in place, but ", all));
     }
 
@@ -185,30 +185,24 @@ public final class SurvivingMembers {
                         StartFault.renewal(fleet))
                 : back.as("if more than half of etcd's members can come back with their data, start them")
                         .and(Help.of(" and ", Remedy.END_REPAIR.mention(out)).when(!out.isEmpty()));
+        var keepOff = Remedy.KEEP_OFF.on(silentWithLeaving(fleet)).line(", ");
         if (cannotBeSaved(fleet)) {
             var forget = Help.of(Remedy.FORGET.of(silentWithLeaving(fleet)), " or put clean hosts in their place");
-            return first.orAfter(". ", "If not, and you have a backup, ", forget, ", then ", Remedy.RESTORE.run())
+            return first.orAfter(". ", "If not, and you have a backup, ", keepOff, forget)
+                    .line(", ", "then ", Remedy.RESTORE.run())
                     .or(Repairs.startOver(silent, forget));
         }
-        return first.orAfter(
-                ". ",
-                "If not, save the data of the surviving member " + survivors.get(0) + " with ",
-                Remedy.BACKUP_FROM.of(survivors.get(0)),
-                survivors.size() > 1
-                        ? ", which reports whether one of " + survivors.subList(1, survivors.size()) + " has newer data"
-                        : "",
-                Help.of(", ", Remedy.FORGET.of(silent), " or put clean hosts in their place")
-                        .when(!silent.isEmpty()),
-                silent.isEmpty() || silent.stream().anyMatch(fleet.cluster().outForRepair()::contains)
-                        ? ""
-                        : " (list the deleted hosts under leaving, so that kha notices if they come back)",
-                Known.orElse(() -> unfinishedEdits(PlannedFleet.advisory(fleet)), Help.NONE),
-                ", then ",
-                Remedy.RESTORE.run(),
-                ". Keep lost hosts switched off",
-                silent.isEmpty()
-                        ? ""
-                        : ": " + Lists.few(silent.stream().map(Host::name).toList()));
+        var names = Lists.few(silent.stream().map(Host::name).toList());
+        var edit = out.isEmpty()
+                ? Help.of("move " + names + " to ", Remedy.LEAVING.on(silent), " (kha then notices if they boot)")
+                : Help.of(Remedy.FORGET.of(silent), " or put clean hosts in their place");
+        var others = survivors.subList(1, survivors.size());
+        var newer = Help.NONE.line(", ", "which reports whether one of " + others + " has newer data");
+        return first.orAfter(". ", "If not, ", keepOff, "save the data of the surviving member " + survivors.get(0))
+                .and(" with ", Remedy.BACKUP_FROM.of(survivors.get(0)), newer.when(!others.isEmpty()))
+                .and(Help.NONE.line(", ", edit).when(!silent.isEmpty()))
+                .and(Known.orElse(() -> unfinishedEdits(PlannedFleet.advisory(fleet)), Help.NONE))
+                .line(", ", "then ", Remedy.RESTORE.run());
     }
 
     /** Whether no host that answers shows that there ever was a cluster. */
@@ -248,7 +242,7 @@ public final class SurvivingMembers {
                 .filter(has -> !has.equals(cluster.endpoint().hostPort()))
                 .map(has -> Help.of(", ", Remedy.SET_ENDPOINT.of(has)));
         var edits = version.orElse(Help.NONE).and(endpoint.orElse(Help.NONE));
-        return Help.of(", ", Remedy.AS_IN_BACKUP, edits).when(!edits.isEmpty());
+        return Help.NONE.line(", ", Remedy.AS_IN_BACKUP, edits).when(!edits.isEmpty());
     }
 
     /** The members with the newest data; none if a log cannot be read, or if they are of several etcds. */

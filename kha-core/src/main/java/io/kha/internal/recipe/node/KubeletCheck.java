@@ -91,6 +91,6 @@ public final class KubeletCheck extends NamedCheck implements SymptomCheck {
                         + (docker ? "the kubelet does not start" : "pods fail to start or lose their limits"),
                 docker
                         ? Remedy.APPLY.as("apply a plan, which gives the kubelet Docker's cgroup driver")
-                        : Help.of(KubeletDriver.remedy(own, cluster)));
+                        : KubeletDriver.remedy(own, cluster).on(seen.host()));
     }
 }

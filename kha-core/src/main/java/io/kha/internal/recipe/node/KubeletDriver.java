@@ -7,8 +7,10 @@ import io.kha.internal.recipe.runtime.RuntimeCheck;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -75,12 +77,12 @@ public final class KubeletDriver extends NamedStep {
     }
 
     /** How the runtime gets a driver. */
-    static String remedy(String driver, Cluster cluster) {
+    static Help remedy(String driver, Cluster cluster) {
         return cluster.runtime().engine() == Engine.DOCKER
-                ? "set \"exec-opts\": [\"native.cgroupdriver=" + driver
-                        + "\"] in /etc/docker/daemon.json and restart Docker"
-                : "set SystemdCgroup = " + driver.equals("systemd") + " in " + ContainerdConfig.PATH
-                        + ", and run `systemctl restart containerd kubelet`";
+                ? Help.manual("set \"exec-opts\": [\"native.cgroupdriver=" + driver
+                        + "\"] in /etc/docker/daemon.json and restart Docker")
+                : Help.manual("set SystemdCgroup = " + driver.equals("systemd") + " in " + ContainerdConfig.PATH)
+                        .and(", and run ", Help.command(List.of(), "systemctl restart containerd kubelet"));
     }
 
     private static Optional<Decision> refusal(Seen seen, Fleet fleet) {
@@ -95,7 +97,8 @@ public final class KubeletDriver extends NamedStep {
         }
         return defined.or(() -> own(seen))
                 .filter(driver -> differs(driver, seen, cluster))
-                .map(driver -> Decision.refused(
+                .map(driver -> Reported.refused(
+                        fleet,
                         seen.host().name(),
                         (defined.isPresent() ? "the definition gives the kubelet" : "the kubelet has")
                                 + " the cgroup driver " + driver + ", but " + (docker ? "Docker" : "containerd")
@@ -103,7 +106,8 @@ public final class KubeletDriver extends NamedStep {
                                 + RuntimeReady.cgroupDriver(seen, cluster) + ", so "
                                 + (docker ? "the kubelet would not start" : "new pods would fail"),
                         remedy(driver, cluster)
-                                + (defined.isPresent() ? "; or remove the driver from the definition" : "")));
+                                .on(seen.host())
+                                .or(defined.isPresent() ? "or remove the driver from the definition" : "")));
     }
 
     @Override

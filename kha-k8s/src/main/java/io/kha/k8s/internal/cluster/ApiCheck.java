@@ -147,8 +147,10 @@ abstract class ApiCheck implements SymptomCheck, NeedsControlPlane {
     }
 
     /** How to install an add-on of kubeadm. Without the stored configuration it would get kubeadm's default subnets, endpoint and images. */
-    static String installing(String addon) {
-        return "on a master, run `kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}' >stored.yaml"
-                + " && kubeadm init phase addon " + addon + " --config stored.yaml`";
+    static Help installing(String addon, List<Host> masters) {
+        var master = masters.stream().limit(1);
+        var command = "kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}'"
+                + " >stored.yaml && kubeadm init phase addon " + addon + " --config stored.yaml";
+        return Help.of("on a master, run ", Help.command(master.toList(), command));
     }
 }

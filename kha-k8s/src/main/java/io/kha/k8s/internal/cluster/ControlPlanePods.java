@@ -35,7 +35,7 @@ final class ControlPlanePods extends ApiCheck {
                     findings.error(
                             master.name(),
                             "pod " + name + " is not ready: " + Pods.trouble(pod.get()),
-                            Help.of("run ", Help.command(List.of(), "kubectl -n kube-system logs " + name)));
+                            Help.of("run ", Help.inspect(List.of(), "kubectl -n kube-system logs " + name)));
                 }
             }
         }

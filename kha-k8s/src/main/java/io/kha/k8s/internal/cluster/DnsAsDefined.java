@@ -40,7 +40,7 @@ final class DnsAsDefined extends ApiCheck {
                     cluster.binaries().isPresent()
                                     || DnsChanges.replacement(cluster, api).isPresent()
                             ? Remedy.APPLY.as("apply the cluster")
-                            : Help.of(installing("coredns")));
+                            : installing("coredns", fleet.answering(fleet.cluster().masters())));
             return;
         }
         if (cluster.dns().equals(Dns.defaults())) {

@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
+import io.kha.internal.remedy.Help;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -95,12 +96,7 @@ final class DnsLookup extends ApiCheck {
                                                 what -> findings.error(
                                                         node.name(),
                                                         what,
-                                                        "check that "
-                                                                + (cluster.serviceProxy()
-                                                                                .isKubeProxy()
-                                                                        ? "kube-proxy runs"
-                                                                        : "the network replaces kube-proxy")
-                                                                + " on the node, and that the pod network connects the node with the DNS pods. To find these pods, run `kubectl -n kube-system get pod -o wide`")));
+                                                        help(cluster))));
             }
         }
     }
@@ -119,5 +115,13 @@ final class DnsLookup extends ApiCheck {
         return answer.group(2).equals("0") && !answer.group(3).equals("00")
                 ? Optional.empty()
                 : Optional.of(dns + " does not know " + name(cluster) + " when " + who + " asks");
+    }
+
+    private static Help help(Cluster cluster) {
+        return Help.of(
+                "check that ",
+                cluster.serviceProxy().isKubeProxy() ? "kube-proxy runs" : "the network replaces kube-proxy",
+                " on the node, and that the pod network connects the node with the DNS pods. To find these pods, run ",
+                Help.inspect(List.of(), "kubectl -n kube-system get pod -o wide"));
     }
 }

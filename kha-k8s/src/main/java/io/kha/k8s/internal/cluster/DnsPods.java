@@ -32,7 +32,7 @@ final class DnsPods extends ApiCheck {
                     "the cluster has no DNS",
                     cluster.binaries().isPresent()
                             ? Remedy.APPLY.as("apply the cluster")
-                            : Help.of(installing("coredns")));
+                            : installing("coredns", fleet.answering(fleet.cluster().masters())));
         }
         if (CloudInitialized.isAwaited(api, fleet)
                 && DnsNodes.of(api).isEmpty()
@@ -47,7 +47,7 @@ final class DnsPods extends ApiCheck {
                     "no DNS pod is ready: pods cannot resolve names",
                     Help.of(
                             "run ",
-                            Help.command(List.of(), "kubectl -n kube-system describe pod -l k8s-app=kube-dns")));
+                            Help.inspect(List.of(), "kubectl -n kube-system describe pod -l k8s-app=kube-dns")));
         }
         var staying = new Pods(pods).staying();
         var crowded = staying.onlyNode();
@@ -74,7 +74,7 @@ final class DnsPods extends ApiCheck {
                 findings.warning(
                         pod.text("spec", "nodeName"),
                         "pod " + pod.name() + " is not ready: " + Pods.trouble(pod) + warnings.of(pod.name()),
-                        Help.of("run ", Help.command(List.of(), "kubectl -n kube-system describe pod " + pod.name())));
+                        Help.of("run ", Help.inspect(List.of(), "kubectl -n kube-system describe pod " + pod.name())));
             }
         }
     }

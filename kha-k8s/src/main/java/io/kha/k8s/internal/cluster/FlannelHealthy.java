@@ -5,6 +5,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
@@ -50,7 +51,7 @@ final class FlannelHealthy extends ApiCheck {
                 daemonSet.get(),
                 new Pods(Doc.list(api, PODS)),
                 NodesAsDefined.withPods(api, fleet),
-                "run `kubectl -n kube-flannel describe pod`",
+                "kubectl -n kube-flannel describe pod",
                 findings);
         NodesAsDefined.nodes(api, fleet.cluster()).forEach((host, node) -> address(host, node, findings));
     }
@@ -69,9 +70,9 @@ final class FlannelHealthy extends ApiCheck {
                     Remedy.APPLY
                             .as("apply the cluster, then verify again")
                             .or(
-                                    "if the address stays, run `kubectl -n kube-flannel delete pods --field-selector spec.nodeName=",
-                                    host,
-                                    "`, and read the log of the new pod"));
+                                    "if the address stays, run ",
+                                    Help.command(List.of(), "kubectl -n kube-flannel delete pods --field-selector spec.nodeName=" + host),
+                                    Help.manual(", and read the log of the new pod")));
         }
     }
 }

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.internal.nodes.HostPortRules;
 import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.remedy.Help;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -50,8 +51,8 @@ final class HostPortsForwarded extends ApiCheck {
                     "the pod " + namespace + "/" + pod.name() + " has no NAT rule for its hostPort "
                             + String.join(", ", dead) + ", as after a firewall reload that flushes all rules",
                     pod.has("metadata", "annotations", RunningPods.HASH)
-                            ? "move this static pod's manifest out of the manifests directory until the pod has stopped, then move it back"
-                            : "recreate the pod with `kubectl -n " + namespace + " delete pod " + pod.name() + "`");
+                            ? Help.of("move this static pod's manifest out of the manifests directory until the pod has stopped, then move it back")
+                            : Help.of("recreate the pod with ", Help.command(List.of(), "kubectl -n " + namespace + " delete pod " + pod.name())));
         }
     }
 

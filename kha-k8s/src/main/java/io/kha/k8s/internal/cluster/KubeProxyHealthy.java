@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.objects.Doc;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.json.Pods;
@@ -39,8 +40,8 @@ final class KubeProxyHealthy extends ApiCheck {
             findings.warning(
                     "",
                     "the cluster has no kube-proxy",
-                    "if the network replaces it, set serviceProxy none in the definition; otherwise "
-                            + installing("kube-proxy"));
+                    Help.of("if the network replaces it, set serviceProxy none in the definition")
+                            .or("otherwise ", installing("kube-proxy", fleet.answering(fleet.cluster().masters()))));
             return;
         }
         var server = KubeProxyEndpoint.server(cluster);
@@ -65,7 +66,7 @@ final class KubeProxyHealthy extends ApiCheck {
                 NodesAsDefined.withPods(api, fleet).stream()
                         .filter(node -> !DaemonSets.isRestricted(daemonSet.get()) || having.contains(node.name()))
                         .toList(),
-                "run `kubectl -n kube-system describe pod -l k8s-app=kube-proxy`",
+                "kubectl -n kube-system describe pod -l k8s-app=kube-proxy",
                 findings);
     }
 }

@@ -46,7 +46,7 @@ final class KubeletsReached extends ApiCheck {
                                 + PodsReached.words(answer),
                         answer.body().contains("x509:")
                                 ? untrusted(fleet.cluster())
-                                : Help.of(ServedPorts.toReachKubelet(question.getKey(), fleet.cluster())));
+                                : ServedPorts.toReachKubelet(question.getKey(), fleet.cluster()));
             }
             if (answer.status() == 0) {
                 return; // after a timeout, the other kubelets were not asked

@@ -20,7 +20,7 @@ final class NodesHealthy extends ApiCheck {
     /** The conditions under which a kubelet evicts pods, with their remedies. */
     private static final Map<String, String> PRESSURE = Map.of(
             "DiskPressure",
-                    "make room on the disks of the kubelet and the container runtime (`df -h` and `df -i` on the host)",
+                    "make room on the disks of the kubelet and the container runtime",
             "MemoryPressure", "give the host more memory, or set memory limits for its pods",
             "PIDPressure", "stop whatever starts so many processes on the host, or set podPidsLimit for the kubelet");
 
@@ -65,16 +65,21 @@ final class NodesHealthy extends ApiCheck {
                 findings.error(
                         host.name(),
                         seen,
-                        (!ApiRecipe.hasNetwork(cluster) && seen.contains("network not ready")
-                                        ? "install a pod network, because the definition brings none; if one is installed, "
-                                        : "")
-                                + "read the kubelet's log on the host with `journalctl -u kubelet`");
+                        Help.of("install a pod network, because the definition brings none")
+                                .or("if one is installed, ")
+                                .when(!ApiRecipe.hasNetwork(cluster) && seen.contains("network not ready"))
+                                .and("read the kubelet's log on the host with ")
+                                .and(Help.inspect(host, "journalctl -u kubelet")));
             }
             for (var condition : pressure(node)) {
                 findings.error(
                         host.name(),
                         "the node has " + condition + ", so it evicts pods and accepts no new ones",
-                        PRESSURE.get(condition) + ", then wait a few minutes for the kubelet to clear the condition");
+                        Help.of(
+                                PRESSURE.get(condition),
+                                Help.of(" (", Help.inspect(host, "df -h; df -i"), " on the host)")
+                                        .when(condition.equals("DiskPressure")),
+                                ", then wait a few minutes for the kubelet to clear the condition"));
             }
             var version = node.text("status", "nodeInfo", "kubeletVersion");
             if (!KubeletSkew.isAsDefined(version, host, cluster)) {

@@ -57,7 +57,7 @@ final class PodsReached extends ApiCheck {
                 : Help.of(
                         PodTraffic.advice(cluster.network()),
                         ", and check that net.ipv4.ip_forward is 1 there",
-                        PodTraffic.offloading(cluster.network()));
+                        PodTraffic.offloading(cluster));
     }
 
     /** The answer that is none of the pod's. */

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.ServedPorts;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.remedy.Help;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
@@ -42,9 +43,10 @@ final class PortsLeftFree extends ApiCheck {
                     findings.error(
                             node.name(),
                             name + " has " + port + " as a hostPort, and intercepts the connections to that port",
-                            ServedPorts.REMEDY + "; if the pod stays because its node has lost the API, run"
-                                    + " `iptables -t nat -F CNI-HOSTPORT-DNAT && systemctl restart kubelet` there,"
-                                    + " and delete the node's other pods with a hostPort");
+                            Help.of(ServedPorts.REMEDY)
+                                    .or("if the pod stays because its node has lost the API, run ")
+                                    .and(Help.command(node, "iptables -t nat -F CNI-HOSTPORT-DNAT && systemctl restart kubelet"))
+                                    .and(Help.manual(" there, and delete the node's other pods with a hostPort").on(node)));
                 }
             });
         }
