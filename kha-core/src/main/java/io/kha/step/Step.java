@@ -40,19 +40,14 @@ public interface Step {
      * @param unknown the answer that is missing
      */
     default Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        var back = fleet.cluster().outForRepair().contains(unknown.host()) ? Remedy.END_REPAIR : Remedy.REACH;
+        var first = unknown.why() == UnknownRead.Why.UNSETTLED
+                ? Help.manual("apply the definition's other changes first")
+                : Help.reach(unknown.host(), back.of("the host"));
         return Reported.refused(
                 fleet,
                 id(),
                 "the step cannot be planned: " + unknown.getMessage(),
-                unknown.why() == UnknownRead.Why.UNSETTLED
-                        ? Help.of(Help.manual("apply the definition's other changes first"), ", then ", Remedy.RETRY)
-                        : Help.of(
-                                (fleet.cluster().outForRepair().contains(unknown.host())
-                                                ? Remedy.END_REPAIR
-                                                : Remedy.REACH)
-                                        .of("the host")
-                                        .on(unknown.host()),
-                                ", then ",
-                                Remedy.RETRY));
+                first.and(", then ", Remedy.RETRY));
     }
 }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Diagnostic;
 import io.kha.HttpProxy;
 import io.kha.Kha;
+import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.RunEvent;
@@ -18,10 +19,13 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.step.StepId;
 import io.kha.testing.Fault;
+import io.kha.testing.Point;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -155,16 +159,85 @@ class CombinedFaultsTest {
         }
     }
 
-    /** A first build that has formed etcd, and has no control plane yet. */
-    private static CrossingSite withOnlyEtcd() {
+    @Test
+    void membersThatWaitForADeadPeerAreWipedOnlyBeforeEtcdIsInUse() {
         var site = CrossingSite.bare(Layout.EXTERNAL);
-        site.fleet.failAt(
-                point -> point.op() instanceof Op.WriteFile file && file.path().equals(Names.INIT_DOCUMENT),
-                Fault.exit(1, "interrupted"));
+        interrupt(site, point -> writes(point, Notes.ETCD_FORMED));
+        site.lose(host("m1"));
+        var used = site.copy();
+        used.fleet.host("m2").write(Notes.ETCD_FORMED, "");
+        assertFalse(advice(plan(used).diagnostics()).contains("run"));
+        assertTrue(advice(plan(site).diagnostics()).contains("run"));
+        recover(site);
+    }
+
+    @Test
+    void aFullEtcdLetsOnlyADeadHostLeaveUnseen() {
+        var site = CrossingSite.running(Layout.INIT);
+        CrossingOperation.FULL_ETCD.prepare(site);
+        site.leave(named("w2"));
+        site.parts(host("w2")).refusesLogin = true;
+        assertTrue(plan(site).errors().toString().contains("its node is Ready"));
+        site.parts(host("w2")).refusesLogin = false;
+        site.lose(host("w2"));
+        site.run(CrossingCommand.APPLY);
+        CrossingTruth.requireAsDefined(site);
+    }
+
+    @Test
+    void theLastWorkingWorkerCanBeReset() {
+        var site = CrossingSite.running(Layout.INIT);
+        site.lose(host("w2"));
+        site.run(CrossingCommand.reset(named("w1")));
+        assertFalse(site.fleet.host("w1").file(Notes.WORKER).exists());
+    }
+
+    @Test
+    void aForgottenHostIsNamedInTheRemedy() {
+        var site = CrossingSite.running(Layout.INIT);
+        site.forget(named("w1"));
+        var leave = CrossingAdvice.in(plan(site).diagnostics().get(0)).get(1).get(0);
+        assertEquals(named("w1"), leave.hosts());
+    }
+
+    @Test
+    void anOutdatedVersionIsNoReasonToRestore() {
+        var site = CrossingSite.running(Layout.INIT);
+        site.edit(c -> c.kubernetes("1.33.4"));
+        var advice = advice(plan(site).diagnostics());
+        assertTrue(advice.contains("set kubernetes") && !advice.contains("restore"), advice::toString);
+    }
+
+    @Test
+    void aLostManifestGetsNewSettingsOnceAnotherMasterRunsWithThem() {
+        var site = CrossingSite.running(Layout.INIT);
+        site.edit(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.SCHEDULER, Map.of("v", "2"))));
+        var untried = site.copy();
+        untried.fleet.host("m3").delete(HandEdit.manifest("kube-scheduler"));
+        assertEquals(List.of("apply-without-change"), advice(plan(untried).diagnostics()));
+        recover(untried);
+        interrupt(site, point -> point.host().equals("m2") && writes(point, Notes.SETTINGS + "scheduler"));
+        site.fleet.host("m3").delete(HandEdit.manifest("kube-scheduler"));
+        site.run(CrossingCommand.APPLY);
+        assertTrue(plan(site).isUpToDate());
+    }
+
+    private static boolean writes(Point point, String path) {
+        return point.op() instanceof Op.WriteFile file && file.path().equals(path);
+    }
+
+    private static void interrupt(CrossingSite site, Predicate<Point> at) {
+        site.fleet.failAlways(at, Fault.exit(1, "interrupted"));
         try (var kha = Built.kha(site.fleet)) {
             assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(site.definition)));
         }
         site.fleet.clearFailures();
+    }
+
+    /** A first build that has formed etcd, and has no control plane yet. */
+    private static CrossingSite withOnlyEtcd() {
+        var site = CrossingSite.bare(Layout.EXTERNAL);
+        interrupt(site, point -> writes(point, Names.INIT_DOCUMENT));
         assertTrue(site.fleet.host("m3").file(Notes.ETCD_FORMED).exists());
         assertFalse(site.serves());
         return site;

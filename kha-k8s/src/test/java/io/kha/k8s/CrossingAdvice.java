@@ -136,6 +136,7 @@ record CrossingAdvice(Fix.Action action) {
         return switch (name()) {
             case "renew" -> Optional.of(CrossingCommand.RENEW);
             case "let-pods-run", "plan", "apply" -> Optional.of(CrossingCommand.APPLY);
+            case "apply-without-change" -> Optional.of(CrossingCommand.APPLY_FORMER);
             case "rotate" ->
                 Stream.of(Rotation.values())
                         .filter(stage -> CrossingPair.word(stage).equals(argument("stage")))

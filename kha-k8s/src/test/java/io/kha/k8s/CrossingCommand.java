@@ -18,6 +18,8 @@ record CrossingCommand(String job, String arguments, BiFunction<Kha, CrossingSit
 
     static final CrossingCommand APPLY =
             new CrossingCommand("plan", "", (kha, site) -> kha.plan(site.definition, absent(site)));
+    static final CrossingCommand APPLY_FORMER =
+            new CrossingCommand("plan", "former", (kha, site) -> kha.plan(site.former, absent(site)));
     static final CrossingCommand RENEW =
             new CrossingCommand("renew", "", (kha, site) -> kha.renew(site.definition, absent(site)));
     static final CrossingCommand RESTORE = new CrossingCommand(

@@ -156,7 +156,7 @@ final class CrossingSite {
     }
 
     static Host host(String name) {
-        return named(name).get(0);
+        return named(name).stream().findFirst().orElseThrow(() -> new IllegalArgumentException(name + " is no host"));
     }
 
     /** The hosts whose names or addresses are in a text. */

@@ -58,9 +58,7 @@ public final class Remedies {
 
     /** What to do about a host, or about the Kubernetes API, that does not answer. */
     static Help reach(Host host) {
-        return host.equals(Fleet.API)
-                ? Help.manual("make the apiserver of a master answer (its log says why it does not)")
-                : Remedy.REACH.of(host);
+        return Help.reach(host, Remedy.REACH.of(host));
     }
 
     /** The alternative for a host that will never answer again, and {@link #canLeave}. */

@@ -148,7 +148,7 @@ public record ClusterJob(
     private Optional<Problem> warning(Fleet fleet) {
         return switch (name.get(0)) {
             case RESET_CLUSTER -> new Ownership(fleet).leftRunning();
-            case RESET_HOSTS -> ResetRecipe.withoutApi(fleet);
+            case RESET_HOSTS -> ResetRecipe.withoutApi(name.subList(1, name.size()), fleet);
             case ROTATE ->
                 RotationAllowed.nothingToEnd(fleet).filter(any -> name.contains(Rotation.DISTRUST_OLD.name()));
             default -> Optional.empty();

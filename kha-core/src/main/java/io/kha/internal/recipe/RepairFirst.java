@@ -226,7 +226,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
                                 "an upgrade to " + stored + " has begun, so no host can join with "
                                         + fleet.cluster().kubernetes(),
                                 Help.of("finish the upgrade with ", Remedy.SET_VERSION.of(stored))
-                                        .or("or roll it back with ", Remedy.RESTORE)))
+                                        .and("; it can only be rolled back with ", Remedy.RESTORE.mention())))
                 : Optional.empty();
     }
 

@@ -94,6 +94,7 @@ final class Actions {
             case REPAIR_DISK -> manual("repair-disk");
             case ALLOW_EVICTION -> manual("allow-eviction");
             case MAKE_ROOM -> manual("let-pods-run");
+            case WITHOUT_CHANGE -> manual("apply-without-change");
             case AS_IN_BACKUP -> manual("match-backup");
             default -> manual("manual");
         };

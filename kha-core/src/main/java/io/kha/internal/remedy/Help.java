@@ -9,6 +9,7 @@ import io.kha.KhaException;
 import io.kha.Wording;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -63,6 +64,13 @@ public final class Help {
     /** A command that only shows the cause, which a person then has to fix. */
     public static Help inspect(Object hosts, String command) {
         return command(hosts, command).and(manual("")).on(hosts);
+    }
+
+    /** The usual way to bring a host back. The Kubernetes API is no host that an action could name. */
+    public static Help reach(Host host, Help usual) {
+        return host.equals(Fleet.API)
+                ? manual("make the apiserver of a master answer (its log says why it does not)")
+                : usual.on(host);
     }
 
     /** For a setting that a node gets only when it joins. */

@@ -78,6 +78,7 @@ public enum Remedy {
     MAKE_ROOM("fix what prevents the pods from running", "fix what prevents the pods from running"),
     GIVE_KEYS("define the encryption keys again", "define the encryption keys again"),
     AS_IN_BACKUP("change the definition to match the backup", "change the definition to match the backup"),
+    WITHOUT_CHANGE("apply the definition without that change", "apply the definition without that change"),
     ADD_MASTER("add a master", "add a master"),
     FORGET("delete %s from the definition", "delete %s from the definition"),
     KEEP_MASTERS("move %s from .leaving(..) back to .masters(..)", "move %s from `leaving` back to `masters`"),

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** An etcd member as a systemd unit. */
@@ -20,7 +21,14 @@ public final class EtcdUnit {
 
     public static final String SETTINGS = "/etc/etcd/etcd.conf";
 
+    private static final Pattern ADDED = Pattern.compile("(?m)^ETCD_INITIAL_CLUSTER_STATE=\"?existing\"?\\s*$");
+
     private EtcdUnit() {}
+
+    /** Whether an {@link #environment} is that of a member which was added to an existing etcd. */
+    public static boolean isAdded(String environment) {
+        return ADDED.matcher(environment).find();
+    }
 
     /** The paths of {@link #files}. */
     public static List<String> paths(Cluster cluster) {

@@ -1,10 +1,13 @@
 package io.kha.internal.recipe.base;
 
 import io.kha.Cluster;
+import io.kha.internal.render.EtcdUnit;
 import io.kha.transport.Read;
 
 /** The folder in which etcd keeps a member's data. It exists once the member has run. */
 public final class EtcdFolder {
+    public static final String CONTAINER = "kha-etcd";
+
     private EtcdFolder() {}
 
     public static String path(Cluster cluster) {
@@ -13,5 +16,12 @@ public final class EtcdFolder {
 
     public static Read.File read(Cluster cluster) {
         return Read.file(path(cluster));
+    }
+
+    /** The command with which an operator stops an external member and deletes its data. */
+    public static String wiping(Cluster cluster) {
+        var container = cluster.etcd().containers(cluster.runtime());
+        return (container ? "docker rm -f " + CONTAINER : "systemctl stop " + EtcdUnit.NAME) + "; rm -rf "
+                + path(cluster);
     }
 }

@@ -25,6 +25,8 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.HardenedFiles;
@@ -135,6 +137,8 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         return Stream.of(SettingGroup.values())
                 .filter(group -> file.name().equals("kube-" + group)
                         || (group == SettingGroup.ENDPOINT && file.kind() == NodeFile.Kind.KUBECONFIG))
+                .filter(group -> masters(fleet).noneMatch(other -> SettingNotes.inForce(group, other, fleet)
+                        .equals(Optional.of(SettingNotes.wanted(fleet).lines(group)))))
                 .anyMatch(group -> SettingNotes.inForce(group, seen, fleet)
                         .filter(lines -> !lines.equals(SettingNotes.wanted(group, seen.host(), fleet)))
                         .isPresent());
@@ -185,8 +189,8 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                                 + " or put a copy of the manifest back");
             }
         } else if (!restoring && hasPendingSettings(file, seen, fleet)) {
-            return refused.apply(
-                    "the definition changes its settings", "first apply the definition without that change");
+            var what = file.path() + " is missing, and the definition changes its settings";
+            return Optional.of(Reported.refused(fleet, host, what, Help.of("first ", Remedy.WITHOUT_CHANGE)));
         }
         if (file.kind() == NodeFile.Kind.MANIFEST
                 && (file.name().equals("etcd")

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdImage;
@@ -130,8 +131,7 @@ public final class EtcdFormed extends NamedStep {
                 Help.of("restore these addresses")
                         .or(
                                 "or, if this etcd never had a quorum and so holds no data, run ",
-                                Help.command(
-                                        fleet.cluster().etcdMembers(), member.stopping() + "; rm -rf " + member.data()),
+                                Help.command(members, EtcdFolder.wiping(fleet.cluster())),
                                 " on every member, then ",
                                 Remedy.RETRY));
     }

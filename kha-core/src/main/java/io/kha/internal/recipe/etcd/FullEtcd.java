@@ -61,6 +61,11 @@ public final class FullEtcd {
                         .stream().anyMatch(asked -> !status(asked, fleet).full().isEmpty());
     }
 
+    /** Whether any member has the alarm NOSPACE. */
+    public static boolean isFull(Fleet fleet) {
+        return members(fleet).stream().anyMatch(host -> isAlarmed(host, fleet));
+    }
+
     /** The quota in bytes that the member runs with after the earlier steps. */
     static long quota(Seen seen, Cluster cluster) {
         return bytes(Optional.ofNullable(cluster.etcd().extraArgs().get(QUOTA))

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.PkiFiles;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 
 /** An etcd member as a Docker container. Labels record how the container was made. */
 public record EtcdContainer(Cluster cluster, Host host, Inventory inventory) {
-    public static final String NAME = "kha-etcd";
+    public static final String NAME = EtcdFolder.CONTAINER;
     public static final Read.Container READ = new Read.Container(NAME);
     private static final String CONFIG = "io.kha.config";
     private static final String IMAGE = "io.kha.image";

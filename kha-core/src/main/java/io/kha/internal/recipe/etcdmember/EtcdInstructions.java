@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.etcdmember;
 
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Help;
@@ -21,7 +22,7 @@ public record EtcdInstructions(EtcdMember member) {
         boolean stacked = member.cluster().etcd().isStacked();
         var wipe = stacked
                 ? Release.of(member.cluster()).reset() + "; rm -rf " + Words.quote(List.of(member.data()))
-                : member.stopping() + "; rm -rf " + member.data() + " " + EtcdUnit.ENVIRONMENT;
+                : EtcdFolder.wiping(member.cluster()) + " " + EtcdUnit.ENVIRONMENT;
         return Help.of(
                 "on " + member.host() + " run ",
                 Help.command(member.host(), wipe + " " + Notes.ETCD_FORMED),

@@ -41,8 +41,6 @@ import java.util.regex.Pattern;
 
 /** An etcd member on its host, as a container or as a unit: its reads, its state, and the operations that start it. */
 public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
-    private static final Pattern ADDED = Pattern.compile("(?m)^ETCD_INITIAL_CLUSTER_STATE=\"?existing\"?\\s*$");
-
     public static EtcdMember of(Scope scope) {
         return new EtcdMember(scope.cluster(), scope.host(), scope.inventory());
     }
@@ -134,7 +132,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
 
     /** Whether the host's files say that the member was added to an existing etcd. */
     public boolean added(Seen seen) {
-        return ADDED.matcher(seen.text(EtcdUnit.ENVIRONMENT)).find();
+        return EtcdUnit.isAdded(seen.text(EtcdUnit.ENVIRONMENT));
     }
 
     /**
@@ -177,11 +175,6 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                 && (container()
                         ? asContainer().startedWithOtherMembers(seen, arguments(false))
                         : !seen.text(EtcdUnit.ENVIRONMENT).equals(environment()));
-    }
-
-    /** The command with which an operator stops the member. */
-    public String stopping() {
-        return container() ? "docker rm -f " + EtcdContainer.NAME : "systemctl stop " + EtcdUnit.NAME;
     }
 
     /**

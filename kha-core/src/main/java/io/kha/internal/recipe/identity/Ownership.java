@@ -178,7 +178,7 @@ public final class Ownership {
                         Help.of("if the definition is out of date, take the host out of it")
                                 .orAfter(
                                         ". ", "If this is the cluster that you mean, add those hosts to the definition")
-                                .orAfter(", ", "or name them in ", Remedy.LEAVING)));
+                                .orAfter(", ", "or name them in ", Remedy.LEAVING.on(unknown))));
     }
 
     /** The addresses of the hosts that the last definition of a host's cluster had. A worker among many knows only some. */
@@ -347,6 +347,7 @@ public final class Ownership {
                         cluster.name(),
                         "the cluster has hosts that the definition lacks, and they keep running: "
                                 + String.join(", ", unknown),
-                        Help.of("add them to the definition").orAfter(", ", "or name them in ", Remedy.LEAVING)));
+                        Help.of("add them to the definition")
+                                .orAfter(", ", "or name them in ", Remedy.LEAVING.on(unknown))));
     }
 }

@@ -103,9 +103,9 @@ public final class VersionSkew {
                                     "the masters were rolled back without this worker, so let it join again after ",
                                     Remedy.RESET_HOSTS.on(name))
                             : Help.of("define " + from + " or a later version, as in ", Remedy.SET_VERSION.of(from))
-                                    .or(
-                                            "the only way to downgrade to an earlier minor version is to restore a backup or snapshot from that time: ",
-                                            Remedy.RESTORE)
+                                    .and(
+                                            "; the only way to downgrade to an earlier minor version is to restore a backup or snapshot from that time: ",
+                                            Remedy.RESTORE.mention())
                                     .and(". ", Remedy.SNAPSHOTS.mention(), " lists the snapshots")));
         }
         if (!new Release(from).isMaintained()) {

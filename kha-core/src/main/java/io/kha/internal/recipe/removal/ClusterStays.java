@@ -2,6 +2,7 @@ package io.kha.internal.recipe.removal;
 
 import io.kha.Host;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.FoundingAllowed;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -50,8 +51,17 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
                         + ", so removing " + holding + " would destroy the cluster",
                 ControlPlane.allAnswer(fleet)
                         ? Help.of("add the new hosts first, and let the old ones leave in a second apply")
-                                .or("for a new cluster, ", Remedy.FORGET.of(holding))
+                                .or("for a new cluster, ", Remedy.FORGET.of(holding), wipeEtcd(fleet))
                         : Repairs.backOrForgotten(fleet.cluster().masters(), fleet));
+    }
+
+    private static Help wipeEtcd(Fleet fleet) {
+        var wipe = Repairs.wipeUnusedEtcd(fleet);
+        return wipe.when(!wipe.isEmpty()
+                && fleet.answering(fleet.cluster().etcdMembers()).stream().anyMatch(host -> {
+                    var member = EtcdMember.of(host, fleet);
+                    return member.runs(fleet.seen(host)) && member.startedWithOtherMembers(fleet.seen(host));
+                }));
     }
 
     /** Where no host that stays tells which cluster is meant, any host of its name may have it. */

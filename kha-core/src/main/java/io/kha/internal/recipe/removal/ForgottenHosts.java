@@ -24,6 +24,7 @@ import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -114,32 +115,32 @@ final class ForgottenHosts {
         var members = members();
         var nodes = Known.asked(() -> ApiLists.items(fleet, ApiLists.NODES));
         var sure = new TreeMap<String, String>();
-        var unsure = new ArrayList<String>();
+        var unsure = new TreeMap<String, String>();
         for (var node : nodes.orElse(List.of())) {
             if (!isDefined(node)) {
                 ApiLists.addresses(node).stream()
                         .filter(wanted::contains)
-                        .forEach(address -> sure.put(address, named(ApiLists.name(node), address)));
+                        .forEach(address -> sure.put(address, ApiLists.name(node)));
             }
         }
         lacking.forEach((address, name) -> {
             if (members.filter(list -> list.mayHave(new Host(name, address, 0), cluster))
                     .isPresent()) {
-                sure.putIfAbsent(address, named(name, address));
+                sure.putIfAbsent(address, name);
             } else if (nodes.isEmpty() && mayBeNeeded(address, members.isPresent())) {
-                unsure.add(named(name, address));
+                unsure.put(address, name);
             }
         });
-        return problem(List.copyOf(sure.values()), unsure);
+        return problem(sure, unsure);
     }
 
-    private Optional<Problem> problem(List<String> sure, List<String> unsure) {
+    private Optional<Problem> problem(Map<String, String> sure, Map<String, String> unsure) {
         var parts = new ArrayList<String>();
         if (!sure.isEmpty()) {
-            parts.add("are still part of the cluster: " + String.join(", ", sure));
+            parts.add("are still part of the cluster: " + named(sure));
         }
         if (!unsure.isEmpty()) {
-            parts.add("may still be nodes (the Kubernetes API did not confirm it): " + String.join(", ", unsure));
+            parts.add("may still be nodes (the Kubernetes API did not confirm it): " + named(unsure));
         }
         return parts.isEmpty()
                 ? Optional.empty()
@@ -152,7 +153,7 @@ final class ForgottenHosts {
                         Help.of("put them back into the definition")
                                 .or(
                                         "or to remove them from the cluster, dead or alive, name them in ",
-                                        Remedy.LEAVING)));
+                                        Remedy.LEAVING.on(Lists.concat(sure.values(), unsure.values())))));
     }
 
     /** Earlier releases have forgotten the subnets of such nodes, so a new node could get one of them. */
@@ -187,7 +188,9 @@ final class ForgottenHosts {
                 .findFirst();
     }
 
-    private static String named(String name, String address) {
-        return name.equals(address) ? address : name + " (" + address + ")";
+    private static String named(Map<String, String> byAddress) {
+        return byAddress.entrySet().stream()
+                .map(it -> it.getValue() + (it.getValue().equals(it.getKey()) ? "" : " (" + it.getKey() + ")"))
+                .collect(Collectors.joining(", "));
     }
 }

@@ -45,14 +45,14 @@ public final class ResetRecipe {
     }
 
     /** Warns of what a reset of hosts cannot do without the API. */
-    public static Optional<Problem> withoutApi(Fleet fleet) {
+    public static Optional<Problem> withoutApi(List<String> hosts, Fleet fleet) {
         return Optional.of(Reported.warning(
                         fleet,
                         "reset",
                         "the Kubernetes API does not answer, so the hosts are not drained, and their Nodes stay",
                         Help.of(
                                 "if a host is not to join again, name it in ",
-                                Remedy.LEAVING,
+                                Remedy.LEAVING.on(hosts),
                                 " when the API is back")))
                 .filter(any -> !fleet.answers(Fleet.API));
     }

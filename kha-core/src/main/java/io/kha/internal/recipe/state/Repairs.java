@@ -8,10 +8,13 @@ import io.kha.internal.adoption.Documents;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
@@ -111,7 +114,9 @@ public final class Repairs {
             return otherwise.and("move " + away + " to ", Remedy.LEAVING.on(away), added);
         }
         if (having(Roles::isNode, Where.withLeaving(cluster), fleet).isEmpty()) {
-            return otherwise.and(Remedy.FORGET.of(away), added);
+            boolean lost = away.stream().anyMatch(it -> members.contains(it) && !PlannedFleet.refuses(fleet, it));
+            return otherwise.and(
+                    Remedy.FORGET.of(away), added, wipeUnusedEtcd(fleet).when(lost));
         }
         if (away.containsAll(hosts) && survivors.isEmpty()
                 || away.stream().anyMatch(it -> PlannedFleet.refuses(fleet, it))) {
@@ -132,6 +137,27 @@ public final class Repairs {
                         forget,
                         ", then ",
                         Remedy.RESTORE.run());
+    }
+
+    /** The members that an interrupted first build has started store their peers, and would accept no others. */
+    public static Help wipeUnusedEtcd(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var started = having(
+                seen -> seen.get(EtcdFolder.read(cluster)).exists()
+                        && seen.text(Notes.CLUSTER).strip().equals(cluster.name()),
+                cluster.etcdMembers(),
+                fleet);
+        Predicate<Seen> used = seen -> Roles.isNode(seen)
+                || seen.file(Notes.ETCD_FORMED).exists()
+                || (started.contains(seen.host()) && EtcdUnit.isAdded(seen.text(EtcdUnit.ENVIRONMENT)));
+        boolean unused = !cluster.etcd().isStacked()
+                && !started.isEmpty()
+                && having(used.negate(), Where.withLeaving(cluster), fleet)
+                        .equals(fleet.answering(Where.withLeaving(cluster)));
+        return Help.of(
+                        ". If the first build never finished, also delete etcd's unused data on " + started + " with ",
+                        Help.command(started, EtcdFolder.wiping(cluster)))
+                .when(unused);
     }
 
     /** The way out for a cluster that has lost its only control plane or its quorum before it was ever used. */

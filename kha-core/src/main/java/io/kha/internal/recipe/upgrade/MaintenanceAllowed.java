@@ -8,6 +8,8 @@ import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.model.Draft;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Apiservers;
@@ -21,6 +23,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
@@ -29,9 +32,11 @@ import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -145,18 +150,31 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
         return Reported.refused(fleet, name, work + " needs all masters, and this master would stay behind", remedy);
     }
 
+    /** A full etcd cannot store that a node has failed, so then the apiserver has to try the kubelet. */
+    private static boolean isAlive(Host host, JsonNode node, Fleet planned) {
+        var fleet = PlannedFleet.advisory(planned);
+        var kubelet = new Read.Api(ApiLists.node(host).path() + "/proxy/healthz");
+        Supplier<Boolean> dead = () -> FullEtcd.isFull(fleet)
+                && fleet.seen(Fleet.API).get(kubelet).body().contains("dial tcp");
+        return ApiLists.isReady(node) && !Known.asked(dead).orElse(false);
+    }
+
     private static Optional<Decision> wrongHost(Fleet fleet) {
         var hosts = fleet.cluster().leaving();
         var nodes = hosts.isEmpty() ? List.<JsonNode>of() : ApiLists.items(fleet, ApiLists.NODES);
         for (var host : hosts) {
             for (var node : nodes) {
                 var name = ApiLists.name(node);
-                if (name.equals(host.name()) && !fleet.answers(host) && ApiLists.isReady(node)) {
-                    return Optional.of(
-                            Decision.refused(
-                                    name,
-                                    "the leaving host does not answer, but its node is Ready",
-                                    "make the host reachable; or switch the host off, and plan again when the node is not Ready, after a minute"));
+                if (name.equals(host.name()) && !fleet.answers(host) && isAlive(host, node, fleet)) {
+                    return Optional.of(Reported.refused(
+                            fleet,
+                            name,
+                            "the leaving host does not answer, but its node is Ready",
+                            Help.of(Remedy.REACH.of("the host").on(host))
+                                    .or(
+                                            Help.manual("or switch the host off, and "),
+                                            Remedy.RETRY,
+                                            " when the node is not Ready, after a minute")));
                 }
                 if (ApiLists.addresses(node).contains(host.address()) != name.equals(host.name())) {
                     return Optional.of(Reported.refused(

@@ -86,7 +86,13 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
                 .filter(node -> removed.isEmpty()
                         ? !node.at("/metadata/annotations").has(CORDONED)
                         : removed.contains(ApiLists.name(node)));
-        var missing = Missing.of(awaited, removed, fleet);
+        // Without another working node, the pods can run again only after the reset host has rejoined.
+        boolean inVain = id().equals(StepId.RESET_PACED.id())
+                && nodes.stream()
+                        .allMatch(node -> removed.contains(ApiLists.name(node))
+                                ? node.at("/spec/unschedulable").asBoolean()
+                                : NodeRoles.isTaintedMaster(node) || !ApiLists.isReady(node));
+        var missing = Missing.of(inVain ? Stream.empty() : awaited, removed, fleet);
         var ops = new ArrayList<>(missing.waits());
         var notes = nodes.stream().collect(Collectors.toMap(ApiLists::name, DrainsPaced::note, (a, b) -> a));
         var counted =
