@@ -172,7 +172,7 @@ public final class ClusterPrograms {
             return Program.ok("");
         }
         if (argv.get(1).equals("rm")) {
-            host.removeContainer(argv.get(2));
+            host.removeContainer(argv.get(argv.size() - 1));
             return Program.ok("");
         }
         if (argv.contains("--entrypoint=etcdctl")) {
