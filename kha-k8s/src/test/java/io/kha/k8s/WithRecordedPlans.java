@@ -50,7 +50,7 @@ abstract class WithRecordedPlans extends WithSeededHosts {
                 plan.destroys().stream()
                         .filter(loss -> loss.kind().equals(Loss.UNEXPLAINED))
                         .toList(),
-                "say in harmless.yaml why nothing is lost, or that the step names its loss");
+                "say in StepId why nothing is lost, or that the step names its loss");
         add(lines, title, PlanText.of(plan));
         var waiting = plan.errors().isEmpty() ? PlanText.waits(plan, waits(plan)) : List.<String>of();
         if (!waiting.isEmpty()) {

@@ -5,12 +5,21 @@ import io.kha.internal.util.Lists;
 import java.util.List;
 
 /**
- * What kind of work a step does, and what it needs. Postponements, moves and the steps of a restore follow from it.
+ * What kind of work a step does, and what it needs. Postponements, moves and the steps of a restore or a renewal follow from it.
  *
  * @param code the usual code of the step's refusals
  */
 public record Declaration(
-        Area area, ErrorCode code, List<Trait> traits, List<Need> needed, List<Need> given, InRestore restore) {
+        Area area,
+        ErrorCode code,
+        List<Trait> traits,
+        List<Need> needed,
+        List<Need> given,
+        InRestore restore,
+        List<Reason> reasons) {
+    /** Why the operations that match these patterns lose nothing; see {@link Harmless}. */
+    public record Reason(String why, List<String> ops) {}
+
     private static final Declaration OF_USER = installs(Area.OTHER).coded(ErrorCode.CUSTOM);
 
     public static Declaration of(String step) {
@@ -20,7 +29,8 @@ public record Declaration(
     /** Checks or sets up a part of the definition. */
     static Declaration builds(Area area, Trait... traits) {
         var needed = List.of(Need.SETUP, Need.VERSION);
-        return new Declaration(area, area.code, List.of(traits), needed, List.of(Need.SETUP), InRestore.ON_NEW_HOSTS);
+        return new Declaration(
+                area, area.code, List.of(traits), needed, List.of(Need.SETUP), InRestore.ON_NEW_HOSTS, List.of());
     }
 
     /** Protects the data or starts the cluster, so a restore needs it on every host. */
@@ -65,30 +75,40 @@ public record Declaration(
     }
 
     private Declaration with(Trait trait) {
-        return new Declaration(area, code, Lists.with(traits, trait), needed, given, restore);
+        return new Declaration(area, code, Lists.with(traits, trait), needed, given, restore, reasons);
     }
 
     Declaration needs(Need more) {
-        return new Declaration(area, code, traits, Lists.with(needed, more), given, restore);
+        return new Declaration(area, code, traits, Lists.with(needed, more), given, restore, reasons);
     }
 
     Declaration needsOnly(Need... all) {
-        return new Declaration(area, code, traits, List.of(all), given, restore);
+        return new Declaration(area, code, traits, List.of(all), given, restore, reasons);
     }
 
     Declaration gives(Need... more) {
-        return new Declaration(area, code, traits, needed, Lists.concat(given, List.of(more)), restore);
+        return new Declaration(area, code, traits, needed, Lists.concat(given, List.of(more)), restore, reasons);
     }
 
     Declaration givesOnly(Need... all) {
-        return new Declaration(area, code, traits, needed, List.of(all), restore);
+        return new Declaration(area, code, traits, needed, List.of(all), restore, reasons);
     }
 
     Declaration inRestore(InRestore other) {
-        return new Declaration(area, code, traits, needed, given, other);
+        return new Declaration(area, code, traits, needed, given, other, reasons);
+    }
+
+    Declaration harmless(String why, String... ops) {
+        var all = Lists.with(reasons, new Reason(why, List.of(ops)));
+        return new Declaration(area, code, traits, needed, given, restore, all);
+    }
+
+    /** The step is {@link Destructive}, and names what these operations destroy. */
+    Declaration namesLosses(String... ops) {
+        return harmless(Harmless.NAMED, ops);
     }
 
     Declaration coded(ErrorCode other) {
-        return new Declaration(area, other, traits, needed, given, restore);
+        return new Declaration(area, other, traits, needed, given, restore, reasons);
     }
 }

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Destroying is the default: an operation of kha's own steps that can delete or overwrite counts as a loss, unless the resource {@code
- * harmless.yaml} says why it is none.
+ * Destroying is the default: an operation of kha's own steps that can delete or overwrite counts as a loss, unless the step's {@link
+ * Declaration} says why it is none. The resource {@code harmless.yaml} has the reasons that several steps share.
  *
  * @param steps the ids of the steps for which the reason holds; empty for all
  * @param op an operation as {@link #touched} gives it, with {@code *} for any text
@@ -28,7 +28,7 @@ public record Harmless(String why, List<String> steps, String op, Pattern patter
     private static final List<String> PROTECTED = List.of("/var/lib/kha/backups", "/var/lib/kha/originals");
 
     /** The reason of a step that looks at what it touches, and names a loss whenever there is one. */
-    private static final String NAMED = "named";
+    static final String NAMED = "named";
 
     /** What a step's operations on a host may destroy without a reason. Users' steps are not asked for one. */
     public static List<Loss> unexplained(Step step, String host, List<Op> ops) {
@@ -91,16 +91,21 @@ public record Harmless(String why, List<String> steps, String op, Pattern patter
         try (var in = Objects.requireNonNull(Harmless.class.getResourceAsStream("harmless.yaml"))) {
             var entries = (List<?>) YamlDocuments.read(new String(in.readAllBytes(), StandardCharsets.UTF_8))
                     .get(0);
-            return entries.stream().flatMap(entry -> of((Map<?, ?>) entry)).toList();
+            var shared = entries.stream()
+                    .map(entry -> (Map<?, ?>) entry)
+                    .flatMap(it -> of(String.valueOf(it.get("why")), texts(it, "steps"), texts(it, "ops")));
+            var own = Stream.of(StepId.values()).flatMap(step -> step.declared().reasons().stream()
+                    .flatMap(it -> of(it.why(), List.of(step.id()), it.ops())));
+            return Stream.concat(shared, own).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static Stream<Harmless> of(Map<?, ?> entry) {
-        return texts(entry, "ops").stream().map(op -> {
+    private static Stream<Harmless> of(String why, List<String> steps, List<String> ops) {
+        return ops.stream().map(op -> {
             var pattern = Pattern.compile(Pattern.quote(op).replace("*", "\\E.*\\Q"), Pattern.DOTALL);
-            return new Harmless(String.valueOf(entry.get("why")), texts(entry, "steps"), op, pattern);
+            return new Harmless(why, steps, op, pattern);
         });
     }
 

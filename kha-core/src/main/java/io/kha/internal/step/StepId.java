@@ -107,12 +107,18 @@ import java.util.stream.Stream;
  */
 public enum StepId {
     // spotless:off
-    ADDONS_BEFORE_NODES(builds(ADDONS)), ADDONS_INSTALLED(builds(ADDONS)), ADDONS_NOTED(builds(ADDONS)),
-    ADDONS_OBJECTS_REMOVED(builds(ADDONS, PURGES)), ADDONS_POD_SECURITY(builds(ADDONS)),
-    ADDONS_FIELDS_NOTED(builds(ADDONS).inRestore(DATA_UNKNOWN)),
-    ADOPT_KUBE_PROXY(vital(ADOPTION)), ADOPT_NODE(vital(ADOPTION)),
-    BACKUP_SNAPSHOT(builds(SNAPSHOT)),
-    BINARIES_ADDONS(builds(COMPONENTS, DROPS_WAITS)), BINARIES_CERTIFICATES(vital(CERTIFICATES, DROPS_WAITS)),
+    ADDONS_BEFORE_NODES(builds(ADDONS)), ADDONS_INSTALLED(builds(ADDONS)), ADDONS_NOTED(builds(ADDONS)
+            .harmless("these are kha's records of what it installs, and of what it found there", "patch */kube-system/configmaps/kha-manifests", "patch */kube-system/configmaps/kha-job-*", "patch */kube-system/secrets/kha-found")),
+    ADDONS_OBJECTS_REMOVED(builds(ADDONS, PURGES)), ADDONS_POD_SECURITY(builds(ADDONS)
+            .namesLosses("patch /api/v1/namespaces/*", "delete */kube-system/configmaps/kha-pod-security")),
+    ADDONS_FIELDS_NOTED(builds(ADDONS).inRestore(DATA_UNKNOWN)
+            .harmless("the Secret is kha's, and keeps the marks that objects still need", "patch */kube-system/secrets/kha-fields", "delete */kube-system/secrets/kha-fields")),
+    ADOPT_KUBE_PROXY(vital(ADOPTION)), ADOPT_NODE(vital(ADOPTION)
+            .harmless("the kubelet's flags only get labels and taints that its node has already", "write /var/lib/kubelet/kubeadm-flags.env")),
+    BACKUP_SNAPSHOT(builds(SNAPSHOT)
+            .harmless("only the temporary snapshot of this backup is deleted, and those of interrupted ones", "script snapshot", "script snapshot-replay")),
+    BINARIES_CERTIFICATES(vital(CERTIFICATES, DROPS_WAITS)), BINARIES_ADDONS(builds(COMPONENTS, DROPS_WAITS)
+            .harmless("the objects are kha's, and the plan names the fields that it overwrites", "patch */kube-system/*/coredns", "patch */kube-system/*/kube-dns", "patch /apis/rbac.*/kha:*")),
     BINARIES_CONTROL_PLANE(vital(COMPONENTS, DROPS_WAITS)),
     BINARIES_CONTROL_PLANE_SET(builds(COMPONENTS, SETS_VERSION, DROPS_WAITS, SETS_CONTROL_PLANE).gives(VERSION)),
     BINARIES_DOCKER_BRIDGE(builds(COMPONENTS, DROPS_WAITS).coded(ErrorCode.NETWORK_PROBLEM)),
@@ -136,16 +142,20 @@ public enum StepId {
     BINARIES_TRUST(vital(COMPONENTS, DROPS_WAITS).coded(ErrorCode.CERTIFICATE_PROBLEM)),
     BINARIES_REQUESTS(vital(COMPONENTS).coded(ErrorCode.CERTIFICATE_PROBLEM)),
     CHARTS_HELM(builds(ADDONS)), CHARTS_HELM_REMOVED(builds(ADDONS).inRestore(DATA_UNKNOWN)),
-    CHARTS_REMOVED(builds(ADDONS).inRestore(DATA_UNKNOWN)), CHARTS_FAILED(builds(ADDONS).inRestore(DATA_UNKNOWN)),
-    CHARTS_OBJECTS_MOVED(builds(ADDONS)), CHARTS_RENDERED(builds(ADDONS)),
-    CHARTS_SPARED(builds(ADDONS).inRestore(DATA_UNKNOWN)),
+    CHARTS_REMOVED(builds(ADDONS).inRestore(DATA_UNKNOWN)), CHARTS_FAILED(builds(ADDONS).inRestore(DATA_UNKNOWN)
+            .harmless("the record of a failed revision gets the objects that the release has", "patch */secrets/sh.helm.release.*")),
+    CHARTS_RENDERED(builds(ADDONS)), CHARTS_OBJECTS_MOVED(builds(ADDONS)
+            .harmless("objects that a chart of the definition gives only get marks that keep them from being deleted", "script helm-objects")),
+    CHARTS_SPARED(builds(ADDONS).inRestore(DATA_UNKNOWN)
+            .harmless("Helm's record only gets marks that keep objects from being deleted", "patch */secrets/sh.helm.release.*")),
     CLOUD_CONTROLLER(builds(NODES).coded(ErrorCode.ADDON_PROBLEM)),
     CLOUD_INITIALIZED(builds(NODES).coded(ErrorCode.ADDON_PROBLEM)),
     CLUSTER_FOUNDING(builds(OTHER, NEEDS_ALL_WORKERS).inRestore(AFTER_SWAP)),
     CLUSTER_INFO_ENDPOINT("cluster-info/endpoint", vital(ENDPOINT)),
     CONTROL_PLANE_READY("control-plane/ready", vital(COMPONENTS)),
     DESTROY_CLUSTER(builds(RESET, RESETS_HOST, DESTROYS_CLUSTER)),
-    DNS_READY(builds(DNS)), DNS_REPLICAS(builds(DNS)), DNS_SETTINGS(builds(DNS)), DNS_SPREAD(builds(DNS)),
+    DNS_READY(builds(DNS)), DNS_REPLICAS(builds(DNS)), DNS_SPREAD(builds(DNS)), DNS_SETTINGS(builds(DNS)
+            .harmless("the record is kha's, and the definition has no settings of the DNS any more", "delete */configmaps/kha-dns")),
     DRAINS_ENDED(maintains(NODES).coded(ErrorCode.DRAIN_BLOCKED)),
     DRAINS_PACED(maintains(NODES, YIELDS_TO_JOINS).inRestore(NEEDED).coded(ErrorCode.DRAIN_BLOCKED)),
     ENCRYPTION_ENDED(configures(ENCRYPTION, PREPARES_JOINS)), ENCRYPTION_FIRST(configures(ENCRYPTION, PREPARES_JOINS)),
@@ -162,28 +172,33 @@ public enum StepId {
     ETCD_UNDIVIDED(builds(ETCD).inRestore(AFTER_SWAP)), ETCD_UNIT(maintains(ETCD).inRestore(NEEDED)),
     ETCD_WHOLE(builds(ETCD).inRestore(NEVER).coded(ErrorCode.UNFINISHED_WORK)), ETCD_WRITABLE(vital(ETCD)),
     ETCD_SHRUNK(builds(ETCD).inRestore(DATA_UNKNOWN)),
-    EXISTING_ETCD_DATA("existing-etcd/data", vital(ETCD)), EXISTING_ETCD_FILES("existing-etcd/files", vital(ETCD)),
+    EXISTING_ETCD_DATA("existing-etcd/data", vital(ETCD)), EXISTING_ETCD_FILES("existing-etcd/files", vital(ETCD)
+            .harmless("the definition names these paths for etcd's credentials, and a running master gets new ones only after etcd has accepted them", "write *", "remove *")),
     FLANNEL_READY(builds(NETWORK)),
     HARDENING_HOST(vital(HARDENING)), HARDENING_MODES_RELEASED(builds(HARDENING)),
     HARDENING_STACKED(maintains(HARDENING).inRestore(UNLESS_EDITED)),
     HARDENING_UNDONE(maintains(HARDENING).inRestore(UNLESS_EDITED)),
-    HOST_ADDRESS(vital(OS)), HOST_CLAIM(vital(OS).coded(ErrorCode.OTHER_CLUSTER)),
+    HOST_ADDRESS(vital(OS)), HOST_CLAIM(vital(OS).coded(ErrorCode.OTHER_CLUSTER)
+            .harmless("no container uses the link, and the host is no node", "run ip link delete *")),
     HOST_FACTS(vital(OS, JUDGES_HOSTS)), HOST_FILES(builds(OS, SETS_SOURCES)), HOST_FIREWALL(repairs(OS)),
     HOST_HOSTS(repairs(HOST_NAMES)), HOST_IDENTITY(vital(OS).coded(ErrorCode.OTHER_CLUSTER)), HOST_MODULES(vital(OS)),
     HOST_NETWORK_MANAGER(builds(OS)), HOST_PACKAGES(builds(OS)), HOST_PROXY(builds(OS, SETS_SOURCES)),
-    HOST_REPOSITORIES(builds(OS, SETS_SOURCES)), HOST_SELINUX(vital(OS)), HOST_SWAP(vital(OS)),
+    HOST_SELINUX(vital(OS)), HOST_SWAP(vital(OS)), HOST_REPOSITORIES(builds(OS, SETS_SOURCES)
+            .harmless("the step keeps a copy of the host's own file, and the plan's diff shows what is replaced", "write /etc/yum.repos.d/*", "write /etc/apt/sources.list.d/*")),
     HOST_SYSCTL(vital(OS)), HOST_TIME(builds(OS)), HOST_ORIGINALS(vital(OS)), HOST_UPDATED(vital(OS)),
     IMAGES_LOADED(builds(IMAGES)), IMAGES_MIRRORS(builds(IMAGES, SETS_SOURCES)),
     IMAGES_MIRRORS_USED(builds(IMAGES, SETS_SOURCES)), IMAGES_PULLED(builds(IMAGES)),
     JOIN_TOKEN(vital(OTHER).coded(ErrorCode.NODE_PROBLEM)),
-    KUBE_PROXY_ABSENT("kube-proxy/absent", builds(KUBE_PROXY)),
+    KUBE_PROXY_ABSENT("kube-proxy/absent", builds(KUBE_PROXY)
+            .harmless("the definition has no kube-proxy, and kubeadm made these objects", "delete */kube-system/*/kube-proxy")),
     KUBE_PROXY_ENDPOINT("kube-proxy/endpoint", vital(KUBE_PROXY)),
     KUBE_PROXY_READY("kube-proxy/ready", builds(KUBE_PROXY)),
     KUBE_PROXY_SETTINGS("kube-proxy/settings", builds(KUBE_PROXY)),
     KUBEADM_ETCD_SERVERS(vital(CONFIGURATION).coded(ErrorCode.NODE_PROBLEM)),
     KUBEADM_ETCD_SERVERS_STORED(vital(CONFIGURATION).coded(ErrorCode.NODE_PROBLEM)),
     KUBEADM_EXPIRED(vital(CERTIFICATES)),
-    KUBEADM_KUBECTL_USERS(followsJoins(CONFIGURATION, ADDS_MASTERS).coded(ErrorCode.HOST_UNFIT)),
+    KUBEADM_KUBECTL_USERS(followsJoins(CONFIGURATION, ADDS_MASTERS).coded(ErrorCode.HOST_UNFIT)
+            .harmless("the step refuses a kubeconfig that has another cluster", "write */.kube/config")),
     KUBEADM_INIT(vital(INIT, RUNS_KUBEADM, CHANGES_NODES, SETS_KUBELET, NEEDS_ONE_AUTHORITY)),
     KUBEADM_JOIN(joins(JOIN, RUNS_KUBEADM, SETS_KUBELET)),
     KUBEADM_JOIN_CONTROL_PLANE(joins(JOIN, RUNS_KUBEADM, CHANGES_NODES, SETS_KUBELET, NEEDS_ONE_SIGNER, ADDS_MASTERS)
@@ -207,9 +222,11 @@ public enum StepId {
     LEAVING_RESET(followsJoins(REMOVAL, RESETS_HOST).inRestore(WITHOUT_BACKUP)),
     MAINTENANCE_ALLOWED(builds(OTHER).inRestore(WITHOUT_BACKUP)),
     NETWORK_BRIDGE(repairs(NETWORK)), NETWORK_FIT(vital(NETWORK)), NETWORK_FLANNEL(builds(NETWORK)),
-    NETWORK_MANIFEST(builds(NETWORK)), NETWORK_READY(builds(NETWORK)), NETWORK_RESTARTED(builds(NETWORK)),
+    NETWORK_MANIFEST(builds(NETWORK)), NETWORK_READY(builds(NETWORK)), NETWORK_RESTARTED(builds(NETWORK)
+            .harmless("the network's pods only restart", "patch /apis/apps/*/daemonsets/*", "patch /apis/apps/*/deployments/*")),
     NODE_CONFIGS(repairs(CONFIGURATION).coded(ErrorCode.NODE_PROBLEM)),
-    NODE_FILES(vital(CONFIGURATION).coded(ErrorCode.NODE_PROBLEM)),
+    NODE_FILES(vital(CONFIGURATION).coded(ErrorCode.NODE_PROBLEM)
+            .harmless("a power cut has left the file half written, and the network's plugin makes it again", "remove /var/lib/cni/*")),
     NODE_REWRITTEN(repairs(CONFIGURATION).coded(ErrorCode.NODE_PROBLEM)),
     NODES_LISTED(followsJoins(NODES)), NODES_ROLES(builds(NODES).inRestore(NEVER)),
     NODES_MARKS(followsJoins(NODES, OPENS_NODES, CHANGES_NODES)), NODES_READY(followsJoins(NODES, AWAITS_NODES)),
@@ -221,23 +238,31 @@ public enum StepId {
     RENEW_CONTROL_PLANE(repairs(CERTIFICATES)), RENEW_NODE(repairs(CERTIFICATES)),
     RESET_DRAINED(builds(RESET, DRAINS_FOR_RESET).coded(ErrorCode.DRAIN_BLOCKED)), RESET_PACED(builds(RESET)),
     RESET_HOST(builds(RESET, RESETS_HOST)), RESET_NODES(builds(RESET, DELETES_NODES)),
-    RESTORE_BEGUN(vital(RESTORE)), RESTORE_REBUILT(vital(RESTORE)), RESTORE_TRIED(vital(RESTORE)),
+    RESTORE_BEGUN(vital(RESTORE)), RESTORE_TRIED(vital(RESTORE)), RESTORE_REBUILT(vital(RESTORE)
+            .harmless("the node only stops trusting a CA that the restored cluster does not have", "script restore-trust")
+            .namesLosses("script rebuild", "write /etc/kubernetes/pki/*", "remove /etc/kubernetes/pki/*", "remove /var/lib/kha/restore-wiping", "remove /var/lib/kha/rotation*")),
     RESTORE_ALLOWED(vital(RESTORE, NEEDS_ONE_AUTHORITY)), RESTORE_CHECKED(vital(RESTORE, NEEDS_ONE_AUTHORITY)),
     RESTORE_COMMITTED(vital(RESTORE, NEEDS_ONE_AUTHORITY)),
     RESTORE_DONE(followsJoins(RESTORE, NEEDS_ONE_AUTHORITY, ENDS_RESTORE)),
-    RESTORE_GIVEN_UP(vital(RESTORE, NEEDS_ONE_AUTHORITY)), RESTORE_KEYS(vital(RESTORE, NEEDS_ONE_AUTHORITY)),
-    RESTORE_NODES(vital(RESTORE, NEEDS_ONE_AUTHORITY)), RESTORE_NOTED(vital(RESTORE, NEEDS_ONE_AUTHORITY)),
+    RESTORE_GIVEN_UP(vital(RESTORE, NEEDS_ONE_AUTHORITY)), RESTORE_KEYS(vital(RESTORE, NEEDS_ONE_AUTHORITY)
+            .harmless("only those of the backup's files are written that the host lacks; they may be in any volume of the apiserver", "write *")),
+    RESTORE_NOTED(vital(RESTORE, NEEDS_ONE_AUTHORITY)), RESTORE_NODES(vital(RESTORE, NEEDS_ONE_AUTHORITY)
+            .harmless("the node came with the backup, and its host is gone or was installed anew", "delete /api/v1/nodes/*")),
     RESTORE_PREPARED(vital(RESTORE, NEEDS_ONE_AUTHORITY)), RESTORE_QUORUM(vital(RESTORE, NEEDS_ONE_AUTHORITY)),
     RESTORE_RESTARTED(vital(RESTORE, NEEDS_ONE_AUTHORITY)), RESTORE_SERVING(vital(RESTORE, NEEDS_ONE_AUTHORITY)),
-    RESTORE_STOPPED(vital(RESTORE, NEEDS_ONE_AUTHORITY)),
+    RESTORE_STOPPED(vital(RESTORE, NEEDS_ONE_AUTHORITY)
+            .harmless("the kubelet starts these pods again, with their volumes", "script restore-pods")),
     RESTORE_SWAPPED(vital(RESTORE, REPLACES_DATA, NEEDS_ONE_AUTHORITY)),
     RESTORE_UNDONE(vital(RESTORE, NEEDS_ONE_AUTHORITY)),
-    ROTATION_JOINED(repairs(ROTATION, ADDS_MASTERS)), ROTATION_KEYS(repairs(ROTATION)),
+    ROTATION_JOINED(repairs(ROTATION, ADDS_MASTERS)), ROTATION_KEYS(repairs(ROTATION)
+            .harmless("a host of this cluster that is no node yet gets the keys of its running masters", "write /etc/kubernetes/pki/*")),
     RUNTIME_ACCESS(builds(RUNTIME)), RUNTIME_ACCESS_CHANGED(builds(RUNTIME, SETS_SOURCES).givesOnly()),
     RUNTIME_DOCKER_PROXY(maintains(RUNTIME, YIELDS_TO_JOINS)), RUNTIME_IPC(builds(RUNTIME)),
     RUNTIME_PROGRAMS(builds(RUNTIME)), RUNTIME_READY(vital(RUNTIME)), RUNTIME_SETTINGS(builds(RUNTIME)),
     RUNTIME_SETTINGS_USED(builds(RUNTIME)),
-    SETTINGS_ADDONS(configures(CONFIGURATION)), SETTINGS_DROPPED_FILES(maintains(CONFIGURATION).inRestore(LEFT)),
+    SETTINGS_ADDONS(configures(CONFIGURATION)), SETTINGS_DROPPED_FILES(maintains(CONFIGURATION).inRestore(LEFT)
+            .harmless("a copy and its line in the list go only after the file has been restored from it", "remove /var/lib/kha/originals-*", "write /var/lib/kha/originals", "remove /var/lib/kha/originals")
+            .namesLosses("run rm -rf /etc/kubernetes/files/*", "remove *")),
     SETTINGS_ENDPOINT(vital(CONFIGURATION).gives(NEW_ENDPOINT)),
     SETTINGS_FILES(vital(CONFIGURATION, PLACES_FILES_OF_FLAGS).coded(ErrorCode.DRIFT)),
     SETTINGS_FORMER_VIP(builds(CONFIGURATION).needs(READY_ADDONS).givesOnly()),
@@ -245,11 +270,14 @@ public enum StepId {
     SETTINGS_KUBELETS_KNOWN(builds(CONFIGURATION).inRestore(NEVER).coded(ErrorCode.CERTIFICATE_PROBLEM)),
     SETTINGS_NOTED(repairs(CONFIGURATION, ADDS_MASTERS)), SETTINGS_RECOVERED(vital(CONFIGURATION)),
     SETTINGS_ADDRESS(vital(CONFIGURATION, SETS_KUBELET)),
-    SETTINGS_CONTROL_PLANE(configures(CONFIGURATION, NEEDS_ONE_AUTHORITY, SETS_CONTROL_PLANE)),
+    SETTINGS_CONTROL_PLANE(configures(CONFIGURATION, NEEDS_ONE_AUTHORITY, SETS_CONTROL_PLANE)
+            .namesLosses("run rm -rf /var/lib/kha/settings/files-before")),
     SETTINGS_KUBELET(configures(CONFIGURATION, SETS_KUBELET)),
     SETTINGS_KUBELET_STATE(builds(CONFIGURATION, SETS_KUBELET, YIELDS_TO_JOINS, NEEDS_ONLY_QUORUM).inRestore(NEVER)),
-    SMOKE_APPLICATION(builds(OTHER).coded(ErrorCode.ADDON_PROBLEM)),
-    SNAPSHOT_RESTORE(vital(SNAPSHOT)), SNAPSHOT_RESTORE_AWAITED(vital(SNAPSHOT)), SNAPSHOT_ROTATION(builds(SNAPSHOT)),
+    SMOKE_APPLICATION(builds(OTHER).coded(ErrorCode.ADDON_PROBLEM)
+            .harmless("the objects are kha's", "patch /api/v1/namespaces/kha-smoke", "patch */namespaces/kha-smoke/*/kha-smoke")),
+    SNAPSHOT_RESTORE_AWAITED(vital(SNAPSHOT)), SNAPSHOT_ROTATION(builds(SNAPSHOT)), SNAPSHOT_RESTORE(vital(SNAPSHOT)
+            .harmless("only the pieces of interrupted snapshots are deleted", "script snapshot-rescue")),
     SNAPSHOT_ROTATION_AWAITED(builds(SNAPSHOT)), SNAPSHOT_UPGRADE(builds(SNAPSHOT).inRestore(AFTER_SWAP)),
     SNAPSHOT_UPGRADE_AWAITED(builds(SNAPSHOT).inRestore(AFTER_SWAP)),
     STACKED_DEAD_MEMBERS(repairs(ETCD, CHANGES_MEMBERS)),
@@ -259,7 +287,8 @@ public enum StepId {
     STACKED_NEXT_ETCD(builds(ETCD).inRestore(NEVER)),
     SYSTEM_MODULES(builds(OS)), SYSTEM_PACKAGES(builds(OS)),
     SYSTEM_PORTS(builds(OS)), SYSTEM_SERVICES(builds(OS)),
-    SYSTEM_SYSCTL(builds(OS)),
+    SYSTEM_SYSCTL(builds(OS)
+            .harmless("the definition names the setting, and kha notes its earlier value", "sysctl *", "script sysctl-back")),
     TIMER_SET(builds(TIMER)), TIMER_TRIED(builds(TIMER)),
     UPGRADE_ADDONS(builds(UPGRADE, PREPARES_JOINS).inRestore(NEVER)),
     UPGRADE_ADDONS_SPARED(builds(UPGRADE).inRestore(NEVER)),
@@ -272,15 +301,18 @@ public enum StepId {
             .coded(ErrorCode.UNSAFE_CHANGE)),
     UPGRADE_CONTROL_PLANE(maintains(UPGRADE, SETS_VERSION, NEEDS_ONE_AUTHORITY, PREPARES_JOINS)
             .gives(VERSION).coded(ErrorCode.VERSION_SKEW)),
-    UPGRADE_DEAD_NODES(builds(UPGRADE, DELETES_NODES).inRestore(NEVER).coded(ErrorCode.UNSAFE_CHANGE)),
+    UPGRADE_DEAD_NODES(builds(UPGRADE, DELETES_NODES).inRestore(NEVER).coded(ErrorCode.UNSAFE_CHANGE)
+            .harmless("the master is dead, and the definition has another host in its place; leaving/nodes names what goes with it", "delete /api/v1/nodes/*")),
     UPGRADE_KUBELET(maintains(UPGRADE, CHANGES_NODES, INSTALLS_PROGRAMS, NEEDS_ONE_AUTHORITY, YIELDS_TO_JOINS, NEEDS_ONLY_QUORUM)
-            .coded(ErrorCode.VERSION_SKEW)),
+            .coded(ErrorCode.VERSION_SKEW)
+            .harmless("the file only loses flags of kubeadm with which the new kubelet would not start", "write /var/lib/kubelet/kubeadm-flags.env")),
     // Each add-on has steps of its own: see ofAddon.
     CHART("chart", installs(ADDON, CREATES_OBJECTS)),
     CHART_OBJECTS("chart-objects", installs(ADDON, REVERTS_EDITS).givesOnly(OWN_OBJECTS)),
     CHART_READY("chart-ready", installs(ADDON).needs(OWN_OBJECTS).givesOnly(READY_ADDONS)),
     CHART_RENDERED("chart-rendered", installs(ADDON)),
-    CHART_REPAIRED("chart-repaired", installs(ADDON, CREATES_OBJECTS)),
+    CHART_REPAIRED("chart-repaired", installs(ADDON, CREATES_OBJECTS)
+            .harmless("only objects that are missing are made", "script helm-repair")),
     MANIFESTS("manifests", installs(ADDON, CREATES_OBJECTS)),
     MANIFESTS_KINDS("manifests-kinds", installs(ADDON)),
     MANIFESTS_OBJECTS("manifests-objects", installs(ADDON, CREATES_OBJECTS, REVERTS_EDITS).givesOnly(OWN_OBJECTS)),
@@ -291,7 +323,8 @@ public enum StepId {
     STAGE_SIGNING(builds(ROTATION)), STAGE_CERTIFICATES(builds(ROTATION)), STAGE_TOKENS(builds(ROTATION)),
     STAGE_ETCD(builds(ROTATION)), STAGE_CONTROL_PLANE(builds(ROTATION)), STAGE_NODES(builds(ROTATION)),
     STAGE_PROVEN(builds(ROTATION)), STAGE_OBJECTS(builds(ROTATION)), STAGE_PODS_LISTED(builds(ROTATION)),
-    STAGE_PODS(builds(ROTATION)), STAGE_TIMER(builds(ROTATION)), STAGE_DONE(builds(ROTATION)),
+    STAGE_TIMER(builds(ROTATION)), STAGE_DONE(builds(ROTATION)), STAGE_PODS(builds(ROTATION)
+            .namesLosses("patch /apis/apps/*")),
     STAGE_CLEARED(builds(ROTATION)), STAGE_OVER(builds(ROTATION));
     // spotless:on
 

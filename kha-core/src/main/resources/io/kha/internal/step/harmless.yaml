@@ -1,5 +1,6 @@
-# Why operations that delete or overwrite lose nothing. An operation of kha's own steps that is not listed here is in the plan's
-# `destroys`. An entry without `steps` holds for all steps. `*` stands for any text, but /var/lib/kha/backups and /var/lib/kha/originals
+# Why operations that several steps share lose nothing, although they delete or overwrite. A step gives its own reasons in StepId.
+# An operation of kha's steps that has no reason in either place is in the plan's `destroys`.
+# An entry without `steps` holds for all steps. `*` stands for any text, but /var/lib/kha/backups and /var/lib/kha/originals
 # are covered only by a pattern that spells them. A bare `*` is only for names that users or their distribution choose.
 
 - why: kha made the file, has its name on it, and can make it again from the definition and the hosts
@@ -26,18 +27,9 @@
 - why: a snapshot is added; those that go are the oldest of kha's own, beyond the number that is kept
   steps: [snapshot/upgrade, snapshot/rotation, snapshot/restore]
   ops: [script snapshot-keep]
-- why: only the temporary snapshot of this backup is deleted, and those of interrupted ones
-  steps: [backup/snapshot]
-  ops: [script snapshot, script snapshot-replay]
-- why: only the pieces of interrupted snapshots are deleted
-  steps: [snapshot/restore]
-  ops: [script snapshot-rescue]
 - why: a file is copied only while it is not listed, and so before kha changes it; the list only grows
   steps: [host/originals, host/repositories, host/files, runtime/settings, runtime/settings-used, settings/control-plane, binaries/control-plane-set]
   ops: [write /var/lib/kha/originals, write /var/lib/kha/originals-*]
-- why: a copy and its line in the list go only after the file has been restored from it
-  steps: [settings/dropped-files]
-  ops: [remove /var/lib/kha/originals-*, write /var/lib/kha/originals, remove /var/lib/kha/originals]
 - why: the copies go last, after all files have been restored from them
   steps: [leaving/reset, reset/host, destroy/cluster]
   ops: [run rm -rf /var/lib/kha/cluster /var/lib/kha/originals /var/lib/kha/originals-*]
@@ -63,21 +55,12 @@
 - why: a setting of the kernel that Kubernetes needs; no data depends on it
   steps: [host/sysctl, host/swap, host/selinux]
   ops: [sysctl net.*, run swapoff -a, run setenforce 0, run setsebool *]
-- why: the definition names the setting, and kha notes its earlier value
-  steps: [system/sysctl]
-  ops: [sysctl *, script sysctl-back]
 - why: a drop-in that kha has taken over is given back, and settings/dropped-files names any other that goes
   steps: [runtime/settings, runtime/settings-used]
   ops: [remove /etc/containerd/*]
-- why: the step keeps a copy of the host's own file, and the plan's diff shows what is replaced
-  steps: [host/repositories]
-  ops: [write /etc/yum.repos.d/*, write /etc/apt/sources.list.d/*]
 - why: the rule is one that kha added, for a port or a host that the cluster no longer has
   steps: [host/firewall, host/hosts, leaving/firewall, system/ports, leaving/reset, reset/host, destroy/cluster]
   ops: [script distrust, run firewall-*cmd *--remove-*, run ufw delete allow *]
-- why: no container uses the link, and the host is no node
-  steps: [host/claim]
-  ops: [run ip link delete *]
 - why: packages and images are added or replaced by the wanted version; changed files of packages stay
   ops: [packages *, images *, script images-expected, script update]
 - why: a program, or its unit, is replaced by the version that the definition asks for
@@ -102,12 +85,6 @@
     settings/kubelet-state]
   ops: [write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*.crt, write */pki/kubelet*,
     remove */pki/kubelet*, script kubeconfig, script renew, script renew-kubelet]
-- why: the definition names these paths for etcd's credentials, and a running master gets new ones only after etcd has accepted them
-  steps: [existing-etcd/files]
-  ops: [write *, remove *]
-- why: the step refuses a kubeconfig that has another cluster
-  steps: [kubeadm/kubectl-users]
-  ops: [write */.kube/config]
 - why: a rotation drops a key only after its proof that nothing uses it, and keeps a snapshot with the old keys
   steps: [stage/begun, stage/cluster-ca, stage/front-proxy-ca, stage/etcd-ca, stage/service-accounts, stage/signing, stage/certificates,
     stage/tokens, stage/etcd, stage/control-plane, stage/nodes, stage/objects, stage/done, stage/cleared, stage/over, rotation/joined]
@@ -115,15 +92,9 @@
     write /var/lib/kubelet/config.yaml, remove /var/lib/kha/rotation*, script kubeconfig,
     script rotate-control-plane, script rotate-etcd, script rotate-joined, script rotate-kubelet, script rotate-tokens, patch */configmaps/cluster-info,
     patch */configmaps/extension-apiserver-authentication]
-- why: a host of this cluster that is no node yet gets the keys of its running masters
-  steps: [rotation/keys]
-  ops: [write /etc/kubernetes/pki/*]
 - why: a key goes only after each Secret is stored with another, and a restore has the keys of its backup
   steps: [settings/files, encryption/first, encryption/keys, encryption/rewritten, restore/serving, restore/undone]
   ops: [write /etc/kubernetes/pki/kha-encryption.yaml]
-- why: only those of the backup's files are written that the host lacks; they may be in any volume of the apiserver
-  steps: [restore/keys]
-  ops: [write *]
 - why: each Secret is stored again as it is
   steps: [encryption/keys, encryption/rewritten]
   ops: [script rewrite-secrets]
@@ -151,15 +122,6 @@
   steps: [node/configs, node/rewritten, upgrade/control-plane, upgrade/kubelet]
   ops: [script write-again, script renew-kubelet, write /var/lib/kubelet/*, write /etc/kubernetes/kubelet.conf, write /etc/kubernetes/pki/ca.crt,
     write /etc/containerd/config.toml]
-- why: a power cut has left the file half written, and the network's plugin makes it again
-  steps: [node/files]
-  ops: [remove /var/lib/cni/*]
-- why: the file only loses flags of kubeadm with which the new kubelet would not start
-  steps: [upgrade/kubelet]
-  ops: [write /var/lib/kubelet/kubeadm-flags.env]
-- why: the kubelet's flags only get labels and taints that its node has already
-  steps: [adopt/node]
-  ops: [write /var/lib/kubelet/kubeadm-flags.env]
 - why: the settings follow from the definition, and a program that fails with them gets its former ones back
   steps: [settings/addons, settings/address, settings/control-plane, settings/endpoint, settings/files, settings/kubelet,
     settings/kubelet-certificate, settings/kubelet-state, kubelet/certificate-read, kubeadm/etcd-servers, kubeadm/etcd-servers-stored,
@@ -180,21 +142,6 @@
   ops: [run /usr/local/sbin/kha-pod-routes]
 
 # The API
-- why: the master is dead, and the definition has another host in its place; leaving/nodes names what goes with it
-  steps: [upgrade/dead-nodes]
-  ops: [delete /api/v1/nodes/*]
-- why: the record is kha's, and the definition has no settings of the DNS any more
-  steps: [dns/settings]
-  ops: [delete */configmaps/kha-dns]
-- why: the node came with the backup, and its host is gone or was installed anew
-  steps: [restore/nodes]
-  ops: [delete /api/v1/nodes/*]
-- why: the objects are kha's, and the plan names the fields that it overwrites
-  steps: [binaries/addons]
-  ops: [patch */kube-system/*/coredns, patch */kube-system/*/kube-dns, patch /apis/rbac.*/kha:*]
-- why: the objects are kha's
-  steps: [smoke/application]
-  ops: [patch /api/v1/namespaces/kha-smoke, patch */namespaces/kha-smoke/*/kha-smoke]
 - why: only fields change that follow from the definition, or that restart the pods
   steps: [dns/replicas, dns/settings, dns/spread]
   ops: [patch */kube-system/deployments/coredns, patch */kube-system/deployments/kube-dns, patch */kube-system/configmaps/coredns,
@@ -202,36 +149,12 @@
 - why: only kha's annotation, the endpoint and the definition's settings change
   steps: [adopt/kube-proxy, kube-proxy/endpoint, kube-proxy/settings, cluster-info/endpoint]
   ops: [patch */kube-system/daemonsets/kube-proxy, patch */kube-system/configmaps/kube-proxy, patch */kube-public/configmaps/cluster-info]
-- why: the network's pods only restart
-  steps: [network/restarted]
-  ops: [patch /apis/apps/*/daemonsets/*, patch /apis/apps/*/deployments/*]
 - why: only a master's role changes, or kha's own annotations and cordon
   steps: [binaries/labels, restore/nodes, nodes/roles, drains/paced, drains/ended, leaving/paced, repair/ended, reset/paced]
   ops: [patch /api/v1/nodes/*]
-- why: these are kha's records of what it installs, and of what it found there
-  steps: [addons/noted]
-  ops: [patch */kube-system/configmaps/kha-manifests, patch */kube-system/configmaps/kha-job-*, patch */kube-system/secrets/kha-found]
-- why: the Secret is kha's, and keeps the marks that objects still need
-  steps: [addons/fields-noted]
-  ops: [patch */kube-system/secrets/kha-fields, delete */kube-system/secrets/kha-fields]
-- why: the definition has no kube-proxy, and kubeadm made these objects
-  steps: [kube-proxy/absent]
-  ops: [delete */kube-system/*/kube-proxy]
-- why: Helm's record only gets marks that keep objects from being deleted
-  steps: [charts/spared]
-  ops: [patch */secrets/sh.helm.release.*]
-- why: the record of a failed revision gets the objects that the release has
-  steps: [charts/failed]
-  ops: [patch */secrets/sh.helm.release.*]
 - why: these are only kha's copies of a chart, its values and its rendering
   steps: [charts/helm, charts/rendered, chart-rendered, chart-repaired, chart]
   ops: [run rm -rf /run/kha/charts, script helm-index, script helm-render, remove /run/kha/rendered/*]
-- why: only objects that are missing are made
-  steps: [chart-repaired]
-  ops: [script helm-repair]
-- why: objects that a chart of the definition gives only get marks that keep them from being deleted
-  steps: [charts/objects-moved]
-  ops: [script helm-objects]
 
 # These steps look at what they touch, and name a loss whenever there is one. That counts only for a step that is `Destructive`.
 - why: named
@@ -243,15 +166,6 @@
 - why: named
   steps: [leaving/reset, reset/host, destroy/cluster]
   ops: [script reset, script sysctl-back, script docker-bridge, run rm -rf /etc/kubernetes/files/*, write *, remove *] # system.files
-- why: the node only stops trusting a CA that the restored cluster does not have
-  steps: [restore/rebuilt]
-  ops: [script restore-trust]
-- why: named
-  steps: [restore/rebuilt]
-  ops: [script rebuild, write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*, remove /var/lib/kha/restore-wiping, remove /var/lib/kha/rotation*]
-- why: the kubelet starts these pods again, with their volumes
-  steps: [restore/stopped]
-  ops: [script restore-pods]
 - why: named
   steps: [restore/prepared, restore/stopped, restore/swapped, restore/restarted, restore/given-up, restore/undone, restore/done, restore/serving]
   ops: [script restore-alarms, script restore-prepare, script restore-swap, script restore-watchers, script restore-discard, script restore-undo,
@@ -266,18 +180,6 @@
 - why: named
   steps: [host/files, settings/dropped-files, settings/control-plane, binaries/control-plane-set]
   ops: [write *] # system.files
-- why: named
-  steps: [settings/dropped-files]
-  ops: [run rm -rf /etc/kubernetes/files/*, remove *] # system.files
-- why: named
-  steps: [settings/control-plane]
-  ops: [run rm -rf /var/lib/kha/settings/files-before]
-- why: named
-  steps: [addons/pod-security]
-  ops: [patch /api/v1/namespaces/*, delete */kube-system/configmaps/kha-pod-security]
-- why: named
-  steps: [stage/pods]
-  ops: [patch /apis/apps/*]
 - why: named
   steps: [manifests-objects, chart-objects, network/flannel]
   ops: [patch *] # the objects of a user's manifest or chart

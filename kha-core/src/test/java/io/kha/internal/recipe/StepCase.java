@@ -154,7 +154,7 @@ final class StepCase {
                 assertEquals(
                         List.of(),
                         Harmless.unexplained(step, on.name(), shown.ops()),
-                        "say in harmless.yaml why nothing is lost, or that the step names its loss");
+                        "say in StepId why nothing is lost, or that the step names its loss");
                 var applied = decide(step, stage, on, true, asked);
                 var ops = assertInstanceOf(Decision.Change.class, applied).ops();
                 assertEquals(describe(shown.ops()), describe(ops));

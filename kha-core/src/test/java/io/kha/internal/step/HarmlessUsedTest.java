@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each pattern of harmless.yaml covers something that one of its steps does. This reads only files, so it needs no other test's run. */
+/** Each pattern of a reason covers something that one of its steps does. This reads only files, so it needs no other test's run. */
 class HarmlessUsedTest {
     /** How cases and recorded plans show an operation, and how the table does. The first that matches counts. */
     private static final List<Map.Entry<Pattern, String>> FORMS = List.of(
@@ -93,7 +93,7 @@ class HarmlessUsedTest {
                         .filter(reason -> uses.stream().noneMatch(use -> use.needs(reason)))
                         .map(reason -> reason.op() + " of " + reason.steps())
                         .toList(),
-                "remove it from harmless.yaml, or show its use in a step's case, a recorded plan or harmless-uses.txt");
+                "remove it from StepId or harmless.yaml, or show its use in a step's case, a recorded plan or harmless-uses.txt");
     }
 
     @Test
@@ -110,7 +110,7 @@ class HarmlessUsedTest {
                 wrong.add("the code is gone: " + row);
             }
             if (Harmless.ALL.stream().noneMatch(new Use(row.get(0), row.get(1))::needs)) {
-                wrong.add("harmless.yaml has no reason: " + row);
+                wrong.add("no reason covers it: " + row);
             }
         }
         assertEquals(List.of(), wrong, "correct or remove the line in harmless-uses.txt");
