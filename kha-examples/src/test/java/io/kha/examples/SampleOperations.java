@@ -28,6 +28,7 @@ import io.kha.Secret;
 import io.kha.SnapshotTimer;
 import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.util.Lists;
+import io.kha.step.Recipe;
 import io.kha.testing.Executed;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -93,7 +94,7 @@ final class SampleOperations {
         sample.runningCluster();
         sample.changedNetwork();
         sample.drill();
-        RenewalRecipe.of(List.of())
+        RenewalRecipe.of(Recipe.standard().placements(), List.of())
                 .placements()
                 .forEach(it -> sample.steps.put(it.step().id(), it.step().title()));
         return sample;

@@ -36,7 +36,7 @@ class RecordedStepsTest {
         var standard = Recipe.standard(new KubernetesApi());
         var recipes = new ArrayList<>(
                 List.of(standard, Internals.resetOfCluster(), Internals.resetOf(List.of()), Internals.requests()));
-        recipes.add(RenewalRecipe.of(List.of()));
+        recipes.add(RenewalRecipe.of(standard.placements(), List.of()));
         recipes.addAll(Internals.restores(standard).values());
         Stream.of(Rotation.values()).map(Internals::rotation).forEach(recipes::add);
         var missing = new TreeSet<String>();

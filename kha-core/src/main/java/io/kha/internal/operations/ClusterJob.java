@@ -17,6 +17,7 @@ import io.kha.internal.logs.Suspects;
 import io.kha.internal.recipe.Highlights;
 import io.kha.internal.recipe.PlanIdentity;
 import io.kha.internal.recipe.Reviews;
+import io.kha.internal.recipe.StandardRecipe;
 import io.kha.internal.recipe.WaitedFor;
 import io.kha.internal.recipe.drift.LostEdits;
 import io.kha.internal.recipe.identity.History;
@@ -86,7 +87,8 @@ public record ClusterJob(
 
     /** See {@link RenewalRecipe#of}. */
     public static Job renew(List<String> leaving, Set<String> absent) {
-        return new ClusterJob(RENEW, leaving, RenewalRecipe.of(leaving), Inventory.EMPTY, absent);
+        var recipe = RenewalRecipe.of(StandardRecipe.placements(null), leaving);
+        return new ClusterJob(RENEW, leaving, recipe, Inventory.EMPTY, absent);
     }
 
     /** A stage of a rotation, which needs all hosts. */

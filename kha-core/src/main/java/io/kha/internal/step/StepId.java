@@ -66,6 +66,7 @@ import static io.kha.internal.step.Trait.DRAINS_FOR_RESET;
 import static io.kha.internal.step.Trait.DROPS_WAITS;
 import static io.kha.internal.step.Trait.ENDS_RESTORE;
 import static io.kha.internal.step.Trait.INSTALLS_PROGRAMS;
+import static io.kha.internal.step.Trait.IN_RENEWAL;
 import static io.kha.internal.step.Trait.JUDGES_HOSTS;
 import static io.kha.internal.step.Trait.KEEPS_STATIC_PODS;
 import static io.kha.internal.step.Trait.NEEDS_ALL_WORKERS;
@@ -196,8 +197,8 @@ public enum StepId {
     KUBE_PROXY_SETTINGS("kube-proxy/settings", builds(KUBE_PROXY)),
     KUBEADM_ETCD_SERVERS(vital(CONFIGURATION).coded(ErrorCode.NODE_PROBLEM)),
     KUBEADM_ETCD_SERVERS_STORED(vital(CONFIGURATION).coded(ErrorCode.NODE_PROBLEM)),
-    KUBEADM_EXPIRED(vital(CERTIFICATES)),
-    KUBEADM_KUBECTL_USERS(followsJoins(CONFIGURATION, ADDS_MASTERS).coded(ErrorCode.HOST_UNFIT)
+    KUBEADM_EXPIRED(vital(CERTIFICATES, IN_RENEWAL)),
+    KUBEADM_KUBECTL_USERS(followsJoins(CONFIGURATION, IN_RENEWAL, ADDS_MASTERS).coded(ErrorCode.HOST_UNFIT)
             .harmless("the step refuses a kubeconfig that has another cluster", "write */.kube/config")),
     KUBEADM_INIT(vital(INIT, RUNS_KUBEADM, CHANGES_NODES, SETS_KUBELET, NEEDS_ONE_AUTHORITY)),
     KUBEADM_JOIN(joins(JOIN, RUNS_KUBEADM, SETS_KUBELET)),
@@ -205,12 +206,12 @@ public enum StepId {
             .needs(EARLIER_JOINS)),
     KUBEADM_JOIN_STACKED(joins(JOIN, RUNS_KUBEADM, SETS_KUBELET, NEEDS_ONE_SIGNER, ADDS_MASTERS, CHANGES_MEMBERS)
             .needs(EARLIER_JOINS)),
-    KUBEADM_RENEWED(repairs(CERTIFICATES, NEEDS_ONE_SIGNER, RENEWS, PREPARES_JOINS)),
+    KUBEADM_RENEWED(repairs(CERTIFICATES, IN_RENEWAL, NEEDS_ONE_SIGNER, RENEWS, PREPARES_JOINS)),
     KUBELET_CERTIFICATE(vital(KUBELET).coded(ErrorCode.CERTIFICATE_PROBLEM)),
     KUBELET_CERTIFICATE_READ(repairs(KUBELET, RENEWS).coded(ErrorCode.CERTIFICATE_PROBLEM)),
-    KUBELET_DRIVER(vital(KUBELET)), KUBELET_EXPIRED(vital(KUBELET).coded(ErrorCode.CERTIFICATE_PROBLEM)),
+    KUBELET_DRIVER(vital(KUBELET)), KUBELET_EXPIRED(vital(KUBELET, IN_RENEWAL).coded(ErrorCode.CERTIFICATE_PROBLEM)),
     KUBELET_FLAGS(builds(KUBELET)), KUBELET_REGISTERED(repairs(KUBELET).inRestore(NEVER)),
-    KUBELET_REPORTS(repairs(KUBELET)), KUBELET_RUNS(vital(KUBELET)), KUBELET_POOL(builds(KUBELET, SETS_KUBELET)),
+    KUBELET_REPORTS(repairs(KUBELET, IN_RENEWAL)), KUBELET_RUNS(vital(KUBELET)), KUBELET_POOL(builds(KUBELET, SETS_KUBELET)),
     KUBERNETES_PRESENT(vital(BINARIES)), KUBERNETES_FILES(vital(BINARIES, INSTALLS_PROGRAMS)),
     KUBERNETES_PACKAGES(vital(BINARIES, INSTALLS_PROGRAMS)),
     LEAVING_CHECKED(builds(REMOVAL).inRestore(WITHOUT_BACKUP)),
@@ -225,7 +226,7 @@ public enum StepId {
     NETWORK_MANIFEST(builds(NETWORK)), NETWORK_READY(builds(NETWORK)), NETWORK_RESTARTED(builds(NETWORK)
             .harmless("the network's pods only restart", "patch /apis/apps/*/daemonsets/*", "patch /apis/apps/*/deployments/*")),
     NODE_CONFIGS(repairs(CONFIGURATION).coded(ErrorCode.NODE_PROBLEM)),
-    NODE_FILES(vital(CONFIGURATION).coded(ErrorCode.NODE_PROBLEM)
+    NODE_FILES(vital(CONFIGURATION, IN_RENEWAL).coded(ErrorCode.NODE_PROBLEM)
             .harmless("a power cut has left the file half written, and the network's plugin makes it again", "remove /var/lib/cni/*")),
     NODE_REWRITTEN(repairs(CONFIGURATION).coded(ErrorCode.NODE_PROBLEM)),
     NODES_LISTED(followsJoins(NODES)), NODES_ROLES(builds(NODES).inRestore(NEVER)),

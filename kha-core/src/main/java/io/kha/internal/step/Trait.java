@@ -45,6 +45,8 @@ public enum Trait {
     REPAIRS,
     /** Restarts a program for its new certificate. */
     RENEWS,
+    /** A renewal takes it too. */
+    IN_RENEWAL,
     /** New hosts may join before it. */
     YIELDS_TO_JOINS,
     /** Gives the control plane the version and keys with which hosts join, so it moves ahead of drains with the joins. */

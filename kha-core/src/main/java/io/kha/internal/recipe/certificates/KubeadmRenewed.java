@@ -74,7 +74,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         this(Unrepaired.NONE);
     }
 
-    public KubeadmRenewed(Unrepaired unrepaired) {
+    private KubeadmRenewed(Unrepaired unrepaired) {
         super(StepId.KUBEADM_RENEWED, "kubeadm's certificates do not expire soon");
         this.unrepaired = unrepaired;
     }
@@ -104,8 +104,8 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
     }
 
     @Override
-    public Step unskipped() {
-        return new KubeadmRenewed();
+    public Step inRenewal(Unrepaired skipped) {
+        return new KubeadmRenewed(skipped);
     }
 
     @Override

@@ -18,6 +18,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Content;
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
  * Copies a master's administrator's kubeconfig to users of the master. A copy that kubectl has changed since, for example to set a
  * namespace, stays as long as its certificate is the administrator's.
  */
-public final class KubectlUsers extends NamedStep {
+public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing {
     private static final String CERTIFICATE = "client-certificate-data";
     private static final String AUTHORITY = "certificate-authority-data";
     private static final String FIELDS = "(server|" + AUTHORITY + "|" + CERTIFICATE + "): *[^ ]+";
@@ -64,7 +65,8 @@ public final class KubectlUsers extends NamedStep {
     }
 
     /** Only replaces the copies of those users whom the last apply had too. */
-    public static KubectlUsers renewing() {
+    @Override
+    public Step inRenewal(Unrepaired skipped) {
         return new KubectlUsers(true);
     }
 

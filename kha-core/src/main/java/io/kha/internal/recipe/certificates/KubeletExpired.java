@@ -59,7 +59,7 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
         this(Unrepaired.NONE);
     }
 
-    public KubeletExpired(Unrepaired unrepaired) {
+    private KubeletExpired(Unrepaired unrepaired) {
         super(
                 StepId.KUBELET_EXPIRED,
                 "the kubelet's certificate has not expired",
@@ -68,8 +68,8 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
     }
 
     @Override
-    public Step unskipped() {
-        return new KubeletExpired();
+    public Step inRenewal(Unrepaired skipped) {
+        return new KubeletExpired(skipped);
     }
 
     @Override

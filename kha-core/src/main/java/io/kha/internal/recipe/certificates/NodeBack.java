@@ -36,14 +36,14 @@ public final class NodeBack extends FixedReadsStep implements MaintenanceStep, U
         this(Unrepaired.NONE);
     }
 
-    public NodeBack(Unrepaired unrepaired) {
+    private NodeBack(Unrepaired unrepaired) {
         super(StepId.KUBELET_REPORTS, "the node is back in service", Lists.with(Roles.reads(), AWAITED.read()));
         this.unrepaired = unrepaired;
     }
 
     @Override
-    public Step unskipped() {
-        return new NodeBack();
+    public Step inRenewal(Unrepaired skipped) {
+        return new NodeBack(skipped);
     }
 
     @Override

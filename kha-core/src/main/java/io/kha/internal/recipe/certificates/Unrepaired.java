@@ -9,11 +9,13 @@ import java.util.List;
 public interface Unrepaired {
     Unrepaired NONE = (host, fleet) -> List.of();
 
-    /** A step that skips such nodes. */
-    interface Skipping {
-        /** The step that tells what is due there. */
-        Step unskipped();
+    /** A step that has another form in a renewal. */
+    interface Renewing {
+        Step inRenewal(Unrepaired skipped);
     }
+
+    /** A step that skips such nodes. Its form for {@link #NONE} tells what is due there. */
+    interface Skipping extends Renewing {}
 
     List<String> files(Host host, Fleet fleet);
 

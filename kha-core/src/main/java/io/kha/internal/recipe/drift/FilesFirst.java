@@ -121,7 +121,7 @@ public final class FilesFirst {
                                 && step.host().equals(host.name()))
                 || plan.recipe().placements().stream()
                         .flatMap(it -> Stream.ofNullable(
-                                it.step() instanceof Unrepaired.Skipping own ? own.unskipped() : null))
+                                it.step() instanceof Unrepaired.Skipping own ? own.inRenewal(Unrepaired.NONE) : null))
                         .anyMatch(step -> !Known.orElse(
                                 () -> step.decide(fleet.seen(host), fleet) instanceof Decision.Satisfied, false));
     }

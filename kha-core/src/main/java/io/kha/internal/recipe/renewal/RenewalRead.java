@@ -69,8 +69,8 @@ public final class RenewalRead extends NamedStep implements BatchedStep, Disrupt
     }
 
     @Override
-    public Step unskipped() {
-        return new ServingCertificateRead();
+    public Step inRenewal(Unrepaired skipped) {
+        return skipped.equals(Unrepaired.NONE) ? new ServingCertificateRead() : this;
     }
 
     @Override

@@ -7,19 +7,18 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.HostUnit;
 import io.kha.internal.recipe.certificates.KubeadmExpired;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
-import io.kha.internal.recipe.certificates.KubectlUsers;
-import io.kha.internal.recipe.certificates.KubeletExpired;
-import io.kha.internal.recipe.certificates.NodeBack;
+import io.kha.internal.recipe.certificates.Unrepaired;
 import io.kha.internal.recipe.drift.FilesFirst;
-import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Renews certificates and does nothing else. Its steps go by what the hosts have, and not by what the definition wants, so that no pending
@@ -28,24 +27,30 @@ import java.util.function.Predicate;
 public final class RenewalRecipe {
     private RenewalRecipe() {}
 
-    /** Takes the names of the leaving hosts that are still in the cluster, and need their certificates until they have left */
-    public static Recipe of(List<String> leaving) {
+    /**
+     * Puts the renewal's own steps among those standard ones that declare {@link Trait#IN_RENEWAL}.
+     *
+     * @param leaving the names of the leaving hosts that are still in the cluster, and need their certificates until they have left
+     */
+    public static Recipe of(List<Placement> standard, List<String> leaving) {
         var hosts = with(leaving, Cluster::hosts);
-        var nodes = with(leaving, Where::nodes);
-        var masters = with(leaving, Cluster::masters);
-        Predicate<Cluster> units = cluster -> cluster.binaries().isPresent();
-        var steps = List.of(
-                Placement.on(hosts, new RenewalAllowed()),
-                Placement.on(Cluster::etcdMembers, new RestoreFinished()),
-                Placement.on(nodes, new NodeFilesWhole()),
-                Order.oneAtATime(hosts, new LeavesRenewed()),
-                Placement.on(Where.kubeadm(masters), new KubeadmExpired()),
-                Placement.on(Where.kubeadm(nodes), new KubeletExpired(FilesFirst.FOR_RENEWAL)),
-                Placement.on(Where.kubeadm(nodes), new NodeBack(FilesFirst.FOR_RENEWAL)),
-                Order.oneAtATime(Where.kubeadm(masters), new KubeadmRenewed(FilesFirst.FOR_RENEWAL)),
-                Order.oneAtATime(Where.when(units, masters), RenewalRead.CONTROL_PLANE),
-                Order.oneAtATime(nodes, RenewalRead.NODE),
-                Placement.on(masters, KubectlUsers.renewing()));
+        var units = Where.when(cluster -> cluster.binaries().isPresent(), Cluster::masters);
+        var steps = new ArrayList<>(List.of(
+                Placement.on(hosts, new RenewalAllowed()), Placement.on(Cluster::etcdMembers, new RestoreFinished())));
+        for (var it : standard) {
+            var step = it.step() instanceof Unrepaired.Renewing own ? own.inRenewal(FilesFirst.FOR_RENEWAL) : it.step();
+            if (step instanceof KubeadmExpired) { // the first that starts programs again
+                steps.add(Order.oneAtATime(hosts, new LeavesRenewed()));
+            }
+            if (Trait.IN_RENEWAL.isOf(step.id())) {
+                var where = with(leaving, cluster -> List.copyOf(it.where().apply(cluster)));
+                steps.add(new Placement(step, where, Set.of(), it.rolling(), ""));
+            }
+            if (step instanceof KubeadmRenewed) {
+                steps.add(Order.oneAtATime(with(leaving, units), RenewalRead.CONTROL_PLANE));
+                steps.add(Order.oneAtATime(with(leaving, Where::nodes), RenewalRead.NODE));
+            }
+        }
         return Recipe.of(Order.inTurn(List.of(), steps));
     }
 
@@ -57,7 +62,8 @@ public final class RenewalRecipe {
         return cluster -> Lists.concat(
                 hosts.apply(cluster),
                 cluster.leaving().stream()
-                        .filter(host -> leaving.contains(host.name()))
+                        .filter(host -> leaving.contains(host.name())
+                                && !hosts.apply(cluster).isEmpty())
                         .toList());
     }
 
