@@ -651,9 +651,11 @@ public final class Kha implements AutoCloseable {
     /**
      * Returns a plan that only renews the certificates that have expired or expire within {@link Pki#renewBefore()}, and restarts what uses
      * them; it is empty if none is due. It drains nothing, downloads nothing, and needs no API. No edit of the definition takes effect, and
-     * the history stays as it is, so a nightly job can apply it.
+     * the history stays as it is, so a nightly job can apply it. What is due on a damaged node, or on a master that is out for repair, is
+     * {@link Plan#postponed() postponed}.
      *
-     * @param absent the names of hosts that are allowed to be absent, and then keep their certificates
+     * @param absent the names of hosts that are allowed to be absent, and then keep their certificates, due or not, without postponing
+     *     anything
      */
     @CheckReturnValue
     public Plan renew(Cluster cluster, String... absent) {

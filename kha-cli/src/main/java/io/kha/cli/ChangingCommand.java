@@ -80,6 +80,11 @@ abstract class ChangingCommand extends ClusterCommand {
         next("check the cluster's health", "verify");
     }
 
+    /** What to run for hosts that the plan left out. */
+    String onceBack() {
+        return "`kha plan` to see what remains";
+    }
+
     Cancellation cancellation() {
         return Cancellation.create();
     }
@@ -185,7 +190,7 @@ abstract class ChangingCommand extends ClusterCommand {
     }
 
     /** Explains why an apply made fewer changes than planned, and names the hosts that it left out. */
-    private static String rest(Plan plan, Outcome.Applied applied) {
+    private String rest(Plan plan, Outcome.Applied applied) {
         int spared = plan.changes() - applied.changes();
         var hosts = plan.cluster().hosts().stream().map(Host::name).toList();
         var absent = plan.diagnostics().stream()
@@ -197,7 +202,7 @@ abstract class ChangingCommand extends ClusterCommand {
         var fewer = "; " + spared + " of the " + plan.changes() + " planned " + (spared == 1 ? "was" : "were")
                 + " not needed";
         var remaining = "\nThe plan left out " + String.join(", ", absent) + ". When "
-                + (absent.size() == 1 ? "the host is" : "the hosts are") + " back, run `kha plan` to see what remains.";
+                + (absent.size() == 1 ? "the host is" : "the hosts are") + " back, run " + onceBack() + ".";
         return (spared > 0 ? fewer : "") + (absent.isEmpty() ? "" : remaining);
     }
 

@@ -20,6 +20,11 @@ final class Renew extends ChangingCommand {
     }
 
     @Override
+    String onceBack() {
+        return "`kha renew` again";
+    }
+
+    @Override
     Plan plan(Kha kha, Cluster cluster) {
         return kha.renew(cluster, absent.names());
     }

@@ -354,6 +354,27 @@ class LeftWorkTest {
     }
 
     @Test
+    void aMasterInRepairPostponesEveryRenewalFromTheOneThatItMisses() {
+        var out = cluster.with(c -> c.outForRepair("m3"));
+        kha.apply(kha.plan(out)).orThrow();
+        assertTrue(kha.renew(out).isUpToDate());
+        fleet.advance(Duration.ofDays(345));
+        for (int night = 0; night < 2; night++) {
+            var outcome = assertInstanceOf(Outcome.Cancelled.class, kha.apply(kha.renew(out)));
+            assertEquals(ErrorCode.POSTPONED, outcome.diagnostics().get(0).code());
+            says(outcome.reason(), "out for repair: m3");
+            fleet.advance(Duration.ofDays(2));
+        }
+        assertTrue(kha.renew(out, "m3").isUpToDate());
+        kha.apply(kha.plan(cluster)).orThrow();
+        assertTrue(kha.renew(cluster).isUpToDate());
+        assertTrue(kha.renew(out).isUpToDate());
+
+        fleet.crash(fleet.host("m2"));
+        says(kha.renew(cluster, "m2").problems(), "neither checked nor renewed, then apply the plan of kha.renew");
+    }
+
+    @Test
     void theDrainForARepairIsPostponedWhileTheApiIsDown() {
         cluster.masters().forEach(master -> fleet.host(master.name()).stop("kubelet.service"));
         says(kha.apply(kha.plan(define(c -> c.outForRepair("w1")))).diagnostics(), "cannot drain");

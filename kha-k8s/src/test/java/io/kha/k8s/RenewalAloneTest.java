@@ -143,7 +143,8 @@ class RenewalAloneTest extends WithSeededHosts {
         fleet.crash(fleet.host("w1"));
         assertTrue(kha.renew(edited).errors().toString().contains("renew(cluster, \"w1\")"));
 
-        renew(edited, "w1");
+        assertTrue(kha.renew(edited, "w1").postponed().toString().contains("out for repair: m3"));
+        renew(edited, "w1", "m3");
 
         fleet.boot(fleet.host("w1"));
         assertEquals(List.of("m3"), due());

@@ -50,7 +50,7 @@ final class AbsenceProblems {
             return warning(
                     host,
                     facts.whySilent(host).prefixed("the host is left out as requested: "),
-                    Remedy.REACH.of(host).as("bring the host back").and(AGAIN));
+                    Remedy.REACH.of(host).as("bring the host back").and(job.onceBack()));
         }
         var lost = cluster.etcdMembers().stream()
                 .filter(member -> facts.silence(member) != null && !facts.refuses(member))

@@ -53,6 +53,9 @@ public interface Job {
      */
     Help silentAdvice(Host host, List<Host> lostMembers, Cluster cluster, boolean canLeave);
 
+    /** How the remedy for a host that the caller has named as absent ends; it begins with bringing the host back. */
+    Help onceBack();
+
     /** How a caller leaves out workers that cause errors; empty if plans do not advise that. */
     Optional<WorkerAdvice> workerAdvice();
 

@@ -23,6 +23,7 @@ import io.kha.internal.recipe.drift.LostEdits;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.ResetRecipe;
+import io.kha.internal.recipe.renewal.MissedRenewal;
 import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.restore.RestoreAddons;
@@ -138,6 +139,13 @@ public record ClusterJob(
         };
     }
 
+    @Override
+    public Help onceBack() {
+        return name.get(0).equals(RENEW)
+                ? Help.of(", as its certificates were neither checked nor renewed, then ", Remedy.RENEW.run())
+                : Help.of(", then ", Remedy.RETRY);
+    }
+
     /** Only a recipe with the step that finds hosts unfit gives advice about workers. */
     @Override
     public Optional<WorkerAdvice> workerAdvice() {
@@ -147,8 +155,10 @@ public record ClusterJob(
                 .filter(any -> Trait.JUDGES_HOSTS.isIn(recipe));
     }
 
-    private Optional<Problem> warning(Fleet fleet) {
+    private Optional<Problem> warning(Draft plan) {
+        var fleet = plan.fleet();
         return switch (name.get(0)) {
+            case RENEW -> MissedRenewal.of(plan, absent);
             case RESET_CLUSTER -> new Ownership(fleet).leftRunning();
             case RESET_HOSTS -> ResetRecipe.withoutApi(name.subList(1, name.size()), fleet);
             case ROTATE ->
@@ -215,7 +225,7 @@ public record ClusterJob(
     @Override
     public List<Problem> review(Draft plan, boolean refused) {
         observer.accept(plan.fleet());
-        var own = new Review(Topic.OPERATION, it -> warning(it.fleet()).stream().toList());
+        var own = new Review(Topic.OPERATION, it -> warning(it).stream().toList());
         return Reviews.of(plan, own, refused);
     }
 

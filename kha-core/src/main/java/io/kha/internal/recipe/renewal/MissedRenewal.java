@@ -1,0 +1,76 @@
+package io.kha.internal.recipe.renewal;
+
+import io.kha.Host;
+import io.kha.Problem;
+import io.kha.internal.recipe.base.Expiry;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.identity.History;
+import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Postpones the renewal of masters and etcd members that are out for repair. Their certificates cannot be read, so those of the other
+ * masters stand in for them.
+ */
+public final class MissedRenewal {
+    private static final Read.Certificates ADMIN = new Read.Certificates(Roles.ADMIN.path());
+
+    /** The history tells only when an apply began, not when it issued certificates. */
+    private static final Duration APPLY = Duration.ofDays(1);
+
+    private MissedRenewal() {}
+
+    /** A caller who names a host as absent accepts that it keeps its certificates. */
+    public static Optional<Problem> of(Draft plan, Set<String> absent) {
+        var fleet = plan.fleet();
+        var missed = Repairs.among(Where.mastersAndEtcd(fleet.cluster()), fleet.cluster()).stream()
+                .filter(host -> !absent.contains(host.name()) && isDue(host, fleet))
+                .toList();
+        if (missed.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(plan.skipped(
+                "certificates have become due, and are not renewed where a host is out for repair: "
+                        + Lists.few(missed.stream().map(Host::name).toList()),
+                Help.of("after the repair, ", Remedy.END_REPAIR.of(missed), " and ", Remedy.APPLY.run())
+                        .or("or accept that they may expire until then: ", Remedy.RENEW_WITHOUT.of(missed))));
+    }
+
+    /** Whether the oldest certificate of the others is due, or was issued while the host was away. */
+    private static boolean isDue(Host host, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var validity = cluster.binaries().isPresent() ? cluster.pki().leafValidity() : Duration.ofDays(365);
+        return fleet.answering(cluster.masters()).stream()
+                .flatMap(it -> Known.asked(() -> fleet.seen(it).get(ADMIN)).flatMap(Expiry::of).stream())
+                .min(Comparator.naturalOrder())
+                .filter(end -> end.minus(cluster.pki().renewBefore()).isBefore(fleet.now())
+                        || wasAway(host, end.minus(validity), fleet))
+                .isPresent();
+    }
+
+    /** Whether the host is missing from every apply since that time, and from the one before, unless no apply knows of its repair. */
+    private static boolean wasAway(Host host, Instant time, Fleet fleet) {
+        var entries = History.of(fleet).entries();
+        var without = entries.stream()
+                .takeWhile(it -> it.absent().contains(host.name()))
+                .toList();
+        Predicate<History.Entry> earlier = it -> Instant.parse(it.began()).isBefore(time.plus(APPLY));
+        return !entries.isEmpty()
+                && (without.isEmpty() || without.stream().anyMatch(earlier))
+                && entries.stream().skip(without.size()).allMatch(it -> Instant.parse(it.began())
+                        .isBefore(time.minus(APPLY)));
+    }
+}
