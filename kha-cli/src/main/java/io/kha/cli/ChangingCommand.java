@@ -77,7 +77,13 @@ abstract class ChangingCommand extends ClusterCommand {
 
     /** Names the command that follows this plan's apply. */
     void suggestNext(Plan applied) {
-        next("check the cluster's health", "verify");
+        if (applied.diagnostics().stream()
+                .anyMatch(it -> it.code().equals(ErrorCode.UNFINISHED_WORK)
+                        && it.where().equals("restore"))) {
+            next("do the work that the restore has left", "apply");
+        } else {
+            next("check the cluster's health", "verify");
+        }
     }
 
     /** What to run for hosts that the plan left out. */

@@ -246,6 +246,15 @@ class KeptHostsTest {
     }
 
     @Test
+    void aRestoreThatLeavesAnEditSuggestsAnApply() throws IOException {
+        define(ONE_MASTER);
+        kha(0, "apply --yes");
+        kha(0, "backup ./backup");
+        define(ONE_MASTER + "system: {packages: [nfs-common]}");
+        kha(0, "restore ./backup --confirm prod", "has left:\n  kha apply");
+    }
+
+    @Test
     void resultsSayThatTheyAreSimulated_andLoginsAreChecked() throws IOException {
         define(ONE_MASTER);
         var said = kha(0, "status --json");

@@ -108,9 +108,8 @@ class LeftWorkTest {
                 .addons(Addons.of(Manifests.of(
                         "web", "{apiVersion: v1, kind: ConfigMap, metadata: {name: web, namespace: default}}"))));
         var plan = kha.restore(cluster, backup);
-        says(plan.problems(), "next apply: operating system, etcd, Kubernetes configuration");
-        says(plan.problems(), "add-on web");
-        says(plan.highlights(), "pending edits");
+        says(plan.problems(), "next apply: operating system, etcd, Kubernetes configuration, add-ons, add-on web:");
+        says(plan.highlights(), "pending edits wait for the next apply");
         kha.apply(plan).orThrow();
         assertEquals(List.of(), mastersWith("--v=4"));
         assertFalse(fleet.log().toString().contains("nfs-common"));
@@ -206,11 +205,11 @@ class LeftWorkTest {
     }
 
     @Test
-    void aSecondAttemptUsesANewImageRepository() {
+    void anApplyFinishesTheRestoreWithANewImageRepository() {
         var backup = backUp();
         loseQuorum();
         failAt("kubeadm join", kha.restore(define(c -> c.images(i -> i.repository("new.example/k8s"))), backup));
-        var plan = kha.restore(cluster, backup);
+        var plan = kha.plan(cluster);
         assertTrue(ids(plan).containsAll(List.of("settings/control-plane", "settings/addons")), plan::summary);
         kha.apply(plan).orThrow();
         says(
@@ -220,11 +219,40 @@ class LeftWorkTest {
     }
 
     @Test
-    void mastersJoinWithoutAnInvalidFlagOfEtcd() {
+    void aRestoreWarnsOfWhatItLeavesAndDrops_andNoLaterOneCallsDroppedMastersBack() {
+        var backup = backUp();
+        var whole = verbosity("4");
+        loseQuorum();
+        says(kha.restore(whole, backup).summary(), "or keep each lost host switched off");
+        var plan = kha.restore(define(c -> c.masters(hosts("m3")).workers(List.of())), backup);
+        says(plan.problems(), "the restore leaves work for the next apply: Kubernetes configuration:");
+        says(plan.problems(), "even if they still run: w1:");
+        kha.apply(plan).orThrow();
+        var refused = kha.restore(whole, backup);
+        says(refused.summary(), "an earlier restore has dropped must not come back");
+        assertFalse(refused.errors().toString().contains("reachable"), refused::summary);
+    }
+
+    @Test
+    void mastersJoinWithoutInvalidEdits_alsoInASecondAttempt() {
+        kha.apply(kha.plan(define(c -> c.system(s -> s.packages("nfs-common"))))).orThrow();
         var backup = backUp();
         loseQuorum();
-        define(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("feature-gates", "Unknown=true"))));
+        define(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("feature-gates", "Unknown=true")))
+                .kubeadm(k -> k.kubectlUsers("typo"))
+                .system(s -> s.packages("nfs-common", "typo")
+                        .debianPackages("typo2")
+                        .services("typo", "typo2.service")
+                        .modules("typo")
+                        .sysctl(Map.of("vm.typo", "1"))));
+        fleet.forget();
+        failAt("kubeadm join", Plan.read(cluster, kha.restore(cluster, backup).orThrow().toJson()));
+        var refused = kha.plan(cluster);
+        says(refused.errors(), "typo");
+        says(refused.highlights(), "to finish without them, restore the same backup again");
         kha.apply(kha.restore(cluster, backup)).orThrow();
+        says(fleet.log(), "nfs-common");
+        assertFalse(fleet.log().toString().contains("typo"));
         assertFalse(fleet.host("m4").text("/etc/kubernetes/manifests/etcd.yaml").contains("feature-gates"));
         says(kha.plan(cluster).errors(), "feature-gates");
     }

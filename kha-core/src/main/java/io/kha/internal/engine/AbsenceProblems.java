@@ -32,7 +32,7 @@ final class AbsenceProblems {
         this.job = job;
     }
 
-    Optional<Problem> problem(Host host) {
+    Optional<Problem> problem(Host host, Fleet fleet) {
         var silence = facts.silence(host);
         var leftOut = facts.leftOut(host);
         if (leftOut != null || silence == null || host.equals(Fleet.API)) {
@@ -60,7 +60,7 @@ final class AbsenceProblems {
                 : job.silentAdvice(host, lost, cluster, Remedies.canLeave(host, cluster, facts));
         var error = facts.helped(
                 facts.reports.add(why.error(host.name())),
-                facts.remedy(host).and(instead),
+                job.keptOff(host, fleet).orElse(facts.remedy(host).and(instead)),
                 cluster.wording());
         errors.put(error, host);
         return Optional.of(facts.coded(facts.trouble(host).code(), error));

@@ -53,6 +53,9 @@ public interface Job {
      */
     Help silentAdvice(Host host, List<Host> lostMembers, Cluster cluster, boolean canLeave);
 
+    /** The whole remedy for a host that does not answer, if it must not come back as it is. */
+    Optional<Help> keptOff(Host host, Fleet fleet);
+
     /** How the remedy for a host that the caller has named as absent ends; it begins with bringing the host back. */
     Help onceBack();
 

@@ -181,7 +181,7 @@ final class Planner {
         var overlay = new Overlay(facts);
         var fleet = view(overlay);
         fleet.follow(digests);
-        graph.hosts().forEach(host -> absent.problem(host).ifPresent(it -> add(ErrorCode.HOST_LEFT_OUT, it)));
+        graph.hosts().forEach(host -> absent.problem(host, fleet).ifPresent(it -> add(ErrorCode.HOST_LEFT_OUT, it)));
         boolean api = !fleet.answering(cluster.masters()).isEmpty(); // there is none without a master
         for (var node : graph.nodes()) {
             if (node.isGate()) {

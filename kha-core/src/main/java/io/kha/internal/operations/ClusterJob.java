@@ -26,7 +26,8 @@ import io.kha.internal.recipe.removal.ResetRecipe;
 import io.kha.internal.recipe.renewal.MissedRenewal;
 import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.recipe.restore.Restore;
-import io.kha.internal.recipe.restore.RestoreAddons;
+import io.kha.internal.recipe.restore.RestoreRecipe;
+import io.kha.internal.recipe.restore.RestoreWarnings;
 import io.kha.internal.recipe.rotation.RotationAllowed;
 import io.kha.internal.recipe.rotation.RotationRecipe;
 import io.kha.internal.remedy.Help;
@@ -105,7 +106,7 @@ public record ClusterJob(
 
     /** Adds the steps of a restore to the job that applies the definition. */
     static Job restore(Job apply, Restore restore) {
-        var recipe = RestoreAddons.recipe(apply.recipe(), restore);
+        var recipe = RestoreRecipe.of(apply.recipe(), restore);
         return new ClusterJob(RESTORE, restore.arguments(), recipe, apply.inventory(), apply.absent());
     }
 
@@ -132,11 +133,14 @@ public record ClusterJob(
                 Help.alternative(", ", "or leave it as it is: ", Remedy.RESET_WITHOUT.of(List.of(host)));
             case RESTORE ->
                 Help.alternative(
-                        "; ",
-                        "or keep it switched off, and ",
-                        Restore.by(recipe).orElseThrow().without(host, lostMembers, cluster, canLeave));
+                        "; ", "or ", Restore.by(recipe).orElseThrow().without(host, lostMembers, cluster, canLeave));
             default -> Help.of(", then ", Remedy.RETRY, lost);
         };
+    }
+
+    @Override
+    public Optional<Help> keptOff(Host host, Fleet fleet) {
+        return Restore.by(recipe).flatMap(restore -> restore.keptOff(host, fleet));
     }
 
     @Override
@@ -158,6 +162,7 @@ public record ClusterJob(
     private Optional<Problem> warning(Draft plan) {
         var fleet = plan.fleet();
         return switch (name.get(0)) {
+            case RESTORE -> RestoreWarnings.ofDroppedWorkers(Restore.by(recipe).orElseThrow(), fleet);
             case RENEW -> MissedRenewal.of(plan, absent);
             case RESET_CLUSTER -> new Ownership(fleet).leftRunning();
             case RESET_HOSTS -> ResetRecipe.withoutApi(name.subList(1, name.size()), fleet);

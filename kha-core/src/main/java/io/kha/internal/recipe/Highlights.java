@@ -7,9 +7,10 @@ import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.renewal.RenewalRecipe;
+import io.kha.internal.recipe.restore.LeftWork;
+import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.Reviewer.Draft;
-import io.kha.internal.step.Trait;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -36,16 +37,16 @@ public final class Highlights {
         }
         var hosts = new PlanHosts(plan.fleet());
         var purpose = RenewalRecipe.is(plan.recipe()) ? Purpose.RENEWAL : Purpose.of(plan, hosts, applies);
-        var changes = applies && purpose.isEmpty() ? changes(plan, hosts, refused) : pendingInRestore(plan);
+        var changes = applies && purpose.isEmpty() ? changes(plan, hosts, refused) : pendingInRestore(plan, refused);
         return refused ? changes : Lists.concat(purpose, changes, Effects.of(plan, hosts));
     }
 
-    private static List<Highlight> pendingInRestore(Draft plan) {
-        return Trait.ENDS_RESTORE.isIn(plan.recipe())
-                ? pending(
-                        "the restore may apply these pending edits in part; the next apply does the rest: ",
-                        History.of(plan.fleet()).pendingEdits(plan.fleet()))
-                : List.of();
+    private static List<Highlight> pendingInRestore(Draft plan, boolean refused) {
+        var fleet = plan.fleet();
+        return Restore.by(plan.recipe())
+                .map(restore -> new LeftWork(restore, plan, fleet).ofEdits(refused))
+                .map(words -> pending(words, History.of(fleet).pendingEdits(fleet)))
+                .orElse(List.of());
     }
 
     private static List<Highlight> pending(String text, List<Highlight> edits) {

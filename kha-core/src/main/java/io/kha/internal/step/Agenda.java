@@ -92,9 +92,14 @@ public record Agenda(List<String> postponed, List<Move> moved) {
         return step + "@" + host.name();
     }
 
-    /** The entry of {@link #postponed} for a host whose stopped units start with the files that they have. */
+    /** The entry of {@link #postponed} for a host whose stopped units start with the files that they have. That of the API tells that edits are left. */
     public static String unchanged(Host host) {
         return on("", host);
+    }
+
+    /** The entry of {@link #postponed} for a host that is set up without a new item of a list, such as {@code packages.jq}. */
+    public static String without(String item, Host host) {
+        return on("@" + item, host);
     }
 
     public static boolean isUnchanged(String entry) {

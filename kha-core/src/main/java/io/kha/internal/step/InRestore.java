@@ -11,7 +11,7 @@ public enum InRestore {
     AFTER_SWAP,
     /** The etcd from a backup has no leaving member, and the next plan drains and resets what is left of these hosts. */
     WITHOUT_BACKUP,
-    /** Like {@link #AFTER_SWAP}, but the step is asked, so that the plan can name its work. */
+    /** Only in a plan that finishes a restore with the pending edits. Others ask the step, to name its work. */
     LEFT,
     /** The step plans by what etcd holds now, so it gets no hosts. Its review stays. */
     DATA_UNKNOWN,

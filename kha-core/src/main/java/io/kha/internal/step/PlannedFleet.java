@@ -43,6 +43,11 @@ public interface PlannedFleet extends Fleet {
         return fleet instanceof PlannedFleet planned && planned.postpones(step);
     }
 
+    /** See {@link Agenda#without}. */
+    static boolean omits(Fleet fleet, String item, Host host) {
+        return postpones(fleet, Agenda.without(item, host));
+    }
+
     static Fleet beforePlan(Fleet fleet) {
         return fleet instanceof PlannedFleet planned ? planned.beforePlan() : fleet;
     }

@@ -170,7 +170,8 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
         for (var user : fleet.cluster().kubeadm().kubectlUsers()) {
             var answer = seen.get(read(user));
             var lines = answer.out().lines().toList();
-            if (renewing && !(onlyOurs(Set.copyOf(lines), admin) && wasApplied(user, fleet))) {
+            if (PlannedFleet.omits(fleet, "kubectlUsers." + user, seen.host())
+                    || (renewing && !(onlyOurs(Set.copyOf(lines), admin) && wasApplied(user, fleet)))) {
                 continue;
             }
             if (!answer.ok() || lines.size() < 2) {

@@ -61,7 +61,7 @@ public final class MissedRenewal {
                 .isPresent();
     }
 
-    /** Whether the host is missing from every apply since that time, and from the one before, unless no apply knows of its repair. */
+    /** Whether the repair had begun by that time. If no apply has recorded it, it may have begun right after the last one. */
     private static boolean wasAway(Host host, Instant time, Fleet fleet) {
         var entries = History.of(fleet).entries();
         var without = entries.stream()

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.restore;
 
+import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
@@ -20,6 +21,7 @@ import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.Agenda;
+import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.Area;
 import io.kha.internal.step.Declaration;
 import io.kha.internal.step.InRestore;
@@ -28,26 +30,47 @@ import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepSeries;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.Step;
+import io.kha.transport.Op;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Leaves pending edits out of a restore, as the steps declare by {@link InRestore}, and says what remains for the next apply. Edits depend
- * on each other, so all are left or none. A plan that finishes a failed restore leaves none: an edit may be what it lacked.
+ * on each other, so all are left or none. An ordinary plan that finishes a failed restore leaves none: an edit may be what it lacked. No
+ * plan that finishes a restore takes the add-ons, so that a broken one cannot keep it from ending.
  */
 public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
+    /** An item of a list that serves only workloads or people. */
+    private static final Pattern EXTRA = Pattern.compile(
+            "(?:pools\\.[^.]+\\.)?(?:system\\.|kubeadm\\.)?((?:packages|services|modules|sysctl|kubectlUsers)\\..+?)(?:\\.service)?");
+
     public static List<Problem> review(Draft plan) {
         return Restore.by(plan.recipe())
-                .filter(Restore::swaps)
                 .map(restore -> new LeftWork(restore, plan, plan.fleet()).leave())
                 .orElse(List.of());
+    }
+
+    /** The words before a plan's list of pending edits. */
+    public String ofEdits(boolean refused) {
+        if (!restore.swaps() && restore.backup().isEmpty() && restore.kind() == Restore.Kind.RESTORE) {
+            return "this plan includes pending edits; to finish without them, restore the same backup again: ";
+        }
+        if (refused) {
+            return "if one of these pending edits is the cause, revert it until the restore has ended: ";
+        }
+        return PlannedFleet.postpones(fleet, Agenda.unchanged(Fleet.API))
+                ? "these pending edits wait for the next apply, except for any part that this plan's work shows: "
+                : "the restore applies these pending edits, except for maintenance and what a warning names: ";
     }
 
     private List<Problem> leave() {
@@ -63,18 +86,36 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
         var edits = History.of(fleet).pendingEdits(fleet);
         Predicate<String> edited =
                 key -> edits.stream().anyMatch(edit -> edit.subject().matches(key + "(\\..*)?"));
+        boolean mayLeave = restore.swaps() || (restore.backup().isPresent() && !edits.isEmpty());
         // kubeadm stores etcd's flags with the other settings.
-        boolean settings = edited.test("(etcd|hardening|kubeadm)")
-                || Known.asked(() -> nodes.stream().anyMatch(this::isEdited)).orElse(false);
-        boolean leaves = (settings || !edits.isEmpty())
+        boolean settings = mayLeave
+                && (edited.test("(etcd|hardening|kubeadm)")
+                        || Known.asked(() -> nodes.stream().anyMatch(this::isEdited))
+                                .orElse(false));
+        boolean leaves = mayLeave
+                && (settings || !edits.isEmpty())
                 && Known.asked(() -> !needsEdits(kept, edited, settings)).orElse(false);
-        var unchanged = kept.stream()
-                .filter(seen -> leaves && Known.orElse(() -> startsAsItIs(seen), false))
-                .map(Seen::host)
-                .collect(Collectors.toSet());
-        unchanged.forEach(host -> plan.requests().left().add(Agenda.unchanged(host)));
+        var unchanged = new HashSet<Host>();
+        if (leaves) {
+            unchanged.add(Fleet.API);
+            kept.stream()
+                    .filter(seen -> Known.orElse(() -> startsAsItIs(seen), false))
+                    .forEach(seen -> unchanged.add(seen.host()));
+            unchanged.forEach(host -> plan.requests().left().add(Agenda.unchanged(host)));
+            leaveExtras(edits, unchanged);
+        }
+        var running = Lists.with(kept.stream().map(Seen::host).toList(), Fleet.API);
+        return warning(leaveSteps(unchanged, Set.copyOf(running), mayLeave, leaves && settings), leaves);
+    }
+
+    /** Returns the words for the work that is known to be due. */
+    private Set<String> leaveSteps(Set<Host> unchanged, Set<Host> running, boolean mayLeave, boolean settings) {
+        var cluster = fleet.cluster();
+        boolean leaves = !unchanged.isEmpty();
         var work = new LinkedHashSet<String>();
         boolean afterAddons = false;
+        boolean afterLeft = false;
+        boolean needsAddons = false; // the waits for nodes, if their network is an add-on
         for (var placement : StepSeries.expanded(plan.recipe(), cluster).placements()) {
             var step = placement.step();
             var declared = Declaration.of(step.id());
@@ -82,35 +123,62 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
             boolean addon = declared.area() == Area.ADDON || declared.area() == Area.ADDONS;
             boolean custom = StepId.behind(step.id()).isEmpty(); // it may build on any earlier step
             afterAddons |= addon;
+            if (step instanceof StepSeries) {
+                needsAddons = step.id().equals(StepId.ADDONS_BEFORE_NODES.id())
+                        && !AllAddons.beforeNodes(cluster).isEmpty();
+            }
+            boolean asked = taken == InRestore.LEFT && mayLeave;
+            boolean nowhere = asked
+                    || (taken == InRestore.UNLESS_EDITED && settings)
+                    || (leaves && (addon || (custom && afterAddons)))
+                    || (!restore.swaps() && (addon || needsAddons));
             for (var host : placement.where().apply(cluster)) {
                 var here = Agenda.on(step.id(), host);
-                boolean stays = unchanged.contains(host) || host.equals(Fleet.API) || addon;
-                boolean unneeded = custom
-                        ? afterAddons || (stays && !work.isEmpty())
-                        : (taken == InRestore.ON_NEW_HOSTS && stays) || (taken == InRestore.UNLESS_EDITED && settings);
-                if (taken == InRestore.LEFT || (leaves && unneeded)) {
+                if (nowhere || (unchanged.contains(host) && (custom ? afterLeft : taken == InRestore.ON_NEW_HOSTS))) {
                     plan.requests().left().add(here);
                 }
-                if (PlannedFleet.postpones(fleet, here)
-                        || (taken == InRestore.LEFT && !wiped.contains(host.name()) && isDue(step, host))) {
+                boolean left = PlannedFleet.postpones(fleet, here);
+                if ((left || asked) && (custom || (running.contains(host) && isDue(step, host)))) {
                     work.add(Area.words(step.id(), step.title()));
                 }
+                afterLeft |= left || !work.isEmpty();
             }
         }
-        return work.isEmpty()
-                ? List.of()
-                : List.of(Reported.warning(
-                        fleet,
-                        "restore",
-                        Statement.of("the restore leaves work for the next apply")
-                                .detail(": ", String.join(", ", work)),
-                        Help.of("afterwards apply ", Remedy.NEW_PLAN)));
+        return work;
     }
 
-    /** Asks about the host as it runs now, since a step may see no work once the restore has stopped it. */
+    /** Hosts that are set up go without the items that no host has had yet, unless a custom step there may need them. */
+    private void leaveExtras(List<Highlight> edits, Set<Host> unchanged) {
+        var hosts = new HashSet<>(fleet.cluster().hosts());
+        hosts.removeAll(unchanged);
+        plan.recipe().placements().stream()
+                .filter(it -> StepId.behind(it.step().id()).isEmpty())
+                .forEach(it -> it.where().apply(fleet.cluster()).forEach(hosts::remove));
+        for (var edit : edits) {
+            var item = EXTRA.matcher(edit.subject().replaceFirst("(debian|rhel)Packages", "packages"));
+            if (edit.before().isEmpty() && item.matches()) {
+                hosts.forEach(host -> plan.requests().left().add(Agenda.without(item.group(1), host)));
+            }
+        }
+    }
+
+    private List<Problem> warning(Set<String> work, boolean leaves) {
+        boolean addons = (leaves || !restore.swaps()) && !AllAddons.of(fleet.cluster()).isEmpty();
+        var start = addons ? "the restore leaves the add-ons as they are, and" : "the restore";
+        var what = work.isEmpty()
+                ? Statement.of(start + " may leave work for the next apply")
+                : Statement.of(start + " leaves work for the next apply").detail(": ", String.join(", ", work));
+        var help = Help.of("afterwards apply ", Remedy.NEW_PLAN)
+                .and(leaves ? ", also if the restore fails for lack of a pending edit" : "");
+        return leaves || addons || !work.isEmpty() ? List.of(Reported.warning(fleet, "restore", what, help)) : List.of();
+    }
+
+    /** Asks about the cluster as it runs now: later in the plan, hosts are stopped and the API's objects are unknown. */
     private boolean isDue(Step step, Host host) {
-        return fleet.answers(host)
-                && Known.orElse(() -> step.decide(fleet.seen(host), fleet) instanceof Decision.Change, false);
+        var due = Known.orElse(() -> step.decide(fleet.seen(host), fleet), Decision.satisfied());
+        return due instanceof Decision.Change it
+                ? it.ops().stream().anyMatch(Op::changes)
+                : due instanceof Decision.Refused && !host.equals(Fleet.API);
     }
 
     private Set<String> hostsOf(Predicate<PlannedStep> steps) {
@@ -160,6 +228,7 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                 .anyMatch(file -> joins || !file.equals(EncryptionConfig.PATH));
         // Only a backup brings the files that those flags name.
         boolean lacks = joins && restore.backup().isEmpty();
-        return masters.isEmpty() || moves || ((settings || units) && (encrypts || lacks));
+        boolean grows = !cluster.etcd().isStacked() && edited.test("etcd\\.extraArgs\\.quota-backend-bytes");
+        return masters.isEmpty() || moves || grows || ((settings || units) && (encrypts || lacks));
     }
 }

@@ -15,6 +15,7 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
@@ -82,9 +83,9 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
 
     /** How to go on without a lost host. The data from before a restore still lists its member, and needs a quorum. */
     public Help without(Host host, List<Host> lostMembers, Cluster cluster, boolean quorum) {
-        var forget = Help.of(Remedy.FORGET.of("it").on(host), " or put a clean host in its place");
+        var off = Help.of("keep each lost host switched off, and ");
         if (kind() == Kind.RESTORE || !cluster.etcdMembers().contains(host)) {
-            return forget;
+            return off.and(Remedy.FORGET.of("it").on(host), " or put a clean host in its place");
         }
         // Once the undo has swapped, a survivor has the data that the user wants.
         var saved = cluster.etcdMembers().stream()
@@ -93,9 +94,22 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
                 .map(member -> Help.of("save the surviving data with ", Remedy.BACKUP_FROM.of(member), ", "))
                 .orElse(Help.NONE);
         return quorum
-                ? Help.of("move it to ", Remedy.LEAVING.on(host))
-                : Help.of(saved, Remedy.FORGET.of(lostMembers), " or put clean hosts in their place")
+                ? off.and("move it to ", Remedy.LEAVING.on(host))
+                : off.and(saved, Remedy.FORGET.of(lostMembers), " or put clean hosts in their place")
                         .and(", then ", Remedy.RESTORE.run(), ", as too few members are left to undo the restore");
+    }
+
+    /** A master that an earlier restore has dropped still has the former data. Only an undo has a use for that. */
+    public Optional<Help> keptOff(Host host, Fleet fleet) {
+        var ended = History.of(fleet).entries().stream().filter(History.Entry::ended).toList();
+        int since = (int) ended.stream()
+                .takeWhile(it -> masters(new History(List.of(it))).map(Host::name).noneMatch(host.name()::equals))
+                .count();
+        boolean dropped = since > 0 && since < ended.size() && History.isRestore(ended.get(since - 1));
+        return Optional.of(Help.of(
+                        "masters that an earlier restore has dropped must not come back: ",
+                        without(host, List.of(), fleet.cluster(), true)))
+                .filter(any -> dropped && kind() == Kind.RESTORE && !PlannedFleet.refuses(fleet, host));
     }
 
     static Help noteRemoved(List<Host> members) {

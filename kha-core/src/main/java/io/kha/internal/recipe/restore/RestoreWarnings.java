@@ -1,8 +1,11 @@
 package io.kha.internal.recipe.restore;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.recipe.backup.SavedEtcd;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcd.FullEtcd;
@@ -11,14 +14,15 @@ import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
-import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Reported;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** What the plan of a restore, or of undoing one, has to say about the data on the members. */
@@ -65,14 +69,6 @@ public final class RestoreWarnings {
                                         "if etcd has lost its quorum for good, ",
                                         Restore.noteRemoved(fleet.cluster().etcdMembers()),
                                         " on all members instead"));
-            }
-            if (!AllAddons.of(fleet.cluster()).isEmpty()) {
-                warn.accept(
-                        Statement.of("this plan leaves the add-ons as they are, so that the restore can finish even if they are broken"),
-                        Help.of(
-                                "afterwards apply ",
-                                Remedy.NEW_PLAN,
-                                ", which updates the add-ons to match the definition"));
             }
             return all;
         }
@@ -128,6 +124,18 @@ public final class RestoreWarnings {
             }
         }
         return all;
+    }
+
+    /** Without the API, only the backup tells which workers the definition lacks. With it, every plan warns of them. */
+    public static Optional<Problem> ofDroppedWorkers(Restore restore, Fleet fleet) {
+        var workers = new ArrayList<>(restore.droppedNodes(fleet.cluster()));
+        restore.history().stream().flatMap(Restore::masters).map(Host::name).forEach(workers::remove);
+        return workers.isEmpty() || Known.orElse(() -> !ApiLists.nodes(fleet).isEmpty(), false)
+                ? Optional.empty()
+                : Optional.of(Problem.warning(
+                        "restore",
+                        "this plan deletes nodes that the definition lacks, even if they still run: " + Lists.few(workers),
+                        "add the nodes that should stay to the definition, and power off the others"));
     }
 
     /** A restore gives the backup's kube-proxy the definition's patch release, and does not wait for that rollout. */

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.host.KernelModules;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -84,6 +85,7 @@ public final class SystemModules extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var wanted = wanted(seen.host(), fleet.cluster());
+        wanted.removeIf(name -> PlannedFleet.omits(fleet, "modules." + name, seen.host()));
         if (wanted.isEmpty()) {
             return Decision.of("the definition has no modules for the host", NeededOps.removed(seen, FILE.path()));
         }
@@ -91,7 +93,7 @@ public final class SystemModules extends NamedStep {
         if (blocked.isPresent()) {
             return blocked.get();
         }
-        var missing = missing(seen, fleet.cluster());
+        var missing = missing(seen, fleet.cluster()).stream().filter(wanted::contains).toList();
         var unknown = missing.stream()
                 .filter(module -> seen.get(toLoad(module)).exit() == 1)
                 .toList();

@@ -68,6 +68,7 @@ public final class SystemPackages extends NamedStep {
         }
         var missing = new TreeMap<String, String>();
         family.missing(seen, fleet.cluster()).forEach(name -> missing.put(name, "*"));
+        missing.keySet().removeIf(name -> PlannedFleet.omits(fleet, "packages." + name, seen.host()));
         return missing.isEmpty()
                 ? Decision.satisfied()
                 : Decision.change(

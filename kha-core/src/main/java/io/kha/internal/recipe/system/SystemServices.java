@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.recipe.host.KernelSettings;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -78,6 +79,9 @@ public final class SystemServices extends NamedStep {
         var reasons = new ArrayList<String>();
         var files = fleet.cluster().system().files().keySet();
         for (var name : units(seen.host(), fleet.cluster())) {
+            if (PlannedFleet.omits(fleet, "services." + name.replaceFirst("\\.service$", ""), seen.host())) {
+                continue;
+            }
             var unit = seen.unit(name);
             var file = "/" + name.replaceFirst("@.*\\.", "@.");
             if (!unit.exists()

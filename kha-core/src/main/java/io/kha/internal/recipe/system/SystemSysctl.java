@@ -13,6 +13,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.host.KernelSettings;
 import io.kha.internal.recipe.host.SysctlFiles;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -70,6 +71,7 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var wanted = new TreeMap<>(fleet.cluster().node(seen.host()).system().sysctl());
+        wanted.keySet().removeIf(name -> PlannedFleet.omits(fleet, "sysctl." + name, seen.host()));
         wanted.replaceAll((name, value) -> value.strip());
         var noted = found(seen);
         if (fleet.cluster().runtime().engine() == Engine.CONTAINERD
