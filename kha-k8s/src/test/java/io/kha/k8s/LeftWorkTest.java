@@ -222,9 +222,9 @@ class LeftWorkTest {
     void aRestoreWarnsOfWhatItLeavesAndDrops_andNoLaterOneCallsDroppedMastersBack() {
         var backup = backUp();
         var whole = verbosity("4");
-        loseQuorum();
+        Stream.of("m2", "m3").forEach(name -> fleet.crash(fleet.host(name)));
         says(kha.restore(whole, backup).summary(), "or keep each lost host switched off");
-        var plan = kha.restore(define(c -> c.masters(hosts("m3")).workers(List.of())), backup);
+        var plan = kha.restore(define(c -> c.masters(hosts("m1")).workers(List.of())), backup);
         says(plan.problems(), "the restore leaves work for the next apply: Kubernetes configuration:");
         says(plan.problems(), "even if they still run: w1:");
         kha.apply(plan).orThrow();
@@ -239,7 +239,8 @@ class LeftWorkTest {
         var backup = backUp();
         loseQuorum();
         define(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("feature-gates", "Unknown=true")))
-                .kubeadm(k -> k.kubectlUsers("typo"))
+                .kubeadm(k -> k.kubectlUsers("typo")
+                        .extraArgs(Kubeadm.Component.APISERVER, Map.of("oidc-ca-file", "/etc/kubernetes/pki/typo")))
                 .system(s -> s.packages("nfs-common", "typo")
                         .debianPackages("typo2")
                         .services("typo", "typo2.service")
@@ -263,7 +264,8 @@ class LeftWorkTest {
         var needed = ids(kha.restore(cluster, backup));
         define(c -> c.images(i -> i.mirror("docker.io", "https://mirror.example"))
                 .network(cluster.network().image("new.example/flannel:v0.27.0"))
-                .system(s -> s.file("/usr/bin", ConfigFile.text("a"))));
+                .system(s -> s.file("/usr/bin", ConfigFile.text("a"))
+                        .containerd(d -> d.runtimes(Map.of("typo", "/opt/typo")).defaultRuntime("typo"))));
         says(kha.plan(cluster).errors(), "a directory");
         var plan = kha.restore(cluster, backup);
         assertEquals(

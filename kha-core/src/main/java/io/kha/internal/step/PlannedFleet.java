@@ -43,6 +43,11 @@ public interface PlannedFleet extends Fleet {
         return fleet instanceof PlannedFleet planned && planned.postpones(step);
     }
 
+    /** Whether a restore keeps pending edits off a host; see {@link Agenda#unchanged}. */
+    static boolean leavesEdits(Fleet fleet, Host host) {
+        return postpones(fleet, Agenda.unchanged(host));
+    }
+
     /** See {@link Agenda#without}. */
     static boolean omits(Fleet fleet, String item, Host host) {
         return postpones(fleet, Agenda.without(item, host));

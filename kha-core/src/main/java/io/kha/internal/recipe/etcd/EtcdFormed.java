@@ -11,7 +11,6 @@ import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EtcdUnit;
-import io.kha.internal.step.Agenda;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
@@ -68,7 +67,7 @@ public final class EtcdFormed extends NamedStep {
         if (data) {
             return Decision.change(
                     "the member does not run",
-                    PlannedFleet.postpones(fleet, Agenda.unchanged(seen.host()))
+                    PlannedFleet.leavesEdits(fleet, seen.host())
                             ? List.of(new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.RESTART_NO_WAIT))
                             : member.start(seen));
         }

@@ -16,6 +16,7 @@ import io.kha.internal.render.Extras;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -63,15 +64,30 @@ public final class FlagFiles {
 
     /** An error for each such file, except those that are {@code coming}. */
     public static List<Problem> missing(Seen seen, Fleet fleet, Predicate<String> coming) {
-        return missing(named(seen.host(), fleet.cluster()), seen, fleet, coming);
+        var files = named(seen.host(), fleet.cluster()).stream().filter(file -> !isLeft(file, seen, fleet));
+        return missing(files.toList(), seen, fleet, coming);
+    }
+
+    /** Whether a restore leaves the flag to the next apply. kubeadm gives a joining master no flag that is new to the cluster. */
+    private static boolean isLeft(Named file, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        if (PlannedFleet.leavesEdits(fleet, seen.host())) {
+            return !isUsed(file, seen, cluster);
+        }
+        return PlannedFleet.leavesEdits(fleet, Fleet.API)
+                && cluster.binaries().isEmpty()
+                && file.component() != Component.KUBELET
+                && fleet.answering(cluster.masters()).stream().noneMatch(it -> isUsed(file, fleet.seen(it), cluster));
+    }
+
+    private static boolean isUsed(Named file, Seen seen, Cluster cluster) {
+        return Known.orElse(() -> seen.text(flagFile(file, cluster)).contains(file.path()), true);
     }
 
     /** Those of the errors whose flag the host has already. */
     static List<Problem> missingInUse(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var used = named(seen.host(), cluster).stream()
-                .filter(file ->
-                        Known.orElse(() -> seen.text(flagFile(file, cluster)).contains(file.path()), true));
+        var used = named(seen.host(), cluster).stream().filter(file -> isUsed(file, seen, cluster));
         return missing(used.toList(), seen, fleet, path -> false);
     }
 

@@ -68,7 +68,7 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
         if (refused) {
             return "if one of these pending edits is the cause, revert it until the restore has ended: ";
         }
-        return PlannedFleet.postpones(fleet, Agenda.unchanged(Fleet.API))
+        return PlannedFleet.leavesEdits(fleet, Fleet.API)
                 ? "these pending edits wait for the next apply, except for any part that this plan's work shows: "
                 : "the restore applies these pending edits, except for maintenance and what a warning names: ";
     }

@@ -79,9 +79,11 @@ record SysctlKernel(Seen now, Cluster cluster) {
     }
 
     /** Names all that an apply would fail at. Not for a step's decision: in an apply, the settings may have been read before their module came. */
-    Optional<Problem> refusal() {
+    Optional<Problem> refusal(Fleet fleet) {
         var faults = new ArrayList<String>();
-        new TreeMap<>(cluster.node(now.host()).system().sysctl()).forEach((name, value) -> {
+        var wanted = new TreeMap<>(cluster.node(now.host()).system().sysctl());
+        wanted.keySet().removeIf(name -> PlannedFleet.omits(fleet, "sysctl." + name, now.host()));
+        wanted.forEach((name, value) -> {
             var has = printed(now.get(new Read.Sysctl(name)));
             var numbers = has.replaceAll("-?[0-9]+", "(0|-?[1-9][0-9]*)"); // the kernel takes 010 for 8
             if (lacks(name) && !awaitsInterface(name) && !mayGet(name)) {

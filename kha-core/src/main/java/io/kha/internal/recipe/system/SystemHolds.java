@@ -58,7 +58,7 @@ public final class SystemHolds extends NamedCheck implements SymptomCheck {
             if (!hasAny(fleet.cluster().node(host).system()) && !hadAny(fleet.seen(host))) {
                 continue;
             }
-            var fault = SysctlKernel.of(fleet.seen(host), fleet).refusal();
+            var fault = SysctlKernel.of(fleet.seen(host), fleet).refusal(fleet);
             for (var step : STEPS) {
                 var decision = step.decide(fleet.seen(host), fleet);
                 if (step instanceof SystemSysctl && fault.isPresent()) {

@@ -134,8 +134,9 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
         return new Review(
                 Topic.FILES_OF_FLAGS,
                 plan -> plan.fleet().answering(plan.fleet().cluster().hosts()).stream()
+                        .filter(host -> !PlannedFleet.leavesEdits(plan.fleet(), host))
                         .map(host -> SysctlKernel.of(plan.fleet().seen(host), plan.fleet()))
-                        .flatMap(kernel -> Known.orEmpty(() -> kernel.refusal().or(kernel::warning)).stream())
+                        .flatMap(kernel -> Known.orEmpty(() -> kernel.refusal(plan.fleet()).or(kernel::warning)).stream())
                         .toList());
     }
 
