@@ -176,7 +176,10 @@ class UndoRestoreTest {
     void aRestoreIsGivenUpBeforeTheSwapAndUndoneAfterIt(String kind) throws IOException {
         layout(kind);
         var backup = backedUp();
-        says(kha.undoRestore(cluster).problems(), "nothing to undo");
+        var nothing = kha.undoRestore(cluster);
+        says(nothing.problems(), "nothing to undo");
+        var warning = nothing.diagnostics().get(nothing.problems().size() - 1);
+        says(warning.remedies().get(0).actions(), "call restore");
         var wrong = kha.restore(cluster, backup);
         stopAt("restore-swap", hosts, wrong);
         for (var said : List.of(

@@ -375,6 +375,8 @@ class SystemSshTest extends WithSshd {
         try (var kha = Kha.over(ssh("ProxyComand false"))) {
             var text = Messages.of(kha.verify(cluster("")));
             assertTrue(text.contains("]: the SSH configuration is not valid\n"), text);
+            var plan = kha.plan(cluster("")).summary();
+            assertTrue(plan.contains("]: the SSH configuration is not valid\n"), plan);
             assertTrue(text.contains("`ssh -F " + folder.resolve("config") + " 127.0.0.1`"), text);
             assertFalse(text.contains("check the user"), text);
         }
