@@ -222,6 +222,23 @@ class CombinedFaultsTest {
         assertTrue(plan(site).isUpToDate());
     }
 
+    @Test
+    void aStackedBuildSurvivesItsFirstMaster() {
+        var site = CrossingSite.bare(Layout.INIT);
+        interrupt(site, point -> point.host().equals("m2") && writes(point, Notes.MASTER));
+        site.lose(host("m1"));
+        assertTrue(advice(plan(site).diagnostics()).contains("backup-survivor"));
+        recover(site);
+    }
+
+    @Test
+    void aLostThirdExternalMemberNeedsASuccessor() {
+        var site = CrossingSite.running(Layout.EXTERNAL);
+        site.lose(host("m1"));
+        recover(site);
+        assertEquals(named("m2 m3 m4"), site.definition.masters());
+    }
+
     private static boolean writes(Point point, String path) {
         return point.op() instanceof Op.WriteFile file && file.path().equals(path);
     }

@@ -86,7 +86,12 @@ final class AbsenceProblems {
                 .filter(it -> it.code().equals(ErrorCode.ETCD_QUORUM))
                 .flatMap(it -> it.remedies().stream())
                 .anyMatch(fix -> has(fix, Remedy.RESTORE));
-        return lost ? all.stream().map(AbsenceProblems::withoutRemoval).toList() : all;
+        // Before the first master is complete, there is no cluster to leave.
+        boolean unbuilt = all.stream()
+                .filter(it -> it.code().equals(ErrorCode.NODE_PROBLEM) && it.severity() == Problem.Severity.ERROR)
+                .flatMap(it -> it.remedies().stream())
+                .anyMatch(fix -> fix.actions().stream().allMatch(Remedy.FORGET::is));
+        return lost || unbuilt ? all.stream().map(AbsenceProblems::withoutRemoval).toList() : all;
     }
 
     private static Diagnostic withoutRemoval(Diagnostic it) {
@@ -119,7 +124,7 @@ final class AbsenceProblems {
                 ? facts.helped(
                         problem,
                         facts.remedy(host)
-                                .and(AGAIN, Remedies.ifLost(host).when(Remedies.canLeave(host, cluster, facts))),
+                                .and(AGAIN, Remedies.ifLost(host, cluster).when(Remedies.canLeave(host, cluster, facts))),
                         cluster.wording())
                 : problem;
     }

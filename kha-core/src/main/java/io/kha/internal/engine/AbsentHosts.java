@@ -19,7 +19,7 @@ import java.util.Set;
 record AbsentHosts(Cluster cluster, Graph graph, Facts facts, Set<String> accepted) {
     static Diagnostic outForRepair(Host host, Cluster cluster) {
         return Help.of("when it is repaired, ", Remedy.END_REPAIR.of("it").on(host), Remedy.APPLY.as(" and apply"))
-                .and(Remedies.ifLost(host))
+                .and(Remedies.ifLost(host, cluster))
                 .error(
                         ErrorCode.UNKNOWN,
                         cluster.wording(),

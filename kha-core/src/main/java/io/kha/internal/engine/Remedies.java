@@ -62,9 +62,15 @@ public final class Remedies {
     }
 
     /** The alternative for a host that will never answer again, and {@link #canLeave}. */
-    public static Help ifLost(Host host) {
-        return Help.alternative(
-                "; ", "if it is lost for good, move it to ", Remedy.LEAVING.on(host), " and apply ", Remedy.NEW_PLAN);
+    public static Help ifLost(Host host, Cluster cluster) {
+        return Help.alternative("; ", leave(host, cluster), " and apply ", Remedy.NEW_PLAN);
+    }
+
+    static Help leave(Host host, Cluster cluster) {
+        var members = cluster.etcdMembers();
+        boolean needsThree = !cluster.etcd().isStacked() && cluster.binaries().isEmpty();
+        return Help.of("if it is lost for good, move it to ", Remedy.LEAVING.on(host))
+                .withNewMaster(needsThree && cluster.etcd().members().isEmpty() && members.size() == 3 && members.contains(host));
     }
 
     /** Whether there is a cluster, with enough masters and members to remove a host that does not answer. */

@@ -149,7 +149,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var help = cause.isEmpty() ? remedy(host) : Help.manual("fix that cause");
         boolean canLeave = Remedies.canLeave(host, cluster, facts);
         var symptom = new Symptom(new Finding(Finding.Severity.ERROR, ANSWERS, host.name(), what.text(), ""))
-                .helped(help.and(", then verify again", Remedies.ifLost(host).when(canLeave)), cluster.wording())
+                .helped(help.and(", then verify again", Remedies.ifLost(host, cluster).when(canLeave)), cluster.wording())
                 .stating(what);
         if (api) {
             var next = help.or(Remedy.DIAGNOSE, " collects the logs");
@@ -157,7 +157,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                     Rank.COMPONENT, List.of(), cause.lines().findFirst().orElse(silence), next, cluster.wording());
         }
         var without = help.or("during a long repair, list it in ", Remedy.OUT_FOR_REPAIR.on(host))
-                .or("if it is lost for good, move it to ", Remedy.LEAVING.on(host), " and ", Remedy.APPLY.run());
+                .or(Remedies.leave(host, cluster), " and ", Remedy.APPLY.run());
         var headline = symptom.diagnostic().headline();
         var refusal = facts.refusesLogin(host) ? "kha cannot log in" : headline;
         var why = facts.refuses(host) ? refusal : "the host does not answer";

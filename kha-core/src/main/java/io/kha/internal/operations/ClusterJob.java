@@ -119,7 +119,7 @@ public record ClusterJob(
     public Help silentAdvice(Host host, List<Host> lostMembers, Cluster cluster, boolean canLeave) {
         // Only an ordinary plan knows what is left of etcd.
         var lost = canLeave
-                ? Remedies.ifLost(host)
+                ? Remedies.ifLost(host, cluster)
                 : Help.alternative("; ", "if it is lost for good, ", Remedy.PLAN, " shows how to continue");
         return switch (name.get(0)) {
             case APPLY ->

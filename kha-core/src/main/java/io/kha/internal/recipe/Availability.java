@@ -11,6 +11,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -52,6 +53,11 @@ final class Availability {
     private Availability(Fleet fleet) {
         cluster = fleet.cluster();
         apiservers = new HashSet<>(apiservers(fleet));
+        if (apiservers.isEmpty()) {
+            fleet.answering(cluster.masters()).stream()
+                    .filter(master -> Roles.hasControlPlane(fleet.seen(master)))
+                    .forEach(apiservers::add);
+        }
         hasApi = !apiservers.isEmpty();
         apiservers.stream()
                 .filter(master ->

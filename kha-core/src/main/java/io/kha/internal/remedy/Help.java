@@ -137,6 +137,11 @@ public final class Help {
         return next.isEmpty() ? this : isEmpty() ? next : and(alternative(separator, next));
     }
 
+    /** Also adds a master. That action comes first, as a definition with two external etcd members is invalid. */
+    public Help withNewMaster(boolean needed) {
+        return needed ? of(Remedy.ADD_MASTER.as(""), this, " and ", Remedy.ADD_MASTER.mention()) : this;
+    }
+
     public Help when(boolean condition) {
         return condition ? this : NONE;
     }

@@ -54,6 +54,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
@@ -140,8 +141,17 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                 .filter(group -> masters(fleet).noneMatch(other -> SettingNotes.inForce(group, other, fleet)
                         .equals(Optional.of(SettingNotes.wanted(fleet).lines(group)))))
                 .anyMatch(group -> SettingNotes.inForce(group, seen, fleet)
-                        .filter(lines -> !lines.equals(SettingNotes.wanted(group, seen.host(), fleet)))
+                        .filter(lines -> !revocable(lines, seen)
+                                .equals(revocable(SettingNotes.wanted(group, seen.host(), fleet), seen)))
                         .isPresent());
+    }
+
+    /** Once a master has the keys, no definition without encryption is accepted. */
+    private static Set<String> revocable(Set<String> lines, Seen seen) {
+        return lines.stream()
+                .filter(line -> !line.contains(EncryptionConfig.PATH)
+                        || !seen.file(EncryptionConfig.PATH).exists())
+                .collect(Collectors.toSet());
     }
 
     /** Whether somebody has turned encryption on by hand, in manifests that are all lost. */

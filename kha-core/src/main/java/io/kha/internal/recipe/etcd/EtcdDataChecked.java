@@ -66,6 +66,7 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
             return Optional.empty();
         }
         var what = "the host still has etcd data, but the running etcd has no such member";
+        var leave = Help.NONE.line(". ", Remedy.LEAVING.on(name).as("Either way, this host has to leave too"));
         // A member that the definition does not match may be this one, so no reset is advised yet.
         return Optional.of(
                 list.forgotten(cluster).isEmpty()
@@ -94,7 +95,8 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
                                                 "Otherwise, ",
                                                 list.wayOut(
                                                         cluster,
-                                                        EtcdInstructions.addOrLeave(list.forgotten(cluster))))));
+                                                        EtcdInstructions.addOrLeave(list.forgotten(cluster))
+                                                                .and(leave)))));
     }
 
     /** The restored data would lie under the mount point, and the next boot would bring the old data back. */

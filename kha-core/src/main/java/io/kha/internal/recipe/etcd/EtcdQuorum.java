@@ -12,6 +12,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Statement;
@@ -55,7 +56,7 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep, Revi
         }
         var survivors = SurvivingMembers.of(fleet);
         if (survivors.indexOf(seen.host()) != 0
-                || !seen.file(Notes.ETCD_FORMED).exists()
+                || !(seen.file(Notes.ETCD_FORMED).exists() || ControlPlane.hasJoinedMember(fleet))
                 || survivors.stream()
                         .anyMatch(host -> EtcdMember.of(host, fleet).mayServe(fleet.seen(host)))) {
             return Decision.satisfied();

@@ -38,7 +38,8 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
         if (holding.isEmpty()
                 || FoundingAllowed.hasKeysForExistingEtcd(fleet)
                 || (holding.stream().noneMatch(host -> fleet.answers(host) && Roles.isMaster(fleet.seen(host)))
-                        && ControlPlane.canBeStarted(PlannedFleet.advisory(fleet)))
+                        && (ControlPlane.canBeStarted(PlannedFleet.advisory(fleet))
+                                || ControlPlane.hasJoinedMember(fleet)))
                 || (ControlPlane.existing(fleet).isPresent()
                         && ControlPlane.existingEtcd(fleet).isPresent())) {
             return Decision.satisfied();

@@ -39,7 +39,12 @@ final class RestoredNodesDeleted extends FixedReadsStep {
                                 || !fleet.cluster().leaving().contains(host))
                 .map(Host::name)
                 .toList();
-        var defined = Where.nodes(fleet.cluster()).stream().map(Host::name).toList();
+        // An unfinished first build has no history that would name its dead masters.
+        var dead = restore.history().filter(it -> it.applied().isEmpty()).stream()
+                .flatMap(any -> fleet.cluster().leaving().stream());
+        var defined = Stream.concat(Where.nodes(fleet.cluster()).stream(), dead)
+                .map(Host::name)
+                .toList();
         // A node that no definition names, as after a join command, may well live.
         var had = restore.backup().isPresent() ? restore.ownNodes() : new RestoreProgress(fleet).nodes();
         return Stream.concat(had.stream(), defined.stream())

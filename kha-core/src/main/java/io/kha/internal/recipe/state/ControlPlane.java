@@ -2,12 +2,14 @@ package io.kha.internal.recipe.state;
 
 import io.kha.ErrorCode;
 import io.kha.Host;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
@@ -66,6 +68,17 @@ public final class ControlPlane {
                         .map(fleet::seen)
                         .anyMatch(seen ->
                                 keys.stream().allMatch(key -> seen.file(key).isFile()));
+    }
+
+    /** Whether a master has joined a stacked etcd. A first build marks the members only after all have joined. */
+    public static boolean hasJoinedMember(Fleet fleet) {
+        var cluster = fleet.cluster();
+        return cluster.etcd().isStacked()
+                && fleet.answering(cluster.masters()).stream()
+                        .map(PlannedFleet.advisory(fleet)::seen)
+                        .anyMatch(seen -> Roles.hasControlPlane(seen)
+                                && (Roles.isMaster(seen) || seen.get(new Read.Run(Names.JOIN_RUN)).succeeded())
+                                && seen.get(EtcdFolder.read(cluster)).exists());
     }
 
     /** The master that makes the first control plane: the one that has started to, else the first that answers. */

@@ -82,9 +82,8 @@ public final class Repairs {
     /** The remedy for hosts that are out for repair, or do not answer. */
     public static Help wayBack(List<Host> away, Cluster cluster) {
         var names = Lists.few(away.stream().map(Host::name).toList());
-        return back(away, cluster)
-                .or("if that cannot be done, move " + names + " to ", Remedy.LEAVING.on(away))
-                .and(Help.of(" and ", Remedy.ADD_MASTER).when(away.stream().anyMatch(cluster.masters()::contains)));
+        var leave = Help.of("if that cannot be done, move " + names + " to ", Remedy.LEAVING.on(away));
+        return back(away, cluster).or(leave.withNewMaster(away.stream().anyMatch(cluster.masters()::contains)));
     }
 
     /** The same for those of some hosts that are away. */
@@ -102,8 +101,11 @@ public final class Repairs {
             // A lost quorum is an error of its own, with its own remedy.
             return 2 * fleet.answering(members).size() > members.size() ? wayBack(away, cluster) : back(away, cluster);
         }
+        if (survivors.isEmpty()
+                && Known.orElse(() -> ControlPlane.existing(fleet).isEmpty() && ControlPlane.hasJoinedMember(fleet), false)) {
+            return back(away, cluster); // likewise
+        }
         var onMasters = members.equals(cluster.masters());
-        // A definition with two members of an external etcd is invalid, so the new master comes first.
         var leavesTwo =
                 !cluster.etcd().isStacked() && onMasters && members.size() + survivors.size() - away.size() == 2;
         var add = Remedy.ADD_MASTER.as("").when(leavesTwo);

@@ -1,6 +1,8 @@
 package io.kha.internal.recipe.state;
 
 import io.kha.Host;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.releases.Release;
@@ -56,6 +58,16 @@ public final class Roles {
     /** Whether kha has made the host a master and the host was not reset since. */
     public static boolean isMaster(Seen seen) {
         return seen.file(Notes.MASTER).exists() && seen.get(KUBELET).exists();
+    }
+
+    /** The same for a master of the definition, also if kha was stopped between kubeadm's success and its own marker. */
+    public static boolean hasControlPlane(Seen master) {
+        return isMaster(master)
+                || (master.get(KUBELET).exists()
+                        && !isNode(master)
+                        && Stream.of(Names.INIT_RUN, Names.JOIN_RUN)
+                                .anyMatch(run -> Known.orElse(
+                                        () -> master.get(new Read.Run(run)).succeeded(), false)));
     }
 
     /** Refuses a host whose node has joined under another name than the definition's. */
