@@ -117,6 +117,13 @@ public record ClusterJob(
 
     @Override
     public Help silentAdvice(Host host, List<Host> lostMembers, Cluster cluster, boolean canLeave) {
+        if (name.get(0).equals(APPLY)
+                && cluster.etcd().isStacked()
+                && lostMembers.contains(host)
+                && 2 * lostMembers.size() > cluster.masters().size()) {
+            // No apply could lock enough masters. If these had joined, the quorum's error takes this advice back.
+            return Remedies.ifLost(host, cluster);
+        }
         // Only an ordinary plan knows what is left of etcd.
         var lost = canLeave
                 ? Remedies.ifLost(host, cluster)
