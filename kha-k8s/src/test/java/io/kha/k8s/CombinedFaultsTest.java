@@ -23,6 +23,7 @@ import io.kha.testing.Point;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -122,7 +123,10 @@ class CombinedFaultsTest {
         site.lose(host("m2"));
         var advice = advice(plan(site).diagnostics());
         assertTrue(advice.contains("backup-survivor"), advice::toString);
-        assertFalse(advice.contains("move-hosts leaving"), advice::toString);
+        assertEquals(
+                Collections.frequency(advice, "restore"),
+                Collections.frequency(advice, "move-hosts leaving"),
+                "hosts can leave only with the restore");
         site.repair(named("m2"));
         assertTrue(advice(plan(site).diagnostics()).contains("remove-hosts outForRepair"));
     }
@@ -198,6 +202,8 @@ class CombinedFaultsTest {
         site.forget(named("w1"));
         var leave = CrossingAdvice.in(plan(site).diagnostics().get(0)).get(1).get(0);
         assertEquals(named("w1"), leave.hosts());
+        site.lose(host("m1"));
+        assertTrue(plan(site).errors().toString().contains("would cut off"));
     }
 
     @Test

@@ -265,9 +265,11 @@ final class CrossingSite {
         return fleet.ask("GET", ORDERS + "/orders", "", "").found();
     }
 
-    /** The application's owner keeps its PDB as {@link #blocksDrains} says, whenever the API answers. */
+    /** The application's owner keeps its PDB as {@link #blocksDrains} says, whenever the API accepts writes. */
     void syncPdb() {
-        if (!serves() || fleet.ask("GET", PDBS + "/web", "", "").found() == blocksDrains) {
+        if (!serves()
+                || ApiServers.in(fleet).all().get(0).etcd().objects.isFull()
+                || fleet.ask("GET", PDBS + "/web", "", "").found() == blocksDrains) {
             return;
         }
         if (blocksDrains) {

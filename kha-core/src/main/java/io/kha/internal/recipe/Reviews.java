@@ -55,6 +55,7 @@ public final class Reviews {
             new Review(Topic.FILES_OF_FLAGS, ErrorCode.DRIFT, DriftReview::shadowed),
             new Review(Topic.LEFTOVERS, ErrorCode.DRIFT, DriftReview::edited),
             new Review(Topic.OTHER_INSTALLERS, plan -> OtherInstallers.problems(plan.fleet(), plan.steps())),
+            new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, RemovedHosts::besideSilentHosts),
             new Review(Topic.LEFTOVERS, RemovedHosts::problems),
             new Review(Topic.IMAGES, plan -> PulledImages.warnings(plan.fleet())),
             new Review(Topic.UPGRADE, ErrorCode.UNSAFE_CHANGE, LostEdits::refusals),

@@ -110,7 +110,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (!Roles.isMaster(seen) || unrepaired.stops(seen.host(), fleet)) {
+        if (!Roles.hasControlPlane(seen) || unrepaired.stops(seen.host(), fleet)) {
             return Decision.satisfied();
         }
         var end = dueEnd(seen, fleet);

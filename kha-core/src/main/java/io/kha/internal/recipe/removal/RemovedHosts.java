@@ -40,6 +40,14 @@ public final class RemovedHosts {
         return ForgottenHosts.refusal(plan).map(List::of).orElseGet(() -> warnings(plan.fleet(), plan.steps()));
     }
 
+    /** That refusal even beside the error of a silent host, whose advice to plan without it would be in vain. */
+    public static List<Problem> besideSilentHosts(Draft plan) {
+        var fleet = plan.fleet();
+        return fleet.answers(Fleet.API) && !fleet.cluster().hosts().stream().allMatch(fleet::answers)
+                ? ForgottenHosts.refusal(plan).stream().toList()
+                : List.of();
+    }
+
     private static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
         var all = new ArrayList<Problem>();
         all.addAll(known(() -> nodes(fleet)));
