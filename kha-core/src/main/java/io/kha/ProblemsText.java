@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.model.RootCauses;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
@@ -93,7 +94,7 @@ final class ProblemsText {
     static String warnings(Plan plan) {
         var warnings = plan.diagnostics().stream()
                 .filter(it -> it.severity() == Problem.Severity.WARNING)
-                .filter(it -> !isCause(it.problem()) && !isEffect(it.problem(), plan))
+                .filter(it -> !isCause(it.problem()) && !isEffect(it.problem(), plan) && !repeatsDisk(it, plan))
                 .map(it -> it.at("", 0, 0)) // its place already has the line
                 .distinct()
                 .sorted(Comparator.comparing(
@@ -110,6 +111,14 @@ final class ProblemsText {
                 .stream()
                 .map(alike -> names.contains(alike.get(0).where()) ? ProblemLayout.all(alike, hosts) : together(alike))
                 .collect(Collectors.joining());
+    }
+
+    /** A bad disk is shown once: as an error, else with the work that waits for it, else as a warning. */
+    private static boolean repeatsDisk(Diagnostic warning, Plan plan) {
+        return warning.remedies().stream().flatMap(it -> it.actions().stream()).anyMatch(Remedy.REPAIR_DISK::is)
+                && plan.diagnostics().stream()
+                        .filter(it -> !it.code().equals(warning.code()) && it.remedies().equals(warning.remedies()))
+                        .anyMatch(it -> it.severity() == Problem.Severity.ERROR || it.code().equals(ErrorCode.POSTPONED));
     }
 
     /** Warnings with one remedy, as for each workload of a drain, share a block if they share their place. */

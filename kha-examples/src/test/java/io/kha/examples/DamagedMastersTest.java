@@ -98,7 +98,7 @@ class DamagedMastersTest extends OnTheLab {
             assertEquals(List.of(master), action.hosts());
             var plan = kha.plan(defined.with(c -> c.etcd(defined.etcd().extraArgs(Map.of("snapshot-count", "8000")))));
             System.out.println(plan.summary());
-            assertTrue(plan.postponed().toString().contains(master + " the disk is stalled"), plan::summary);
+            assertTrue(plan.postponed().toString().contains("the disk is stalled on " + master), plan::summary);
             assertFalse(plan.summary().contains("stays available"), plan::summary);
         } finally {
             Command.run(List.of("fsfreeze", "--unfreeze", disk(master))).orFail("fsfreeze");

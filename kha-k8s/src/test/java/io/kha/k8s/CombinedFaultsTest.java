@@ -117,6 +117,16 @@ class CombinedFaultsTest {
     }
 
     @Test
+    void aChartIsPostponedWithItsRendering() {
+        var site = CrossingSite.running(Layout.INIT);
+        CrossingOperation.CHARTS.prepare(site);
+        Disks.stall(site.fleet.host("m1"));
+        var plan = plan(site);
+        assertEquals(List.of(), plan.errors());
+        assertTrue(plan.postponed().toString().contains("add-on shop"), plan::summary);
+    }
+
+    @Test
     void aDeadLeavingMemberCountsAgainstTheQuorum() {
         var site = CrossingSite.running(Layout.INIT);
         CrossingOperation.DEAD_MASTER.prepare(site);

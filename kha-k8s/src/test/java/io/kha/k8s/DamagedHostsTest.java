@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
@@ -14,12 +15,15 @@ import io.kha.Fix;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
+import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Report;
+import io.kha.Rotation;
 import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Restarts;
+import io.kha.k8s.Internals;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.CommandAnswer;
@@ -28,6 +32,8 @@ import io.kha.transport.ForwardingTransport;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import io.kha.transport.TransportException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +113,33 @@ class DamagedHostsTest {
     }
 
     @Test
+    void anApplyRenewsTheMastersThatCanWrite() {
+        fleet.advance(Duration.ofDays(350));
+        Disks.makeReadOnly(fleet.host("h1"), "/var/lib/etcd");
+        var plan = kha.plan(CLUSTER);
+        says(plan.summary(), "the certificates of h1 are not renewed", "the API stays available");
+        assertEquals(
+                List.of("h2", "h3"),
+                assertInstanceOf(Outcome.Cancelled.class, kha.apply(plan)).changedHosts());
+    }
+
+    @Test
+    void workThatCannotWaitForADiskIsRefused() {
+        var backup = new ByteArrayOutputStream();
+        kha.backup(CLUSTER, Backup.to(backup));
+        Internals.fillEtcd(fleet, 2048L << 20, 1024L << 20, true);
+        Disks.makeReadOnly(fleet.host("h2"), "/var/lib/etcd");
+        says(kha.plan(CLUSTER).errors(), "is read-only", "outForRepair");
+        assertEquals(List.of(), kha.plan(CLUSTER.with(c -> c.outForRepair("h2"))).errors());
+        for (var plan : List.of(
+                kha.rotate(CLUSTER, Rotation.TRUST_BOTH, Rotation.Key.ETCD_CA),
+                kha.restore(CLUSTER, Backup.from(new ByteArrayInputStream(backup.toByteArray()))))) {
+            says(plan.errors(), "is read-only");
+            lacks(plan.errors(), "outForRepair");
+        }
+    }
+
+    @Test
     void aHungVolumeIsOnlyAWarning() {
         answer("h4", "disk-faults", new CommandAnswer(0, "blocked\tetcd\nblocked\tkubelet\n", ""));
         assertTrue(verified(CLUSTER, "I/O hangs in kubelet").healthy());
@@ -162,11 +195,14 @@ class DamagedHostsTest {
         assertEquals("manual repair-disk [h3]", firstAction(report).toString());
         var plan = kha.plan(WITH_FLAG);
         assertEquals(List.of(), plan.steps(), plan::summary);
-        says(plan.postponed(), "on h3 the disk is stalled");
+        says(plan.postponed(), "the disk is stalled on h3");
+        showsTheDiskOnce(plan);
         assertInstanceOf(Outcome.Cancelled.class, kha.apply(plan));
 
         var grown = CLUSTER.with(c -> c.workers(hosts(4, 5)));
-        says(kha.plan(grown).errors(), "the disk is stalled", "outForRepair");
+        var refused = kha.plan(grown);
+        says(refused.errors(), "the disk is stalled", "outForRepair");
+        showsTheDiskOnce(refused);
         Disks.stall(fleet.host("h2"));
         verified(CLUSTER, "API DOWN", "cause: h2, h3: the disk is stalled");
     }
@@ -281,6 +317,12 @@ class DamagedHostsTest {
         CLUSTER.hosts().forEach(host -> fleet.crash(fleet.host(host.name())));
         verified(other, "cause: the cluster has not been built");
         says(kha.status(other).health(), "has not been built");
+    }
+
+    private static void showsTheDiskOnce(Plan plan) {
+        for (var words : List.of("is stalled", "  I/O hangs in etcd", "replace the disk")) {
+            assertEquals(1, plan.summary().lines().filter(it -> it.contains(words)).count(), plan::summary);
+        }
     }
 
     private void answer(String name, String probe, CommandAnswer given) {

@@ -6,6 +6,7 @@ import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Trait;
 import java.util.Collection;
 import java.util.HashMap;
@@ -125,7 +126,7 @@ final class UnfitWorkers {
         return problems.stream()
                 .map(problem -> problem.severity() != Problem.Severity.ERROR
                         ? problem
-                        : helps
+                        : helps && !offersRepair(problem)
                                 ? facts.helped(problem, facts.help(problem).or(way), cluster.wording())
                                 : hosts(problem).stream().anyMatch(this::isNamedInVain)
                                         ? with(
@@ -133,6 +134,13 @@ final class UnfitWorkers {
                                                 "; a master or etcd member that is reachable cannot be left out, because it still serves the cluster")
                                         : problem)
                 .toList();
+    }
+
+    /** Such an error already says how to go on without the worker. */
+    private boolean offersRepair(Problem error) {
+        return facts.help(error).fixes(cluster.wording()).stream()
+                .flatMap(fix -> fix.actions().stream())
+                .anyMatch(Remedy.OUT_FOR_REPAIR::is);
     }
 
     private Problem with(Problem error, String remark) {

@@ -1,20 +1,27 @@
 package io.kha.internal.recipe;
 
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.renewal.RenewalRecipe;
+import io.kha.internal.recipe.rotation.RotationAllowed;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Agenda;
+import io.kha.internal.step.Declaration;
+import io.kha.internal.step.InRestore;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
-import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
 import io.kha.transport.Op;
@@ -22,37 +29,82 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Names the hosts that answer but do not work, and postpones the drains and restarts that would wait for them in vain. */
+/** Names the hosts that answer but do not work. Work that needs them is postponed, or else the plan is refused. */
 record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disruptions) {
     static List<Problem> review(Draft plan) {
         var it = new DamagedHosts(plan, plan.fleet(), Availability.of(plan));
         var problems = new ArrayList<Problem>();
         for (var host : it.fleet.answering(it.fleet.cluster().hosts())) {
-            DiskFault.of(it.fleet.seen(host), it.fleet.cluster()).forEach(disk -> problems.add(it.ofDisk(host, disk)));
+            DiskFault.of(it.fleet.seen(host), it.fleet.cluster())
+                    .forEach(disk -> problems.addAll(it.ofDisk(host, disk)));
         }
         for (var member : it.fleet.answering(it.fleet.cluster().etcdMembers())) {
             if (Known.orElse(() -> it.commitsNothing(member), false) && !it.restartsFirst(member)) {
                 var help = Help.manual("check the member's log, its disk and its network");
-                it.postpone(member, "the etcd member runs, but commits nothing", it.wayOut(member, help), true);
+                var what = "on " + member + " the etcd member runs, but commits nothing";
+                it.postpone(member, plan.skipped(what, it.wayOut(member, help)), true);
             }
         }
         return problems;
     }
 
-    private Problem ofDisk(Host host, DiskFault disk) {
+    private List<Problem> ofDisk(Host host, DiskFault disk) {
         var help = wayOut(host, disk.help());
-        postpone(host, disk.what(), help, disk.stopsEtcd());
+        var details = disk.details().toArray(String[]::new);
+        var cause = disk.headline() + " on " + host;
+        postpone(host, plan.skipped(cause, help, details), disk.stopsEtcd());
+        var error = help.error(ErrorCode.HOST_UNFIT, fleet.cluster().wording(), host.name(), disk.headline(), details);
+        var problem =
+                Reported.problem(fleet, stopsPlan(host, disk) ? error : error.as(Problem.Severity.WARNING, host.name()));
+        return skipRenewal(host)
+                ? List.of(problem, plan.skipped("the certificates of " + host + " are not renewed", help, disk.what()))
+                : List.of(problem);
+    }
+
+    /** Whether the work that is not postponed would hang, or stop halfway. */
+    private boolean stopsPlan(Host host, DiskFault disk) {
         // Each apply locks the masters, and that is a write.
-        boolean hangs = disk.hangs()
-                && plan.steps().stream()
-                        .anyMatch(step -> isCentral(host) || step.host().equals(host.name()));
-        return hangs
-                ? Reported.error(fleet, host.name(), disk.what(), help)
-                : Reported.warning(fleet, host.name(), disk.what(), help);
+        boolean writes = plan.steps().stream().anyMatch(step -> isCentral(host) || isOn(step, host));
+        if (writes && (disk.hangs() || rotates())) {
+            return true;
+        }
+        return disk.stopsEtcd()
+                && (!canPostpone() || lacksApi() || plan.steps().stream().anyMatch(step -> waitsFor(step, host)));
+    }
+
+    /** Only a renewal can do without. */
+    private boolean lacksApi() {
+        var members = fleet.cluster().etcdMembers();
+        return !RenewalRecipe.is(plan.recipe())
+                && (Availability.apiservers(fleet).isEmpty()
+                        || Known.orElse(() -> EtcdMember.healthyAmong(members, fleet).isEmpty(), false));
+    }
+
+    /** Leaves the renewal out on this host alone, and tells whether one is due there. */
+    private boolean skipRenewal(Host host) {
+        plan.steps().stream()
+                .filter(step -> isOn(step, host) && renews(step.id()) && canPostpone())
+                .forEach(step -> plan.requests().left().add(Agenda.on(step.id(), host)));
+        return plan.recipe().placements().stream()
+                .map(it -> it.step().id())
+                .anyMatch(step -> PlannedFleet.postpones(fleet, Agenda.on(step, host)) && renews(step));
+    }
+
+    private boolean renews(String step) {
+        return Trait.RENEWS.isOf(step) || RenewalRecipe.is(plan.recipe());
+    }
+
+    private boolean rotates() {
+        return plan.recipe().placements().stream().anyMatch(it -> it.step() instanceof RotationAllowed);
+    }
+
+    /** Restores and rotations cannot leave a step out. */
+    private boolean canPostpone() {
+        return !Trait.ENDS_RESTORE.isIn(plan.recipe()) && !rotates();
     }
 
     private Help wayOut(Host host, Help repair) {
-        boolean spare = !isCentral(host) || fleet.cluster().masters().size() > 2;
+        boolean spare = canPostpone() && (!isCentral(host) || fleet.cluster().masters().size() > 2);
         var out = Help.of("or list the host in ", Remedy.OUT_FOR_REPAIR.on(host), " for now");
         return repair.on(host).or(out.when(spare));
     }
@@ -76,34 +128,47 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
                 .anyMatch(it -> it.host().equals(member));
     }
 
-    private void postpone(Host host, String fault, Help help, boolean stopsEtcd) {
-        // Restores, rotations and resets cannot leave a step out.
-        if (Trait.ENDS_RESTORE.isIn(plan.recipe())
-                || !(Trait.JUDGES_HOSTS.isIn(plan.recipe()) || RenewalRecipe.is(plan.recipe()))) {
+    private void postpone(Host host, Problem cause, boolean stopsEtcd) {
+        if (!canPostpone()) {
             return;
         }
-        // A renewal skips only the damaged host, unless the restart of another member would wait for it.
+        // An apply renews the other masters if the API stays available. A renewal alone announces the outage instead.
         var restarts = disruptions.stream()
-                .filter(it -> !RenewalRecipe.is(plan.recipe()) || (stopsEtcd && it.outage() == Outage.ETCD_RESTART))
+                .filter(it -> !renews(it.step()) || (it.stopsApi() && !RenewalRecipe.is(plan.recipe())))
                 .filter(it -> it.host().equals(host) || (stopsEtcd && isCentral(it.host())))
                 .map(Availability.Disruption::step);
         var waits = plan.steps().stream()
-                .filter(step -> stopsEtcd
-                        && (step.host().equals(host.name()) || step.host().equals(Fleet.API.name())))
-                .filter(step -> plan.ops().apply(step).stream().noneMatch(Op::changes))
+                .filter(step -> stopsEtcd && waitsForRepair(step, host))
                 .map(PlannedStep::id);
-        var members = plan.steps().stream()
-                .filter(step -> stopsEtcd && needsAllMembers(step))
-                .map(PlannedStep::id);
-        Stream.concat(Stream.concat(members, restarts), waits)
-                .forEach(step -> plan.postpone(step, "on " + host + " " + fault, help));
+        Stream.concat(restarts, waits).forEach(step -> plan.requests().postponed().putIfAbsent(step, cause));
     }
 
-    /** No member is added beside one that is down, and the restart of a member's runtime waits for the others. */
-    private boolean needsAllMembers(PlannedStep step) {
+    /** Joins and repairs go ahead of postponed work, so what the cluster cannot run without must not be among it. */
+    private boolean waitsForRepair(PlannedStep step, Host member) {
+        boolean vital = Declaration.of(step.id()).restore() == InRestore.NEEDED && !renews(step.id());
+        boolean onlyWaits = plan.ops().apply(step).stream().noneMatch(Op::changes);
         return Trait.CHANGES_MEMBERS.isOf(step.id())
-                || (StepId.RUNTIME_ACCESS_CHANGED.is(step)
-                        && plan.ops().apply(step).stream().anyMatch(Op.Await.class::isInstance));
+                || (onlyWaits && (isOn(step, member) || isOn(step, Fleet.API)))
+                || (isOn(step, member) && Trait.PREPARES_JOINS.isOf(step.id()))
+                || (!vital && waitsFor(step, member));
+    }
+
+    /** Whether a step waits for this member, for all members, or for the apiserver that has only this member. */
+    private boolean waitsFor(PlannedStep step, Host member) {
+        var cluster = fleet.cluster();
+        var ops = plan.ops().apply(step);
+        var ofOthers = cluster.etcdMembers().stream()
+                .filter(other -> !other.equals(member))
+                .map(other -> EtcdMember.of(other, fleet).awaitHealthy())
+                .toList();
+        return (cluster.etcd().isStacked() && ops.contains(Apiservers.awaitReady(member, cluster)))
+                || ops.stream()
+                        .filter(op -> isOn(step, member) || (op instanceof Op.Await && !ofOthers.contains(op)))
+                        .anyMatch(op -> Awaiting.of(op).programs(cluster).contains("etcd"));
+    }
+
+    private static boolean isOn(PlannedStep step, Host host) {
+        return step.host().equals(host.name());
     }
 
     private boolean isCentral(Host host) {

@@ -38,9 +38,9 @@ public interface Reviewer {
             Function<PlannedStep, List<Op>> ops,
             Agenda.Requests requests) {
         /** The warning for work that is due, but that no step of this plan can do. The apply then ends as postponed. */
-        public Problem skipped(String what, Help help) {
-            var warning = Reported.warning(fleet, Outcome.Cancelled.POSTPONED, what, help);
-            return ErrorCodes.give(fleet, ErrorCode.POSTPONED, warning);
+        public Problem skipped(String headline, Help help, String... details) {
+            var it = help.error(ErrorCode.POSTPONED, fleet.cluster().wording(), "", headline, details);
+            return Reported.problem(fleet, it.as(Problem.Severity.WARNING, Outcome.Cancelled.POSTPONED));
         }
 
         /** Leaves a step to a later plan, as if it had decided {@link io.kha.step.Decision#postponed}. */

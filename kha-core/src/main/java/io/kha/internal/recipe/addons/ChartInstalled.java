@@ -50,7 +50,9 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
         }
         ChartPorts.wasDue(chart, fleet); // to have it noted
         var decision = unchecked(seen, fleet);
+        // A chart is postponed with its rendering, and checked by the plan that has both.
         return decision instanceof Decision.Change
+                        && !PlannedFleet.postpones(fleet, StepId.CHART_RENDERED.ofAddon(chart.name()))
                 ? RefusedPods.refusal(chart, fleet)
                         .or(() -> NetworkChanges.refusal(chart, fleet))
                         .or(() -> refusal(fleet))

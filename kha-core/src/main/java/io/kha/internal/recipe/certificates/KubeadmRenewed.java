@@ -96,9 +96,9 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
             reads.addAll(StaleProcesses.reads(scope));
             // For the plan's reviews.
             reads.addAll(Apiservers.states(scope.host(), scope.cluster()));
-            if (scope.cluster().masters().contains(scope.host())) {
-                reads.add(DiskFault.read(scope.host(), scope.cluster()));
-            }
+        }
+        if (scope.cluster().masters().contains(scope.host())) {
+            reads.add(DiskFault.read(scope.host(), scope.cluster()));
         }
         return reads;
     }
@@ -137,7 +137,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
                         .orElse(false);
         var ops = new ArrayList<>(Components.inTurn(UNFINISHED, List.of(renew), seen, fleet, expired));
         cluster.masters().stream()
-                .filter(master -> unrepaired.stops(master, fleet))
+                .filter(master -> unrepaired.stops(master, fleet) || DiskFault.isOn(master, fleet))
                 .forEach(master -> ops.remove(Apiservers.awaitReady(master, cluster)));
         return Decision.change(reason, ops);
     }

@@ -29,7 +29,6 @@ import io.kha.step.Placement;
 import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Keeps work that needs running nodes from being planned on nodes that have lost their files. */
@@ -39,28 +38,13 @@ public final class FilesFirst {
                     .orElse(List.of());
 
     /** A renewal restarts the control plane, which would not come back without a certificate or a kubeconfig either. */
-    public static final Unrepaired FOR_RENEWAL = new Unrepaired() {
-        @Override
-        public List<String> files(Host host, Fleet fleet) {
-            return Lists.concat(
-                    LOST.files(host, fleet),
-                    Known.orElse(
-                            () -> lostCredentials(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()),
-                            List.<String>of()));
-        }
-
-        @Override
-        public boolean stops(Host host, Fleet fleet) {
-            return Unrepaired.super.stops(host, fleet) || badDisk(host, fleet).isPresent();
-        }
-    };
+    public static final Unrepaired FOR_RENEWAL = (host, fleet) -> Lists.concat(
+            LOST.files(host, fleet),
+            Known.orElse(
+                    () -> lostCredentials(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()),
+                    List.<String>of()));
 
     private FilesFirst() {}
-
-    private static Optional<DiskFault> badDisk(Host host, Fleet fleet) {
-        return DiskFault.of(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()).stream()
-                .findFirst();
-    }
 
     private static List<String> lostCredentials(Seen seen, Cluster cluster) {
         return NodeFile.of(seen, cluster).stream()
@@ -82,21 +66,15 @@ public final class FilesFirst {
         var stopped = fleet.answering(Where.nodes(fleet.cluster())).stream()
                 .filter(host -> FOR_RENEWAL.stops(host, fleet))
                 .toList();
-        var lacking =
-                stopped.stream().filter(host -> badDisk(host, fleet).isEmpty()).toList();
-        boolean serves = 2 * lacking.stream().filter(masters::contains).count() < masters.size();
+        boolean serves = 2 * stopped.stream().filter(masters::contains).count() < masters.size();
+        var disks = masters.stream().filter(it -> DiskFault.isOn(it, fleet)).toList();
+        var first = Help.of(Remedy.REPAIR_DISK.on(disks), " of ", Lists.few(disks), ", then ");
         return stopped.stream()
-                .filter(host -> lacking.contains(host) || isRenewalDue(host, plan))
                 .map(host -> {
-                    var disk = badDisk(host, fleet).orElse(null);
-                    if (disk != null) {
-                        return plan.skipped(
-                                "the certificates of " + host + " are not renewed, because " + disk.what(),
-                                disk.help().on(host));
-                    }
                     var what = host.name() + " lacks " + Lists.few(FOR_RENEWAL.files(host, fleet))
                             + ", so the renewal of its certificates cannot be completed";
                     var help = Help.of(
+                            first.when(!disks.isEmpty()),
                             "apply ",
                             Remedy.NEW_PLAN,
                             ", which writes lost files and renews certificates, even expired ones");

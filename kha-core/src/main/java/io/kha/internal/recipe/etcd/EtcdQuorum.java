@@ -15,6 +15,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.MaintenanceStep;
@@ -87,11 +88,12 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep, Revi
     public Review review() {
         return new Review(Topic.ROOT_CAUSE, plan -> StartFault.ofMembers(plan.fleet()).entrySet().stream()
                 .filter(it -> it.getKey().cure() != StartFault.Cure.APPLY)
+                .filter(it -> it.getKey().cure() != StartFault.Cure.DISK_REPAIR)
                 .map(it -> Reported.warning(
                         plan.fleet(),
                         RootCauses.IN_PLAN,
                         String.join(", ", it.getValue()) + ": " + it.getKey().what(),
-                        it.getKey().byHand(it.getValue()).and(", unless this plan repairs it")))
+                        Help.of("unless this plan repairs it, ", it.getKey().byHand(it.getValue()))))
                 .toList());
     }
 

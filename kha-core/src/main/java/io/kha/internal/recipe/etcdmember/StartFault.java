@@ -49,6 +49,8 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
     public enum Cure {
         APPLY,
         BY_HAND,
+        /** Of a {@link DiskFault}, which plans report for every kind of host. */
+        DISK_REPAIR,
         /** The member's data may be damaged. */
         UNKNOWN
     }
@@ -167,7 +169,7 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
                 : DiskFault.of(seen, cluster).stream()
                         .filter(DiskFault::stopsEtcd)
                         .findFirst()
-                        .map(disk -> new StartFault(Rank.DISK, disk.what(), disk.help(), Cure.BY_HAND));
+                        .map(disk -> new StartFault(Rank.DISK, disk.what(), disk.help(), Cure.DISK_REPAIR));
     }
 
     /** Unlike an apply, a renewal works whatever else the definition has pending. */

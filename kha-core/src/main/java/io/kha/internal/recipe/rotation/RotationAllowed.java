@@ -21,6 +21,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.settings.ControlPlaneSet;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
@@ -69,6 +70,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         var reads = new ArrayList<>(Pending.versionReads());
         reads.add(Read.text(Notes.RESTORE_BEGUN));
         reads.add(Pending.UPGRADE.read());
+        reads.add(DiskFault.read(scope.host(), scope.cluster())); // for the review of damaged hosts
         reads.addAll(scope.cluster().masters().contains(scope.host()) ? StaleMasters.READS : Ownership.READS);
         reads.addAll(List.of(Read.text(Names.INIT_DOCUMENT), Read.text(Names.JOIN_DOCUMENT)));
         if (scope.cluster().etcdMembers().contains(scope.host())) {

@@ -9,7 +9,9 @@ import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Templates;
 import io.kha.internal.shell.Words;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Engine;
 import io.kha.transport.Read;
@@ -24,8 +26,17 @@ import java.util.stream.Stream;
  * @param help its actions have no hosts yet, so equal faults of several hosts are equal
  * @param hangs whether writes hang, rather than fail
  */
-public record DiskFault(String what, Help help, boolean hangs, boolean stopsEtcd) {
+public record DiskFault(String headline, List<String> details, Help help, boolean hangs, boolean stopsEtcd) {
     private static final String SCRIPT = Templates.text("disk-faults");
+
+    public String what() {
+        return String.join(": ", Lists.concat(List.of(headline), details));
+    }
+
+    /** Whether a host has a fault before the plan. */
+    public static boolean isOn(Host host, Fleet fleet) {
+        return !of(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()).isEmpty();
+    }
 
     /** On a node, the first is the directory of images. */
     public static List<String> directories(Host host, Cluster cluster) {
@@ -78,13 +89,15 @@ public record DiskFault(String what, Help help, boolean hangs, boolean stopsEtcd
                 || (!stalled.isEmpty()
                         && lines("stalled", seen, cluster).findAny().isPresent())) {
             faults.add(new DiskFault(
-                    "the disk is stalled: I/O hangs in " + String.join(", ", stalled),
-                    Help.of(Remedy.REPAIR_DISK, ". `dmesg` shows the kernel's errors"),
+                    "the disk is stalled",
+                    List.of("I/O hangs in " + String.join(", ", stalled)),
+                    Help.of("check dmesg for errors, and ", Remedy.REPAIR_DISK),
                     true,
                     stalled.contains("etcd")));
         }
         readOnly.forEach((mount, directories) -> faults.add(new DiskFault(
                 "the file system of " + String.join(", ", directories) + " is read-only",
+                List.of(),
                 Help.of("unless dmesg shows disk errors, run ", remount(mount)).or("otherwise ", Remedy.REPAIR_DISK),
                 false,
                 directories.contains(cluster.etcd().dataDir()))));
