@@ -65,6 +65,7 @@ class CombinedFaultsTest {
     @CsvSource({
         "m3, /etc/containerd/config.toml",
         "w1, /var/lib/kubelet/config.yaml",
+        "m1, /etc/kubernetes/pki/etcd/ca.crt",
         "m2, /etc/kubernetes/scheduler.conf"
     })
     void aRotationWaitsForLostFiles(String name, String path) {

@@ -41,14 +41,21 @@ public final class FilesFirst {
     public static final Unrepaired FOR_RENEWAL = (host, fleet) -> Lists.concat(
             LOST.files(host, fleet),
             Known.orElse(
-                    () -> lostCredentials(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()),
-                    List.<String>of()));
+                    () -> lostCredentials(host, PlannedFleet.advisory(fleet)), List.<String>of()));
 
     private FilesFirst() {}
 
-    private static List<String> lostCredentials(Seen seen, Cluster cluster) {
-        return NodeFile.of(seen, cluster).stream()
-                .filter(file -> file.kind() == NodeFile.Kind.CERTIFICATE || file.kind() == NodeFile.Kind.KUBECONFIG)
+    /** The key of an external CA is on no master, and is not lost. */
+    private static List<String> lostCredentials(Host host, Fleet fleet) {
+        var seen = fleet.seen(host);
+        return NodeFile.of(seen, fleet.cluster()).stream()
+                .filter(file -> switch (file.kind()) {
+                    case CERTIFICATE, KUBECONFIG -> true;
+                    case KUBELET, MANIFEST -> List.of(NodeFile.CA, NodeFile.FLAGS).contains(file.path());
+                    case SHARED ->
+                        fleet.answering(fleet.cluster().masters()).stream()
+                                .anyMatch(it -> !isLost(file.path(), LostFiles.listed(fleet.seen(it), "whole")));
+                })
                 .filter(file -> !file.isOnlyForKubeadm())
                 .map(NodeFile::path)
                 .filter(path -> isLost(path, LostFiles.listed(seen, "whole")))
@@ -67,7 +74,7 @@ public final class FilesFirst {
                 .filter(host -> FOR_RENEWAL.stops(host, fleet))
                 .toList();
         boolean serves = 2 * stopped.stream().filter(masters::contains).count() < masters.size();
-        var disks = masters.stream().filter(it -> DiskFault.isOn(it, fleet)).toList();
+        var disks = masters.stream().filter(it -> DiskFault.isOn(it, fleet)).map(Host::name).toList();
         var first = Help.of(Remedy.REPAIR_DISK.on(disks), " of ", Lists.few(disks), ", then ");
         return stopped.stream()
                 .map(host -> {
