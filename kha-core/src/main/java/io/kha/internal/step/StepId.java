@@ -257,7 +257,7 @@ public enum StepId {
     RESTORE_UNDONE(vital(RESTORE, NEEDS_ONE_AUTHORITY)),
     ROTATION_JOINED(repairs(ROTATION, ADDS_MASTERS)), ROTATION_KEYS(repairs(ROTATION)
             .harmless("a host of this cluster that is no node yet gets the keys of its running masters", "write /etc/kubernetes/pki/*")),
-    RUNTIME_ACCESS(builds(RUNTIME)), RUNTIME_ACCESS_CHANGED(builds(RUNTIME, SETS_SOURCES).givesOnly()),
+    RUNTIME_ACCESS(builds(RUNTIME)), RUNTIME_ACCESS_CHANGED(builds(RUNTIME, SETS_SOURCES, NEEDS_NODE_FILES).givesOnly()),
     RUNTIME_DOCKER_PROXY(maintains(RUNTIME, YIELDS_TO_JOINS)), RUNTIME_IPC(builds(RUNTIME)),
     RUNTIME_PROGRAMS(builds(RUNTIME)), RUNTIME_READY(vital(RUNTIME)), RUNTIME_SETTINGS(builds(RUNTIME)),
     RUNTIME_SETTINGS_USED(builds(RUNTIME)),
@@ -281,7 +281,7 @@ public enum StepId {
             .harmless("only the pieces of interrupted snapshots are deleted", "script snapshot-rescue")),
     SNAPSHOT_ROTATION_AWAITED(builds(SNAPSHOT)), SNAPSHOT_UPGRADE(builds(SNAPSHOT).inRestore(AFTER_SWAP)),
     SNAPSHOT_UPGRADE_AWAITED(builds(SNAPSHOT).inRestore(AFTER_SWAP)),
-    STACKED_DEAD_MEMBERS(repairs(ETCD, CHANGES_MEMBERS)),
+    STACKED_DEAD_MEMBERS(repairs(ETCD, CHANGES_MEMBERS).gives(EARLIER_JOINS, NEW_NODES)),
     STACKED_FLAGS(maintains(ETCD, NEEDS_NODE_FILES).inRestore(LEFT).coded(ErrorCode.INVALID_DEFINITION)),
     STACKED_FLAGS_STORED(maintains(ETCD).inRestore(ON_NEW_HOSTS)), STACKED_HEALTHY(followsJoins(ETCD, ADDS_MASTERS)),
     STACKED_IDENTITY(followsJoins(ETCD, ADDS_MASTERS)), STACKED_KIND(vital(ETCD).coded(ErrorCode.UNSAFE_CHANGE)),

@@ -74,7 +74,7 @@ public final class FilesFirst {
                 .filter(host -> FOR_RENEWAL.stops(host, fleet))
                 .toList();
         boolean serves = 2 * stopped.stream().filter(masters::contains).count() < masters.size();
-        var disks = masters.stream().filter(it -> DiskFault.isOn(it, fleet)).map(Host::name).toList();
+        var disks = masters.stream().filter(it -> !stopped.isEmpty() && DiskFault.isOn(it, fleet)).map(Host::name).toList();
         var first = Help.of(Remedy.REPAIR_DISK.on(disks), " of ", Lists.few(disks), ", then ");
         return stopped.stream()
                 .map(host -> {

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.etcd;
 
 import io.kha.Host;
+import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
@@ -10,8 +11,12 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -65,6 +70,12 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
         var own = member.membership(seen);
         // This host's member may be one that an earlier step repairs.
         var list = own.known() ? own : EtcdJoined.membership(voters, fleet);
+        if (!list.known() && voters.stream().anyMatch(voter -> lacksFiles(voter, fleet))) {
+            return Reported.postponed(
+                    fleet,
+                    "etcd has no quorum until this plan has written lost files",
+                    Help.of("then apply ", Remedy.NEW_PLAN));
+        }
         if (!list.known()) {
             return Reported.refused(
                     fleet,
@@ -100,6 +111,12 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
                         .flatMap(
                                 peer -> Stream.of(etcdctl.awaitHealthy(voters), etcdctl.change("remove", peer, voters)))
                         .toList());
+    }
+
+    private static boolean lacksFiles(Host member, Fleet fleet) {
+        var now = PlannedFleet.advisory(fleet).seen(member);
+        return Stream.of(StackedEtcd.MANIFEST, Roles.KUBELET, Read.text(NodeFiles.KUBELET_PATH))
+                .anyMatch(file -> !now.get(file).exists());
     }
 
     private static boolean isBare(Seen master, String data) {

@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
@@ -32,7 +33,7 @@ public final class FullEtcd {
     static List<Read<?>> reads(Scope scope) {
         var status = EtcdMember.of(scope).statusRead();
         return scope.cluster().etcd().isStacked()
-                ? List.of(status, StackedEtcd.MANIFEST, new Read.Unit(Names.KUBELET))
+                ? List.of(status, StackedEtcd.MANIFEST, Read.file(Notes.ETCD_FORMED), new Read.Unit(Names.KUBELET))
                 : List.of(status);
     }
 
@@ -46,10 +47,17 @@ public final class FullEtcd {
                 && seen.unit(Names.KUBELET).isActive();
     }
 
+    /** Also if its manifest or the kubelet's files are lost, which earlier steps write again. */
+    private static boolean willRun(Seen seen) {
+        return hasStaticPod(seen)
+                || (seen.unit(Names.KUBELET).active().startsWith("activ")
+                        && seen.file(Notes.ETCD_FORMED).exists());
+    }
+
     /** The members that can be worked on. Earlier steps have started the external ones. */
     static List<Host> members(Fleet fleet) {
         return fleet.answering(fleet.cluster().etcdMembers()).stream()
-                .filter(host -> !fleet.cluster().etcd().isStacked() || hasStaticPod(fleet.seen(host)))
+                .filter(host -> !fleet.cluster().etcd().isStacked() || willRun(fleet.seen(host)))
                 .toList();
     }
 

@@ -33,9 +33,11 @@ public record DiskFault(String headline, List<String> details, Help help, boolea
         return String.join(": ", Lists.concat(List.of(headline), details));
     }
 
-    /** Whether a host has a fault before the plan. */
+    /** Whether a host has a fault before the plan. An apply that skips the host has not read its disks yet. */
     public static boolean isOn(Host host, Fleet fleet) {
-        return !of(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()).isEmpty();
+        var seen = PlannedFleet.advisory(fleet).seen(host);
+        return Known.asked(() -> seen.get(read(host, fleet.cluster()))).isPresent()
+                && !of(seen, fleet.cluster()).isEmpty();
     }
 
     /** On a node, the first is the directory of images. */
