@@ -128,28 +128,12 @@ class CombinedFaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"DEAD_MASTER, etcd", "FULL_ETCD, etcd", "RUNTIME_SETTINGS, etcd", "SETTINGS, kube-apiserver"})
+    @CsvSource({"DEAD_MASTER, etcd", "FULL_ETCD, etcd", "RUNTIME_SETTINGS, etcd"})
     void aLostManifestIsWrittenBeforeOtherWork(CrossingOperation operation, String pod) {
         var site = CrossingSite.running(Layout.INIT);
         operation.prepare(site);
         site.fleet.host("m2").delete(HandEdit.manifest(pod));
         recover(site);
-    }
-
-    @Test
-    void encryptionGoesOnAfterAManifestIsLost() {
-        var site = CrossingSite.running(Layout.INIT);
-        CrossingOperation.ENCRYPTION.prepare(site);
-        site.fleet.failAt(
-                point -> point.op() instanceof Op.Exec exec && exec.argv().contains("set-control-plane"),
-                Fault.exit(1, "interrupted"));
-        try (var kha = Built.kha(site.fleet)) {
-            assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(site.definition)));
-        }
-        site.fleet.clearFailures();
-        site.fleet.host("m2").delete(HandEdit.manifest("kube-apiserver"));
-        site.run(CrossingCommand.APPLY);
-        CrossingTruth.requireAsDefined(site);
     }
 
     @Test

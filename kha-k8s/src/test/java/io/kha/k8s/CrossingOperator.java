@@ -10,6 +10,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.Rotation;
+import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
 import java.util.ArrayDeque;
@@ -134,7 +135,9 @@ final class CrossingOperator {
             follow(outcome.diagnostics(), command);
         } else if (outcome instanceof Outcome.Applied) {
             succeeded(command);
-            applied = command.equals(CrossingCommand.APPLY);
+            // A worker that the operator has left out may be fit afterwards, and then has its work to do.
+            applied = command.equals(CrossingCommand.APPLY)
+                    && PlanOrigin.of(plan).leftOut().isEmpty();
         } else if (tasks.stream().allMatch(it -> it.advice().isEmpty())) {
             follow(diagnostics(plan, plan.postponed()), command);
         }

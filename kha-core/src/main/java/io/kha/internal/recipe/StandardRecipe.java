@@ -213,7 +213,7 @@ public final class StandardRecipe {
         HostRecipe.add(steps, flagsKnown);
         var keys = keys();
         var images = kubeletsAndImages(keys);
-        var etcd = etcd();
+        var etcd = etcd(images);
         flanneld(etcd);
         var endpoint = endpoint(etcd);
         nodeObjects(endpoint);
@@ -309,7 +309,7 @@ public final class StandardRecipe {
     }
 
     /** etcd is formed, gets its new members, and then its new certificates and settings. */
-    private Etcd etcd() {
+    private Etcd etcd(Done kubelets) {
         steps.on(EXTERNAL_MEMBERS, new NextEtcdSent());
         steps.on(EXTERNAL_MEMBERS, new EtcdProgram());
         var flags = steps.on(EtcdFlagsKnown::hosts, new EtcdFlagsKnown());
@@ -329,7 +329,7 @@ public final class StandardRecipe {
         var stackedFlags = turn.oneAtATime(STACKED_MASTERS, new StackedFlagsSet());
         var writable = Done.all(flags, healthy, ours, stackedFlags,
                 turn.on(MEMBERS, new EtcdShrunk()),
-                turn.oneAtATime(MEMBERS, new EtcdDefragmented()),
+                turn.oneAtATime(MEMBERS, new EtcdDefragmented()).after(kubelets), // a member may have lost its files
                 turn.on(MEMBERS, new EtcdAlarmLifted()),
                 turn.on(Where.stacked(theApi), new StackedFlagsStored()));
         steps.on(Where.unlessStacked(MASTERS), new EtcdUndivided()).after(writable);

@@ -41,7 +41,8 @@ public final class FilesFirst {
     public static final Unrepaired FOR_RENEWAL = (host, fleet) -> Lists.concat(
             LOST.files(host, fleet),
             Known.orElse(
-                    () -> lostCredentials(host, PlannedFleet.advisory(fleet)), List.<String>of()));
+                    () -> lostCredentials(host, PlannedFleet.advisory(fleet)), List.<String>of()),
+            lostRuntimeConfig(host, fleet));
 
     private FilesFirst() {}
 
@@ -121,7 +122,7 @@ public final class FilesFirst {
         }
         boolean repairs = !Lists.only(FilesRewritten.class, steps).isEmpty();
         for (var host : fleet.answering(Where.nodes(fleet.cluster()))) {
-            var lost = repairs ? LOST.files(host, fleet) : forRotation(host, fleet);
+            var lost = (repairs && !fleet.cluster().etcdMembers().contains(host) ? LOST : FOR_RENEWAL).files(host, fleet);
             if (lost.isEmpty()) {
                 continue;
             }
@@ -164,14 +165,12 @@ public final class FilesFirst {
         return problems;
     }
 
-    /** A rotation restarts the components and pods of every node, and waits for them. */
-    private static List<String> forRotation(Host host, Fleet fleet) {
+    private static List<String> lostRuntimeConfig(Host host, Fleet fleet) {
         var seen = PlannedFleet.advisory(fleet).seen(host);
-        var lost = FOR_RENEWAL.files(host, fleet);
         return Known.asked(() -> ConfigsRewritten.lacksContainerd(seen, fleet.cluster()))
                         .orElse(false)
-                ? Lists.with(lost, ContainerdConfig.PATH)
-                : lost;
+                ? List.of(ContainerdConfig.PATH)
+                : List.of();
     }
 
     /** The files without which a program does not run, except those that come back from the copy of an interrupted kubeadm. */

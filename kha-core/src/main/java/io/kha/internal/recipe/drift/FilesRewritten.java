@@ -141,16 +141,16 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                 .filter(group -> masters(fleet).noneMatch(other -> SettingNotes.inForce(group, other, fleet)
                         .equals(Optional.of(SettingNotes.wanted(fleet).lines(group)))))
                 .anyMatch(group -> SettingNotes.inForce(group, seen, fleet)
-                        .filter(lines -> !revocable(lines, seen)
-                                .equals(revocable(SettingNotes.wanted(group, seen.host(), fleet), seen)))
+                        .filter(lines -> !revocable(lines, fleet)
+                                .equals(revocable(SettingNotes.wanted(group, seen.host(), fleet), fleet)))
                         .isPresent());
     }
 
     /** Once a master has the keys, no definition without encryption is accepted. */
-    private static Set<String> revocable(Set<String> lines, Seen seen) {
+    private static Set<String> revocable(Set<String> lines, Fleet fleet) {
         return lines.stream()
                 .filter(line -> !line.contains(EncryptionConfig.PATH)
-                        || !seen.file(EncryptionConfig.PATH).exists())
+                        || masters(fleet).noneMatch(it -> it.file(EncryptionConfig.PATH).exists()))
                 .collect(Collectors.toSet());
     }
 

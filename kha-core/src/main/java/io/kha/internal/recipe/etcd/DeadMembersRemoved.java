@@ -14,6 +14,7 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -115,8 +116,10 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
 
     private static boolean lacksFiles(Host member, Fleet fleet) {
         var now = PlannedFleet.advisory(fleet).seen(member);
+        var runtime = Read.text(ContainerdConfig.PATH);
         return Stream.of(StackedEtcd.MANIFEST, Roles.KUBELET, Read.text(NodeFiles.KUBELET_PATH))
-                .anyMatch(file -> !now.get(file).exists());
+                .anyMatch(file -> !now.get(file).exists())
+                || (!now.get(runtime).exists() && fleet.seen(member).get(runtime).exists());
     }
 
     private static boolean isBare(Seen master, String data) {

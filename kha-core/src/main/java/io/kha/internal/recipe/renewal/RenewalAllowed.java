@@ -4,6 +4,7 @@ import io.kha.ErrorCode;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.SettingsKept;
+import io.kha.internal.recipe.drift.ConfigsRewritten;
 import io.kha.internal.recipe.etcd.StackedEtcdKept;
 import io.kha.internal.recipe.host.HostFacts;
 import io.kha.internal.recipe.identity.History;
@@ -43,6 +44,7 @@ final class RenewalAllowed extends NamedStep implements Reviewer {
                 new AuthoritiesPlaced().reads(scope),
                 new SettingsKept().reads(scope),
                 new StackedEtcdKept().reads(scope),
+                new ConfigsRewritten().reads(scope), // for the review of lost files
                 StaleMasters.READS,
                 Pending.DOCUMENTS);
     }
