@@ -37,9 +37,9 @@ public sealed interface Outcome extends JsonDocument {
             return remaining.partial.hosts();
         }
 
-        /** How many of the remaining steps were started but not verified. They may be partly or fully applied. */
+        /** How many of the remaining steps may be partly or fully applied: they were sent, but not verified. */
         public int unverified() {
-            return remaining.partial.unverified();
+            return remaining.partial.unverified().size();
         }
 
         /** The kind of failure, which tells whether a retry can help. */
@@ -88,7 +88,7 @@ public sealed interface Outcome extends JsonDocument {
 
         /** See {@link Failed#unverified()}. */
         public int unverified() {
-            return remaining.partial.unverified();
+            return remaining.partial.unverified().size();
         }
 
         /** Says that the window is closed and which nodes remain, or else why work is postponed; empty after a mere cancellation. */

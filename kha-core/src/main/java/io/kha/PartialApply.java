@@ -1,16 +1,17 @@
 package io.kha;
 
 import io.kha.internal.engine.SentChanges;
+import io.kha.internal.util.Shown;
 import java.util.List;
 
 /**
  * What an apply that ended early has touched. Its remaining plan carries this, because the outcomes are records that
  * cannot grow.
  *
- * @param unverified how many of the remaining steps were started
+ * @param unverified the remaining steps that were or may have been started
  */
-record PartialApply(List<String> hosts, int unverified) {
-    static final PartialApply NONE = new PartialApply(List.of(), 0);
+record PartialApply(List<String> hosts, List<PlannedStep> unverified) {
+    static final PartialApply NONE = new PartialApply(List.of(), List.of());
 
     private static final int NAMED_HOSTS = 10;
 
@@ -23,7 +24,7 @@ record PartialApply(List<String> hosts, int unverified) {
 
     private static Plan added(Plan rest, SentChanges sent) {
         var started = rest.steps().stream().filter(step -> sent.hasStarted(step.id(), step.host()));
-        return rest.after(new PartialApply(sent.hosts(), (int) started.count()));
+        return rest.after(new PartialApply(sent.hosts(), started.toList()));
     }
 
     /** What follows the number of remaining steps. */
@@ -32,7 +33,10 @@ record PartialApply(List<String> hosts, int unverified) {
         var names = more > 0
                 ? String.join(", ", hosts.subList(0, NAMED_HOSTS)) + " and " + more + " more"
                 : String.join(", ", hosts);
-        return (unverified == 0 ? "" : " (" + unverified + " started but not verified)")
-                + (hosts.isEmpty() ? "" : "; changes were sent to " + names);
+        var open = unverified.stream()
+                .findFirst()
+                .map(step -> " (" + unverified.size() + " may be partly applied"
+                        + (unverified.size() == 1 ? ": \"" : ", such as \"") + step.title() + "\" on " + step.host() + ")");
+        return Shown.visible(open.orElse("")) + (hosts.isEmpty() ? "" : "; changes were sent to " + names);
     }
 }

@@ -83,8 +83,8 @@ public final class Plan implements JsonDocument {
 
     /** For {@link PlanOrigin#ended}. */
     Plan ended(Diagnostic[] why) {
-        return new Plan(
-                cluster, steps, problems, executions, absent, saved, basis, origin, highlights, List.of(why), partial);
+        var all = Diagnostics.withHosts(List.of(why), Lists.concat(cluster.hosts(), cluster.leaving()));
+        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, all, partial);
     }
 
     /** Why an apply has left this plan undone. */

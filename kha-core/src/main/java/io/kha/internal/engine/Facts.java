@@ -10,6 +10,7 @@ import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Reported;
+import io.kha.internal.util.Diagnostics;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.FileState;
@@ -26,7 +27,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The hosts' answers to reads. Used only on the thread that runs the plan. */
@@ -206,13 +206,19 @@ final class Facts {
 
     /** What to do about a host that is silent. */
     Help remedy(Host host) {
-        if (of(host).kind == TransportException.Kind.HOST_KEY) {
+        return remedy(host, of(host).kind);
+    }
+
+    static Help remedy(Host host, TransportException.@Nullable Kind kind) {
+        if (kind == TransportException.Kind.HOST_KEY) {
             return Help.manual("find out which machine answers at this address before you do anything else");
         }
-        if (!refuses(host) || host.equals(Fleet.API)) {
+        if (kind == null || mayPass(kind) || host.equals(Fleet.API)) {
             return Remedies.reach(host);
         }
-        return refusesLogin(host) ? Remedy.FIX_LOGIN.on(host) : Help.manual("fix the cause that this error names");
+        return kind == TransportException.Kind.AUTHENTICATION
+                ? Remedy.FIX_LOGIN.on(host)
+                : Help.manual("fix the cause that this error names");
     }
 
     boolean refusesLogin(Host host) {
@@ -272,13 +278,10 @@ final class Facts {
 
     /** A plan's problems with their data, and without secrets. Those that got no code are about the recipe itself. */
     List<Diagnostic> diagnostics(List<Problem> problems, Collection<Host> hosts) {
-        var names = hosts.stream()
-                .filter(it -> !it.equals(Fleet.API))
-                .map(Host::name)
-                .collect(Collectors.toSet());
-        return problems.stream()
+        var all = problems.stream()
                 .map(it -> reports.of(it, ErrorCode.INVALID_RECIPE).redacted(redactor()::clean))
-                .map(it -> it.hosts().isEmpty() && names.contains(it.where()) ? it.withHosts(List.of(it.where())) : it)
                 .toList();
+        return Diagnostics.withHosts(
+                all, hosts.stream().filter(it -> !it.equals(Fleet.API)).toList());
     }
 }

@@ -161,7 +161,7 @@ final class Recovery {
         if (Leases.isHeld(trouble)) {
             failure.of(Leases.takenOver(host, trouble, cluster));
         } else {
-            gone(batch, trouble.code(), String.valueOf(trouble.getMessage()));
+            gone(batch, trouble.code(), String.valueOf(trouble.getMessage()), Facts.remedy(host, trouble.kind()));
         }
     }
 
@@ -176,19 +176,17 @@ final class Recovery {
             idle.accept(host);
             var silence = facts.silence(host);
             if (silence != null) {
-                gone(batch, facts.trouble(host).code(), silence);
+                gone(batch, facts.trouble(host).code(), silence, facts.remedy(host));
             }
         });
     }
 
-    private void gone(StepBatch batch, ErrorCode code, String said) {
-        var host = batch.owners.get(batch.current()).host();
-        var cause = code.retryable() ? Remedies.reach(host).as("fix the cause") : Help.manual("fix the cause");
+    private void gone(StepBatch batch, ErrorCode code, String said, Help help) {
         failure.of(
                 code,
                 batch.owners.get(batch.current()),
                 batch.ops.get(batch.current()).describe(),
                 said,
-                cause.and(", then ", Remedy.RETRY, "; the plan shows what remains to be done"));
+                help.and(", then ", Remedy.RETRY, "; the plan shows what remains to be done"));
     }
 }

@@ -27,16 +27,14 @@ public final class SentChanges {
     void ended(Host host, @Nullable Reply reply) {
         var batch = Objects.requireNonNull(submitted.remove(host));
         long started = reply == null
-                ? batch.current() + 1L
+                ? batch.ops.size()
                 : reply.results().stream()
                         .filter(it -> it.exit() != OpResult.FENCED)
                         .count();
         for (int i = 0; i < batch.ops.size(); i++) {
-            if (batch.ops.get(i).changes() && (i < started || reply == null)) {
+            if (i < started && batch.ops.get(i).changes()) {
                 hosts.add(host.name());
-                if (i < started) {
-                    steps.add(List.of(batch.owners.get(i).step().id(), host.name()));
-                }
+                steps.add(List.of(batch.owners.get(i).step().id(), host.name()));
             }
         }
     }

@@ -17,7 +17,12 @@ public record Refusal(Failure failure, List<Diagnostic> diagnostics) {
 
     public static Refusal of(ErrorCode code, Failure it) {
         var what = it.operation().isEmpty() ? it.said() : it.operation() + ": " + it.said();
-        return new Refusal(it, List.of(Diagnostics.error(code, it.host(), what, it.remedy())));
+        var error = Diagnostics.error(code, it.host(), what, it.remedy());
+        // Without an exit status the operation is not the cause, and it may well name a healthy host.
+        if (it.exit() < 0 && !it.operation().isEmpty() && it.said().lines().count() == 1) {
+            error = error.withText(it.said().strip(), List.of("the apply stopped at: " + it.operation()));
+        }
+        return new Refusal(it, List.of(error));
     }
 
     /** The refusal with this help in place of its remedy. */

@@ -2,6 +2,7 @@ package io.kha.internal.util;
 
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
+import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Problem;
@@ -47,6 +48,14 @@ public final class Diagnostics {
 
     public static List<Diagnostic> all(ErrorCode code, Collection<Problem> problems) {
         return problems.stream().map(it -> Diagnostic.of(code, it)).toList();
+    }
+
+    /** A diagnostic whose place is one of these hosts is about that host, unless it names others. */
+    public static List<Diagnostic> withHosts(List<Diagnostic> all, Collection<Host> hosts) {
+        var names = hosts.stream().map(Host::name).collect(Collectors.toSet());
+        return all.stream()
+                .map(it -> it.hosts().isEmpty() && names.contains(it.where()) ? it.withHosts(List.of(it.where())) : it)
+                .toList();
     }
 
     public static List<Problem> problems(Collection<Diagnostic> all) {

@@ -41,7 +41,9 @@ class SentChangesTest {
             assertEquals(kha.plan(bench.cluster).changes(), failed.remaining().changes());
             assertEquals(List.of("m1"), failed.toMap().get("changedHosts"));
             var text = Messages.of(failed);
-            assertTrue(text.endsWith("3 remain (1 started but not verified); changes were sent to m1"), text);
+            assertTrue(
+                    text.endsWith("3 remain (1 may be partly applied: \"file/opt/b\" on m1); changes were sent to m1"),
+                    text);
 
             var again = kha.apply(failed.remaining(), event -> {}, Cancellation.after(Duration.ZERO));
             assertEquals(
@@ -65,7 +67,22 @@ class SentChangesTest {
         try (var kha = bench.kha(steps)) {
             var failed = failed(kha);
             assertEquals(List.of("m1"), failed.changedHosts());
-            assertEquals(2, failed.unverified());
+            assertEquals(3, failed.unverified(), "a host that is only cut off runs its batch to the end");
+        }
+    }
+
+    @Test
+    void aHostThatDiesIsTheCauseAndNotItsOperation() {
+        bench.fleet.failAt(p -> p.is(Op.WriteFile.class), Fault.powerCut());
+        try (var kha = bench.kha(steps)) {
+            var why = failed(kha).diagnostics().get(0);
+            assertEquals(List.of("m1"), why.hosts());
+            assertTrue(why.headline().startsWith("m1: no route"), why::toJson);
+            assertTrue(why.details().get(0).contains("write /opt/a"), why::toJson);
+            assertTrue(why.remedy().startsWith("make m1 reachable, then plan again"), why::toJson);
+            assertEquals(
+                    "[manual make-reachable [m1], call retry {plan=new}]",
+                    why.remedies().get(0).actions().toString());
         }
     }
 
