@@ -2,19 +2,18 @@ package io.kha;
 
 import io.kha.internal.engine.Engine;
 import io.kha.internal.operations.RecordedAddresses;
-import io.kha.internal.progress.Waiting;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.DaemonThreads;
 import io.kha.internal.util.Ip;
 import io.kha.transport.Connection;
 import io.kha.transport.ForwardingTransport;
 import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
-import java.time.Duration;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -27,12 +26,12 @@ import org.jspecify.annotations.Nullable;
  * another machine may have it by now.
  */
 final class HostLookup extends ForwardingTransport {
-    private final Function<String, List<String>> resolver;
+    private final @Nullable Function<String, List<String>> resolver;
     private volatile Predicate<Host> unresolved = host -> false;
 
     HostLookup(Transport transport, @Nullable Function<String, List<String>> resolver) {
         super(transport);
-        this.resolver = resolver != null ? resolver : Resolution.by(transport);
+        this.resolver = resolver;
     }
 
     void beginCall() {
@@ -41,7 +40,7 @@ final class HostLookup extends ForwardingTransport {
 
     /** A host of which the cluster has no record either keeps its DNS name in place of an address. */
     Cluster resolved(Cluster cluster, Engine engine) throws InterruptedException {
-        var addresses = Resolution.lookUp(cluster, resolver);
+        var addresses = Resolution.lookUp(cluster, name -> lookUp(name, engine));
         var found = Resolution.with(cluster, addresses);
         var missing = Where.withLeaving(found).stream()
                 .filter(HostLookup::lacksAddress)
@@ -56,7 +55,7 @@ final class HostLookup extends ForwardingTransport {
     }
 
     /** An apply keeps its plan's addresses, but those of the hosts that the plan did without may be from records. */
-    void beforeApply(Plan plan, Consumer<Event> listener) {
+    void beforeApply(Plan plan, Engine engine) {
         var cluster = plan.cluster();
         var optional = new HashSet<>(plan.absent());
         cluster.leaving().forEach(host -> optional.add(host.name()));
@@ -64,14 +63,35 @@ final class HostLookup extends ForwardingTransport {
         var lost = new HashSet<String>();
         for (var host : Where.withLeaving(cluster)) {
             cluster.dnsName(host).filter(any -> optional.contains(host.name())).ifPresent(name -> {
-                // Without a DNS server, each lookup takes many seconds.
-                listener.accept(new Waiting(host.name(), "", "a DNS lookup", Duration.ZERO, List.of()));
-                if (resolver.apply(name).stream().map(Ip::canonical).noneMatch(host.address()::equals)) {
+                if (lookUp(name, engine).stream().map(Ip::canonical).noneMatch(host.address()::equals)) {
                     lost.add(host.name());
                 }
             });
         }
         unresolved = host -> lost.contains(host.name());
+    }
+
+    /** A program's own resolver may depend on the calling thread. */
+    private List<String> lookUp(String name, Engine engine) {
+        var awaited = "the DNS lookup of " + name;
+        if (resolver != null) {
+            engine.local().before(awaited);
+            return resolver.apply(name);
+        }
+        try {
+            return engine.local().run(awaited, () -> interruptibly(name));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedRunException(e);
+        }
+    }
+
+    private List<String> interruptibly(String name) throws InterruptedException {
+        try {
+            return DaemonThreads.call("kha-dns", () -> false, () -> resolve(name));
+        } catch (IOException e) {
+            throw new InterruptedException("looking up " + name);
+        }
     }
 
     private static boolean lacksAddress(Host host) {

@@ -5,12 +5,9 @@ import io.kha.internal.definition.Sources;
 import io.kha.internal.model.Draft;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.util.DaemonThreads;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Shown;
-import io.kha.transport.Transport;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,17 +23,6 @@ import java.util.function.UnaryOperator;
 /** Replaces the DNS names of a cluster's hosts by addresses, which are all that steps and checks ever see. */
 final class Resolution {
     private Resolution() {}
-
-    /** Asks the transport, in a way that an interrupt ends. */
-    static Function<String, List<String>> by(Transport transport) {
-        return name -> {
-            try {
-                return DaemonThreads.call("kha-dns", () -> false, () -> transport.resolve(name));
-            } catch (IOException e) {
-                throw new InterruptedRunException(new InterruptedException("looking up " + name));
-            }
-        };
-    }
 
     /**
      * Looks each name up once, and returns the addresses of those that resolve.

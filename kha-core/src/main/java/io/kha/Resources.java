@@ -140,7 +140,7 @@ final class Resources implements AutoCloseable {
                 plan.cluster().name(),
                 listener.andThen(event -> progress.accept(event.event())),
                 progress instanceof Screen screen ? screen::redraw : () -> {});
-        lookup.beforeApply(plan, event -> engine.tell(plan.cluster(), events, event));
+        lookup.beforeApply(plan, engine);
         engine.waitOutOutages(plan, absent, reconnectTimeout, events);
         Job job;
         try {

@@ -81,10 +81,8 @@ class NamedHostsTest {
                 }))) {
             var plan = kha.plan(cluster, WORKER);
             threads.clear();
-            var events = new ArrayList<Object>();
-            kha.apply(plan, events::add).orThrow();
+            kha.apply(plan).orThrow();
             assertEquals(List.of(Thread.currentThread()), threads);
-            says(events, "a DNS lookup");
         }
     }
 

@@ -27,7 +27,7 @@ final class Stop {
         }
     }
 
-    /** A stream that asks the watcher at each write, so that a long copy is reported and can be cancelled. */
+    /** A stream that asks the watcher at each write, so that a long copy can be cancelled. */
     static OutputStream watched(OutputStream target, Watcher watcher) {
         return new FilterOutputStream(target) {
             @Override

@@ -46,6 +46,7 @@ public final class Engine implements AutoCloseable {
 
     private final Connections connections;
     private final Source source;
+    private final LocalWork local;
 
     @Nullable
     private final ClusterApi api;
@@ -59,6 +60,7 @@ public final class Engine implements AutoCloseable {
     public Engine(Connections connections, Source source, @Nullable ClusterApi api, String id) {
         this.id = id;
         this.connections = connections;
+        this.local = new LocalWork(connections.tasks());
         this.source = source;
         this.api = api;
     }
@@ -113,6 +115,10 @@ public final class Engine implements AutoCloseable {
     public void endCall() {
         connections.cancelWhen(() -> false);
         connections.tasks().whileWaiting(running -> {});
+    }
+
+    public LocalWork local() {
+        return local;
     }
 
     public LocalRetries localRetries(Cluster cluster, Duration limit, Consumer<RunEvent> listener) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Runs blocking work on an executor: at most as many pieces at once as the parallelism allows, and never two for one host. The results come
  * back to the one thread that decides.
  *
- * <p>That thread waits only in {@link #await()}, so this is where a cancellation or an interrupt ends all waits: running work gets a second,
+ * <p>That thread waits for hosts only in {@link #await()}, so this is where a cancellation or an interrupt ends all waits: running work gets a second,
  * and is then interrupted. For a host that is a lost connection, after which its running command goes on.
  */
 final class Tasks {
@@ -165,13 +165,7 @@ final class Tasks {
 
     private Completion nextCompletion() throws InterruptedException {
         while (true) {
-            if (isCancelled() && System.nanoTime() - graceEnd() >= 0) {
-                throw new CancelledException();
-            }
-            if (completions.isEmpty() && System.nanoTime() - ticked >= TimeUnit.SECONDS.toNanos(1)) {
-                ticked = System.nanoTime();
-                ticker.accept(inUse.values());
-            }
+            tick(inUse.values());
             var over = executor instanceof ExecutorService service && service.isTerminated();
             var next = completions.poll(over ? 0 : POLL_MILLIS, TimeUnit.MILLISECONDS);
             if (next != null) {
@@ -180,6 +174,17 @@ final class Tasks {
             if (over) {
                 throw new RejectedExecutionException("the executor was shut down and has dropped work of this run");
             }
+        }
+    }
+
+    /** Every wait of the deciding thread calls this again and again. */
+    void tick(Collection<Task> running) {
+        if (isCancelled() && System.nanoTime() - graceEnd() >= 0) {
+            throw new CancelledException();
+        }
+        if (System.nanoTime() - ticked >= TimeUnit.SECONDS.toNanos(1)) {
+            ticked = System.nanoTime();
+            ticker.accept(running);
         }
     }
 

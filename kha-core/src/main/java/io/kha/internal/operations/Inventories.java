@@ -13,6 +13,7 @@ import io.kha.internal.download.Network;
 import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.download.Watcher;
 import io.kha.internal.engine.Engine;
+import io.kha.internal.engine.LocalRetries;
 import io.kha.internal.inventory.DownloadedPrograms;
 import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.inventory.ReleaseSites;
@@ -97,15 +98,14 @@ public final class Inventories implements AutoCloseable {
     public Inventory fetched(Cluster cluster, Consumer<? super Event> progress, Cancellation cancellation)
             throws InterruptedException {
         UnreadSecrets.refuse(cluster);
-        var programs = new DownloadedPrograms(reader, cluster);
+        var programs = locally(() -> new DownloadedPrograms(reader, cluster));
         if (bundle(cluster).isPresent()) {
-            return bundled(cluster, programs, watcher(cluster, progress, cancellation));
+            return locally(() -> bundled(cluster, programs, watcher(cluster, progress, cancellation)));
         }
         if (programs.artifacts().isEmpty()) {
             return programs.named();
         }
-        var source = source(cluster, watcher(cluster, progress, cancellation));
-        source.expect(Artifacts.charts(cluster).values());
+        var source = sourceWithCharts(cluster, watcher(cluster, progress, cancellation));
         return fetched(cluster, programs, source);
     }
 
@@ -113,32 +113,45 @@ public final class Inventories implements AutoCloseable {
             throws InterruptedException {
         var fleet = engine.read(cluster, cluster.hosts(), host -> NeededFiles.reads(host, cluster));
         var files = NeededFiles.of(fleet, programs.artifacts());
-        source.expect(files);
-        return programs.with(files, source);
+        return locally(() -> {
+            source.expect(files);
+            return programs.with(files, source);
+        });
     }
 
     /** Plans with the files that are on this machine, which spares the hosts a question. If these are not enough, downloads and plans again. */
     public Plan plan(Cluster cluster, Consumer<? super Event> progress, Planning planning) throws InterruptedException {
         UnreadSecrets.refuse(cluster);
-        var programs = new DownloadedPrograms(reader, cluster);
+        var programs = locally(() -> new DownloadedPrograms(reader, cluster));
         if (programs.artifacts().isEmpty()) {
             return planning.plan(programs.named());
         }
         var watcher = watcher(cluster, progress, Cancellation.create());
         if (bundle(cluster).isPresent()) {
-            return planning.plan(bundled(cluster, programs, watcher));
+            return planning.plan(locally(() -> bundled(cluster, programs, watcher)));
         }
-        var source = source(cluster, watcher);
-        source.expect(Artifacts.charts(cluster).values());
-        var files = atHand(cluster, programs, source);
+        var source = sourceWithCharts(cluster, watcher);
+        var files = locally(() -> atHand(cluster, programs, source));
         if (programs.artifacts().stream()
                 .allMatch(each -> each.isRuntime() || files.stream().anyMatch(file -> file.artifact() == each))) {
-            var plan = planning.plan(programs.with(files, source));
+            var plan = planning.plan(locally(() -> programs.with(files, source)));
             if (plan.errors().stream().noneMatch(error -> error.where().equals(NeededFiles.LACKING))) {
                 return plan;
             }
         }
         return planning.plan(fetched(cluster, programs, source));
+    }
+
+    private ReleaseSource sourceWithCharts(Cluster cluster, Watcher watcher) throws InterruptedException {
+        return locally(() -> {
+            var source = source(cluster, watcher);
+            source.expect(Artifacts.charts(cluster).values());
+            return source;
+        });
+    }
+
+    private <T> T locally(LocalRetries.Work<T> work) throws InterruptedException {
+        return engine.local().run("this machine to download, unpack or checksum files", work);
     }
 
     private static Optional<Path> bundle(Cluster cluster) {
@@ -156,10 +169,10 @@ public final class Inventories implements AutoCloseable {
 
     private Watcher watcher(Cluster cluster, Consumer<? super Event> progress, Cancellation cancellation) {
         return new DownloadEvents(
-                event -> {
+                event -> engine.local().tell(() -> {
                     engine.tell(cluster, listener, event);
                     progress.accept(event);
-                },
+                }),
                 cancellation,
                 cluster.wording());
     }

@@ -5,9 +5,8 @@ import io.kha.Event;
 import io.kha.Wording;
 import io.kha.internal.download.Watcher;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/** Tells a listener of each download's beginning and end, and of every 20 MB or 15 seconds between them; also of unpacking and of waits. */
+/** Tells a listener of each download's beginning and end, and of every 20 MB between them; also of unpacking and of waits. */
 public final class DownloadEvents implements Watcher {
     private static final long MB = 1_000_000;
     private static final long PART = 20 * MB;
@@ -16,8 +15,6 @@ public final class DownloadEvents implements Watcher {
     private final Cancellation cancellation;
     private final Wording wording;
     private Part last = new Part("", 0, 0);
-    private Part current = last;
-    private @Nullable Long told;
 
     /** The total is -1 if the server does not say. */
     private record Part(String file, long bytes, long total) {
@@ -42,42 +39,31 @@ public final class DownloadEvents implements Watcher {
 
     @Override
     public void progress(String name, long done, long total) {
-        current = new Part(name, done, total);
-        if (!current.equals(last)
-                && (!name.equals(last.file()) || done == total || done / PART != last.bytes() / PART)) {
-            last = current;
-            tell(current.toString());
+        var now = new Part(name, done, total);
+        if (!now.equals(last) && (!name.equals(last.file()) || done == total || done / PART != last.bytes() / PART)) {
+            last = now;
+            listener.accept(new Downloading(now.toString()));
         }
-    }
-
-    private void tell(String text) {
-        told = System.nanoTime();
-        listener.accept(new Downloading(text));
     }
 
     @Override
     public void unpacking(String name, long size) {
-        tell("unpacking " + name + " from the bundle, " + size / MB + " MB");
+        listener.accept(new Downloading("unpacking " + name + " from the bundle, " + size / MB + " MB"));
     }
 
     @Override
     public void waiting(String name) {
-        tell("waiting for another run of kha, which is putting " + name + " into the cache");
+        listener.accept(
+                new Downloading("waiting for another run of kha, which is putting " + name + " into the cache"));
     }
 
     @Override
     public void notice(String text) {
-        tell(text);
+        listener.accept(new Downloading(text));
     }
 
-    /** Every wait of a download asks this, also while no byte comes. */
     @Override
     public boolean isCancelled() {
-        if (told == null) {
-            told = System.nanoTime();
-        } else if (System.nanoTime() - told >= Waiting.EVERY.toNanos()) {
-            tell(current.bytes() == current.total() ? "still downloading or unpacking" : current.toString());
-        }
         return cancellation.isCancelled();
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 /**
  * A run is still waiting, and longest for this host.
  *
+ * @param host empty for work on this machine
  * @param step empty outside of a step, as for the lock
  * @param others the other hosts that are busy
  */
@@ -18,7 +19,8 @@ public record Waiting(String host, String step, String what, Duration took, List
 
     @Override
     public String toString() {
-        return host + (step.isEmpty() ? ": still waiting for " : ": " + step + ": still running: ") + what + " ("
-                + took.toSeconds() + " s)" + (others.isEmpty() ? "" : "; also waiting for " + Lists.few(others));
+        return (host.isEmpty() ? "" : host + ": ") + (step.isEmpty() ? "still waiting for " : step + ": still running: ")
+                + what + " (" + took.toSeconds() + " s)"
+                + (others.isEmpty() ? "" : "; also waiting for " + Lists.few(others));
     }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.kha.Cancellation;
+import io.kha.Cluster;
+import io.kha.Cni;
 import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
@@ -13,11 +15,13 @@ import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.Progress;
+import io.kha.RunEvent;
 import io.kha.internal.download.DownloadCache;
 import io.kha.internal.download.Network;
-import io.kha.internal.download.Wanted;
 import io.kha.internal.download.Watcher;
 import io.kha.internal.progress.DownloadEvents;
+import io.kha.internal.progress.Waiting;
+import io.kha.step.Recipe;
 import io.kha.transport.Batch;
 import io.kha.transport.Connection;
 import io.kha.transport.ForwardingConnection;
@@ -28,19 +32,17 @@ import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,14 +51,15 @@ class HeartbeatTest {
     /** The cases run side by side, because each takes one real interval. */
     @Tag("slow")
     @Test
-    void anApplyNamesTheHostThatItWaitsFor(@TempDir Path cache) throws Exception {
+    void anApplyNamesTheHostThatItWaitsFor() throws Exception {
         var cases = new HashMap<String, FutureTask<String>>();
         Map.of(
                         "lock", "m2: still waiting for the lock (",
                         "read", "m2: still waiting for an answer (",
                         "write", "m2: file/opt/a: still running: write /opt/a")
                 .forEach((where, line) -> cases.put(line, new FutureTask<>(() -> outputWhenStalledAt(where))));
-        cases.put("still downloading or unpacking", new FutureTask<>(() -> outputOfStalledDownload(cache)));
+        cases.put("still waiting for this machine to", new FutureTask<>(() -> waitOfStalled("files")));
+        cases.put("still waiting for the DNS lookup of m1.test", new FutureTask<>(() -> waitOfStalled("dns")));
         cases.values().forEach(task -> new Thread(task).start());
         for (var each : cases.entrySet()) {
             var output = each.getValue().get();
@@ -64,21 +67,62 @@ class HeartbeatTest {
         }
     }
 
-    private static String outputOfStalledDownload(Path folder) throws IOException {
-        var out = new StringBuilder();
-        var cancellation = Cancellation.create();
-        var events = new DownloadEvents(
-                event -> {
-                    out.append(event);
-                    cancellation.cancel();
-                },
-                cancellation,
-                Watcher.NONE.wording());
-        try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            var file = Wanted.pinned(URI.create("http://localhost:" + silent.getLocalPort() + "/a"), "0".repeat(64));
-            assertThrows(KhaException.class, () -> new DownloadCache(folder, Network.direct(), events).fetch(file));
+    /** Neither the lookup nor the preparation of the files knows of the listener, whose exception ends them. */
+    private static String waitOfStalled(String where) {
+        var cluster = Cluster.builder("prod")
+                .kubernetes("1.36.2")
+                .network(Cni.bridge("10.244.0.0/16"))
+                .masters(Host.of("m1", "m1.test"))
+                .downloads(it -> it)
+                .build();
+        var stalling = new ForwardingTransport(new Bench().fleet) {
+            private void stall(String at) {
+                if (at.equals(where)) {
+                    assertThrows(InterruptedException.class, () -> Thread.sleep(30_000), "silent for 30 s");
+                }
+            }
+
+            @Override
+            public List<String> resolve(String name) {
+                stall("dns");
+                return List.of("10.0.0.11");
+            }
+
+            @Override
+            public boolean needsDownloads() {
+                stall("files");
+                return false;
+            }
+        };
+        var caller = Thread.currentThread();
+        Consumer<RunEvent> listener = told -> {
+            assertSame(caller, Thread.currentThread());
+            if (told.event() instanceof Waiting it) {
+                throw new IllegalStateException(it.toString());
+            }
+        };
+        var recipe = Recipe.of(List.of(everywhere(file("/opt/a", "x"))));
+        try (var kha = Kha.over(stalling, o -> o.recipe(recipe).listener(listener))) {
+            return assertThrows(IllegalStateException.class, () -> kha.plan(cluster))
+                    .toString();
         }
-        return out.toString();
+    }
+
+    @Test
+    void localWorkTellsOnTheCallingThreadAndEndsWithACancellation() {
+        var tasks = new Tasks(Runnable::run, 1);
+        var local = new LocalWork(tasks);
+        var threads = new ArrayList<Thread>();
+        tasks.cancelWhen(() -> !threads.isEmpty());
+        assertThrows(
+                CancelledException.class,
+                () -> local.run("a file", () -> {
+                    var worker = Thread.currentThread();
+                    local.tell(() -> threads.addAll(List.of(Thread.currentThread(), worker)));
+                    return new CountDownLatch(1).await(30, TimeUnit.SECONDS);
+                }));
+        assertSame(Thread.currentThread(), threads.get(0));
+        assertFalse(threads.get(1).isAlive());
     }
 
     private static String outputWhenStalledAt(String where) {

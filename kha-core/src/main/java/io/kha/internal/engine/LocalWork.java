@@ -1,0 +1,97 @@
+package io.kha.internal.engine;
+
+import io.kha.Host;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs this machine's blocking work, such as hashing, unpacking and DNS lookups, on another thread. Listeners may only
+ * be called on the deciding thread, which thus stays free to report the wait.
+ */
+public final class LocalWork {
+    private static final Host THIS_MACHINE = Host.of("", "");
+
+    private final Tasks tasks;
+    private final BlockingQueue<Runnable> posted = new LinkedBlockingQueue<>();
+    private final Semaphore delivered = new Semaphore(0);
+    private volatile @Nullable Thread worker;
+
+    LocalWork(Tasks tasks) {
+        this.tasks = tasks;
+    }
+
+    /** Returns when the work has ended. A cancellation, an interrupt or a listener's exception interrupts it. */
+    public <T> T run(String awaited, LocalRetries.Work<T> work) throws InterruptedException {
+        var task = new Task(THIS_MACHINE, false, awaited);
+        var result = new CompletableFuture<T>();
+        var thread = new Thread(LogContext.around(() -> complete(result, () -> task.run(work::run))), "kha-local");
+        thread.setDaemon(true);
+        worker = thread;
+        thread.start();
+        try {
+            while (!result.isDone()) {
+                tasks.tick(List.of(task));
+                var next = posted.poll(50, TimeUnit.MILLISECONDS);
+                if (next != null) {
+                    next.run();
+                }
+            }
+            return result.join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof InterruptedException interrupted) {
+                throw interrupted;
+            } else if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException unchecked ? unchecked : e;
+        } finally {
+            task.interrupt();
+            delivered.release(Integer.MAX_VALUE / 2); // nobody listens any more
+            join(thread); // it may be writing to a directory that close() removes
+            delivered.drainPermits();
+            posted.clear();
+        }
+    }
+
+    private <T> void complete(CompletableFuture<T> result, LocalRetries.Work<T> work) {
+        try {
+            result.complete(work.run());
+        } catch (Throwable e) {
+            result.completeExceptionally(e);
+        }
+        posted.add(() -> {});
+    }
+
+    private static void join(Thread thread) {
+        try {
+            thread.join();
+        } catch (InterruptedException e) {
+            join(thread);
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Reports a wait, if that is due, before work that has to stay on the deciding thread. */
+    public void before(String awaited) {
+        tasks.tick(List.of(new Task(THIS_MACHINE, false, awaited)));
+    }
+
+    /** Calls a listener on the deciding thread, and waits for it. */
+    public void tell(Runnable listener) {
+        if (!Thread.currentThread().equals(worker)) {
+            listener.run();
+            return;
+        }
+        posted.add(() -> {
+            listener.run();
+            delivered.release();
+        });
+        delivered.acquireUninterruptibly();
+    }
+}
