@@ -277,7 +277,7 @@ public final class Plan implements JsonDocument {
         return Optional.of(basis.identity).filter(it -> !it.isEmpty());
     }
 
-    /** The format that {@link #toJson()} writes: 4, or less if an earlier version of kha saved this plan. */
+    /** The format that {@link #toJson()} writes: 5, or less if an earlier version of kha saved this plan. */
     public int format() {
         return basis.format;
     }

@@ -14,12 +14,14 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Outcome;
+import io.kha.PlannedOp;
 import io.kha.fixtures.HistoryWrites;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.PodRoutes;
-import io.kha.internal.shell.Words;
+import io.kha.internal.step.Rewrite;
+import io.kha.internal.util.Lists;
 import io.kha.step.Inventory;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -108,7 +110,8 @@ class DamagedNodesTest {
     @Test
     void aSavedCommandGivesItsArgumentsBack() {
         var words = List.of("", "it's", "' '", "\\", "'\\''", "a\nb");
-        assertEquals(words, Words.unquote(Words.quote(words)));
+        var with = Rewrite.properties(Lists.concat(List.of("bash", "-s", "set-kubelet"), words, words));
+        assertEquals(Lists.concat(words, words), Rewrite.arguments(new PlannedOp("run", "", with, 0, "", "")));
     }
 
     @Test

@@ -49,7 +49,7 @@ class PlanOriginTest extends WithSeededHosts {
                 planWith(c -> c.workers(List.of()).leaving(List.of(w1))))) {
             refused(plan.toJson(), "saved for another definition");
             var earlier = plan.toJson()
-                    .replace("\"format\" : 4", "\"format\" : 3")
+                    .replace("\"format\" : 5", "\"format\" : 3")
                     .replaceFirst("(?s)\"origin\" : \\{.*?\n  },", "");
             refused(earlier, "may be for another definition");
         }

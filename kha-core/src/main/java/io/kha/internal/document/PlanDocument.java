@@ -36,7 +36,7 @@ import java.util.function.UnaryOperator;
  * A plan as JSON. Reading refuses documents with unknown, missing, null or duplicate fields: a reader must have seen everything that is
  * applied.
  *
- * @param format the version of the format: 4; or 3, which lacks {@code origin}; or 2, which also has nothing of the history; or 1, which also lacks {@code identity} and {@code destroys}
+ * @param format the version of the format: 5; or 4, whose problems have only text and codes; or 3, which also lacks {@code origin}; or 2, which also has nothing of the history; or 1, which also lacks {@code identity} and {@code destroys}
  * @param cluster the name of the cluster
  * @param origin what made the plan
  * @param identity the identity of the cluster; empty if there was no cluster
@@ -65,7 +65,7 @@ public record PlanDocument(
         List<SavedProblem> problems,
         List<PlannedStep> steps) {
     /** The format of new plans. */
-    public static final int FORMAT = 4;
+    public static final int FORMAT = 5;
 
     private static final String MORE_HEAP = ": check that it is the right file, or give the JVM more heap with -Xmx";
     static final String TOO_LARGE = "the plan cannot be read: it needs more memory than the JVM has" + MORE_HEAP;
@@ -139,9 +139,7 @@ public record PlanDocument(
                     : SimilarSteps.shortened(steps);
             tree.putPOJO("destroys", destroys).putPOJO("steps", written); // a tree of them would be ten times as large
             lacking(format).fieldNames().forEachRemaining(tree::remove);
-            if (format < 4) {
-                tree.path("problems").forEach(it -> ((ObjectNode) it).retain(SavedProblem.BEFORE_FORMAT_4));
-            }
+            tree.path("problems").forEach(it -> ((ObjectNode) it).remove(SavedProblem.lacking(format)));
             if (addresses.isEmpty()) {
                 tree.remove("addresses");
             }
@@ -217,7 +215,7 @@ public record PlanDocument(
                 origin.putIfAbsent("agenda", JSON.valueToTree(Agenda.AS_IN_RECIPE));
             }
             for (var problem : tree.path("problems")) {
-                if (problem instanceof ObjectNode fields) {
+                if (format.asInt() < 5 && problem instanceof ObjectNode fields) {
                     SavedProblem.complete(fields);
                 }
             }

@@ -7,10 +7,11 @@ import io.kha.Fix;
 import io.kha.Problem;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.JsonTrees;
+import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Map;
 
-/** A {@link Diagnostic} in a saved plan. Earlier versions wrote only the first four fields, or the first six. */
+/** A {@link Diagnostic} in a saved plan. Format 4 has only the first six fields, and earlier ones the first four. */
 public record SavedProblem(
         Problem.Severity severity,
         String where,
@@ -22,8 +23,6 @@ public record SavedProblem(
         List<String> details,
         List<String> hosts,
         List<SavedFix> remedies) {
-    static final List<String> BEFORE_FORMAT_4 = List.of("severity", "where", "what", "remedy");
-
     public record SavedFix(String text, List<String> lines, List<SavedAction> actions) {
         Fix read() {
             return Fix.of(
@@ -40,6 +39,12 @@ public record SavedProblem(
     public static SavedProblem of(Diagnostic it) {
         ObjectNode fields = JsonTrees.JSON.valueToTree(it.toMap());
         return JsonTrees.JSON.convertValue(fields.remove(List.of("source", "line", "column")), SavedProblem.class);
+    }
+
+    /** The fields that came after a format, whose readers reject them. */
+    static List<String> lacking(int format) {
+        var later = List.of("headline", "details", "hosts", "remedies");
+        return format >= 5 ? List.of() : format == 4 ? later : Lists.concat(later, List.of("code", "retryable"));
     }
 
     /** Adds the fields that an earlier version did not write. */

@@ -3,8 +3,10 @@ package io.kha.internal.engine;
 import io.kha.PlannedOp;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.shell.Words;
+import io.kha.internal.step.Rewrite;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
+import java.util.HashMap;
 import java.util.Map;
 
 /** Converts operations to the form in which plans show them. */
@@ -38,7 +40,9 @@ final class PlannedOps {
                             "mounts", spec.mounts().toString(),
                             "labels", spec.labels().toString()));
         } else if (op instanceof Op.Exec e) {
-            return shown("run", op, Map.of("argv", Words.quote(e.argv()), "unit", e.run() == null ? "" : e.run()));
+            var with = new HashMap<>(Rewrite.properties(e.argv()));
+            with.putAll(Map.of("argv", Words.quote(e.argv()), "unit", e.run() == null ? "" : e.run()));
+            return shown("run", op, with);
         } else if (op instanceof Op.Await a) {
             return shown("await", op, Map.of("condition", Words.quote(Awaiting.command(a))));
         } else if (op instanceof Op.Api a) {

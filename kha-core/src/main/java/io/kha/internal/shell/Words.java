@@ -2,7 +2,6 @@ package io.kha.internal.shell;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -11,8 +10,6 @@ import java.util.stream.Collectors;
  * @hidden
  */
 public final class Words {
-    private static final Pattern QUOTED = Pattern.compile("'((?:[^']++|'\\\\'')*+)'");
-
     private Words() {}
 
     /** Quotes a value so that a POSIX shell reads exactly this value. */
@@ -34,13 +31,5 @@ public final class Words {
     /** Quotes a path for a command that people read: only if a shell needs it. */
     public static String path(String path) {
         return path.matches("/[\\w./~-]*") ? path : quote(path);
-    }
-
-    /** The inverse of {@link #quote(List)}. */
-    public static List<String> unquote(String quoted) {
-        return QUOTED.matcher(quoted)
-                .results()
-                .map(word -> word.group(1).replace("'\\''", "'"))
-                .toList();
     }
 }

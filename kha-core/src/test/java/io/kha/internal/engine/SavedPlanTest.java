@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Kha;
 import io.kha.KhaException;
@@ -136,7 +137,7 @@ class SavedPlanTest {
             value = {"x, -", "z, the saved plan comes from an earlier version of kha"})
     void oneOfAnEarlierKhaIsAppliedWhereTheSameIsDone(String text, String refusal) {
         var json = saved(CURIOUS)
-                .replace("\"format\" : 4", "\"format\" : 3")
+                .replace("\"format\" : 5", "\"format\" : 3")
                 .replaceFirst("(?s)\"origin\" : \\{.*?\n  },", "")
                 .replaceAll("\"seen\" : \"[^\"]*\"", "\"seen\" : \"" + "0".repeat(64) + "\"")
                 .replace("write /opt/a 0644", "puts /opt/a there")
@@ -373,7 +374,7 @@ class SavedPlanTest {
     @CsvSource(delimiter = '|', textBlock = """
             no JSON at all  | the plan cannot be read (line 1)
             {}              | the text is not a saved plan
-            {"format": 5}   | the plan has format 5, but this version of kha reads formats 1 to 4
+            {"format": 6}   | the plan has format 6, but this version of kha reads formats 1 to 5
             {"format": 1}   | the plan cannot be read
             """)
     void whatIsNoPlanIsRefused(String json, String said) {
@@ -401,7 +402,7 @@ class SavedPlanTest {
         var read = Plan.read(bench.cluster, plan.withIdentity("4f2a").toJson());
         assertEquals(Optional.of("4f2a"), read.identity());
         assertEquals(Optional.of("4f2a"), read.with(List.of(), List.of(), 0).identity());
-        assertEquals(4, read.format());
+        assertEquals(5, read.format());
     }
 
     @Test
@@ -414,6 +415,30 @@ class SavedPlanTest {
         assertEquals(tree, JSON.readTree(read.toJson()));
         var copy = read.with(read.steps(), List.of(), 0);
         assertEquals(1, Plan.read(bench.cluster, copy.toJson()).format());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, unknown", "4, host-left-out"})
+    void anEarlierFormatKeepsItsCodesAndPostponementsAndGainsNoField(int format, String code) throws Exception {
+        var tree = ((ObjectNode) JSON.readTree(saved(CURIOUS))).put("format", format);
+        var problems = tree.putArray("problems");
+        for (var place : List.of("m3", "postponed")) {
+            var problem = problems.addObject().put("severity", "WARNING").put("where", place);
+            problem.put("what", "m3 is off").put("remedy", "start it");
+            if (format == 4) {
+                var its = ErrorCode.of(place.equals("m3") ? code : place);
+                problem.put("code", its.id()).put("retryable", its.retryable());
+            }
+        }
+        if (format == 3) {
+            tree.remove("origin");
+        }
+        var read = Plan.read(bench.cluster, tree.toString());
+        assertEquals(code, read.diagnostics().get(0).code().id());
+        assertEquals(List.of(read.problems().get(1)), read.postponed());
+        assertEquals(tree, JSON.readTree(read.toJson()));
+        var incomplete = tree.put("format", 5).toString();
+        assertThrows(KhaException.class, () -> Plan.read(bench.cluster, incomplete));
     }
 
     /** A plan with something in every part. */

@@ -2,7 +2,6 @@ package io.kha.internal.recipe.base;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.PlannedOp;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.CommandText;
 import io.kha.internal.releases.Release;
@@ -45,14 +44,6 @@ public record HostScript(String name, List<String> arguments, String functions, 
                 .filter(exec -> exec.makes().containsValue(new Call(name)))
                 .map(exec -> exec.argv().get(3))
                 .toList();
-    }
-
-    /** The name and arguments of the script that a plan's operation runs. A saved plan has them only in this form. */
-    public static Optional<HostScript> calledBy(PlannedOp op) {
-        var argv = Words.unquote(op.with().getOrDefault("argv", ""));
-        return argv.size() > 2 && argv.subList(0, 2).equals(List.of("bash", "-s"))
-                ? Optional.of(of(argv.get(2)).with(argv.subList(3, argv.size())))
-                : Optional.empty();
     }
 
     public static HostScript of(String name, String... arguments) {

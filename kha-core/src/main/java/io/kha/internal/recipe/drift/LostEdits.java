@@ -5,7 +5,6 @@ import io.kha.Loss;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.adoption.StaticPod;
-import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.settings.FixedSettings;
@@ -14,6 +13,7 @@ import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Rewrite;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The edits by hand that a plan overwrites. It goes by the scripts that a plan shows, because an apply asks again, and a saved plan has nothing else. */
+/** The edits by hand that a plan overwrites. */
 public final class LostEdits {
 
     private LostEdits() {}
@@ -41,39 +41,38 @@ public final class LostEdits {
 
     private static List<Edit> edits(PlannedStep step, Seen seen, Fleet fleet) {
         return step.ops().stream()
-                .flatMap(op -> HostScript.calledBy(op).stream())
-                .filter(any -> EditsByHand.areCompared(seen.host(), fleet.cluster()))
-                .flatMap(script -> overwritten(script.name(), script.arguments(), seen, fleet).stream())
+                .flatMap(op -> Rewrite.of(op).stream()
+                        .filter(any -> EditsByHand.areCompared(seen.host(), fleet.cluster()))
+                        .flatMap(script -> overwritten(script, Rewrite.arguments(op), seen, fleet).stream()))
                 .distinct()
                 .toList();
     }
 
     /** The one table of what scripts write anew. All others leave the settings in these files as they are. */
-    private static List<Edit> overwritten(String script, List<String> arguments, Seen seen, Fleet fleet) {
+    private static List<Edit> overwritten(Rewrite script, List<String> arguments, Seen seen, Fleet fleet) {
         var defined = Baseline.Source.DEFINITION;
         var kubelet = new KubeletEdits(seen, fleet);
         return switch (script) {
-            case "upgrade" -> EditsByHand.inDocuments(Baseline.Source.CONFIG_MAP, seen, fleet);
-            case "rebuild" -> Lists.concat(EditsByHand.inDocuments(defined, seen, fleet), kubelet.flags());
-            case "set-control-plane" -> EditsByHand.inManifests(arguments, defined, seen, fleet);
-            case "etcd-patches" -> ManifestEdits.of("etcd", defined, seen, fleet);
-            case "etcd-flags" ->
+            case UPGRADE -> EditsByHand.inDocuments(Baseline.Source.CONFIG_MAP, seen, fleet);
+            case REBUILD -> Lists.concat(EditsByHand.inDocuments(defined, seen, fleet), kubelet.flags());
+            case SET_CONTROL_PLANE -> EditsByHand.inManifests(arguments, defined, seen, fleet);
+            case ETCD_PATCHES -> ManifestEdits.of("etcd", defined, seen, fleet);
+            case ETCD_FLAGS ->
                 only(
                         ManifestEdits.of("etcd", defined, seen, fleet),
                         flag -> fleet.cluster().etcd().extraArgs().containsKey(flag.replaceFirst("^--", "")));
-            case "rotate-control-plane" ->
+            case ROTATE_CONTROL_PLANE ->
                 arguments.get(1).isEmpty()
                         ? List.of()
                         : only(
                                 ManifestEdits.of("kube-controller-manager", defined, seen, fleet),
                                 "--cluster-signing-cert-file"::equals);
-            case "set-kubelet" ->
+            case SET_KUBELET ->
                 Lists.concat(
                         arguments.get(0).equals("keep") ? List.of() : kubelet.fields(defined),
                         arguments.size() == 2
                                 ? List.of()
                                 : only(kubelet.flags(), flag -> replaces(arguments, flag, seen)));
-            default -> List.of();
         };
     }
 
