@@ -187,7 +187,10 @@ final class Facts {
 
     /** Whether the host answered, but not as it should or not to this user. */
     boolean refuses(Host host) {
-        var kind = of(host).kind;
+        return isRefusal(of(host).kind);
+    }
+
+    private static boolean isRefusal(TransportException.@Nullable Kind kind) {
         return kind == TransportException.Kind.HOST_KEY
                 || kind == TransportException.Kind.AUTHENTICATION
                 || kind == TransportException.Kind.REFUSED;
@@ -213,7 +216,7 @@ final class Facts {
         if (kind == TransportException.Kind.HOST_KEY) {
             return Help.manual("find out which machine answers at this address before you do anything else");
         }
-        if (kind == null || mayPass(kind) || host.equals(Fleet.API)) {
+        if (!isRefusal(kind) || host.equals(Fleet.API)) {
             return Remedies.reach(host);
         }
         return kind == TransportException.Kind.AUTHENTICATION

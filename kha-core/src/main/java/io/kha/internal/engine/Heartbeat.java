@@ -35,7 +35,7 @@ final class Heartbeat {
 
     void tick(Collection<Task> tasks) {
         long now = System.nanoTime();
-        if (now - last < Waiting.EVERY.toNanos() || tasks.isEmpty()) {
+        if (now - last < Waiting.EVERY.toNanos()) {
             return;
         }
         last = now;

@@ -165,7 +165,7 @@ final class Tasks {
 
     private Completion nextCompletion() throws InterruptedException {
         while (true) {
-            tick(inUse.values());
+            tick(completions.isEmpty() ? inUse.values() : List.of());
             var over = executor instanceof ExecutorService service && service.isTerminated();
             var next = completions.poll(over ? 0 : POLL_MILLIS, TimeUnit.MILLISECONDS);
             if (next != null) {
@@ -182,7 +182,7 @@ final class Tasks {
         if (isCancelled() && System.nanoTime() - graceEnd() >= 0) {
             throw new CancelledException();
         }
-        if (System.nanoTime() - ticked >= TimeUnit.SECONDS.toNanos(1)) {
+        if (!running.isEmpty() && System.nanoTime() - ticked >= TimeUnit.SECONDS.toNanos(1)) {
             ticked = System.nanoTime();
             ticker.accept(running);
         }
