@@ -1,5 +1,6 @@
 package io.kha;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,6 +14,11 @@ import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.JsonTrees;
+import io.kha.transport.TransportException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -82,6 +88,17 @@ class FixTest {
         assertEquals(plan.problems(), older.problems());
         assertEquals(List.of(waits), older.postponed());
         assertEquals("[[manual manual]]", actions(older.diagnostics().get(1)));
+    }
+
+    @Test
+    void anExceptionThatWasSerializedWithoutItsReasonHasADiagnostic() throws Exception {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new ObjectOutputStream(bytes)) {
+            out.writeObject(new TransportException(TransportException.Kind.UNREACHABLE, "w1", "no route"));
+        }
+        var earlier = bytes.toString(ISO_8859_1).replace("reason", "unused").getBytes(ISO_8859_1);
+        var read = (KhaException) new ObjectInputStream(new ByteArrayInputStream(earlier)).readObject();
+        assertEquals("w1: no route", read.diagnostics().get(0).what());
     }
 
     @Test
