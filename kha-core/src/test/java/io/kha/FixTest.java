@@ -82,7 +82,7 @@ class FixTest {
         assertEquals(
                 plan.diagnostics(), plan.with(List.of(), plan.problems(), 0).diagnostics());
 
-        var json = JsonTrees.JSON.readTree(plan.toJson());
+        var json = ((ObjectNode) JsonTrees.JSON.readTree(plan.toJson())).put("format", 4);
         json.get("problems").forEach(it -> ((ObjectNode) it).retain("severity", "where", "what", "remedy"));
         var older = Plan.read(cluster, json.toString());
         assertEquals(plan.problems(), older.problems());

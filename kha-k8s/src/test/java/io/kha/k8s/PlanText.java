@@ -92,6 +92,7 @@ final class PlanText {
         line.append(shortened(op.what()));
         op.with().forEach((name, value) -> {
             if (!value.isEmpty()
+                    && !name.matches("script|argument\\d+") // argv has them too
                     && !value.equals("root:root")
                     && !(" " + op.what() + " ").contains(" " + value + " ")) {
                 line.append(
