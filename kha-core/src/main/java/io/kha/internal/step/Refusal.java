@@ -21,6 +21,9 @@ public record Refusal(Failure failure, List<Diagnostic> diagnostics) {
         // Without an exit status the operation is not the cause, and it may well name a healthy host.
         if (it.exit() < 0 && !it.operation().isEmpty() && it.said().lines().count() == 1) {
             error = error.withText(it.said().strip(), List.of("the apply stopped at: " + it.operation()));
+        } else if (!it.operation().isEmpty()) {
+            var output = it.said().lines().map(String::strip).filter(line -> !line.isEmpty());
+            error = error.withText(error.what(), it.operation(), output.toList());
         }
         return new Refusal(it, List.of(error));
     }
