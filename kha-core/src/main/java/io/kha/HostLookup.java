@@ -55,35 +55,30 @@ final class HostLookup extends ForwardingTransport {
     }
 
     /** An apply keeps its plan's addresses, but those of the hosts that the plan did without may be from records. */
-    void beforeApply(Plan plan, Engine engine) {
+    void beforeApply(Plan plan, Engine engine) throws InterruptedException {
         var cluster = plan.cluster();
         var optional = new HashSet<>(plan.absent());
         cluster.leaving().forEach(host -> optional.add(host.name()));
         plan.steps().forEach(step -> optional.remove(step.host()));
         var lost = new HashSet<String>();
         for (var host : Where.withLeaving(cluster)) {
-            cluster.dnsName(host).filter(any -> optional.contains(host.name())).ifPresent(name -> {
-                if (lookUp(name, engine).stream().map(Ip::canonical).noneMatch(host.address()::equals)) {
-                    lost.add(host.name());
-                }
-            });
+            var name = cluster.dnsName(host).filter(any -> optional.contains(host.name()));
+            if (name.isPresent()
+                    && lookUp(name.get(), engine).stream().map(Ip::canonical).noneMatch(host.address()::equals)) {
+                lost.add(host.name());
+            }
         }
         unresolved = host -> lost.contains(host.name());
     }
 
     /** A program's own resolver may depend on the calling thread. */
-    private List<String> lookUp(String name, Engine engine) {
+    private List<String> lookUp(String name, Engine engine) throws InterruptedException {
         var awaited = "the DNS lookup of " + name;
         if (resolver != null) {
             engine.local().before(awaited);
             return resolver.apply(name);
         }
-        try {
-            return engine.local().run(awaited, () -> interruptibly(name));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedRunException(e);
-        }
+        return engine.local().run(awaited, () -> interruptibly(name));
     }
 
     private List<String> interruptibly(String name) throws InterruptedException {

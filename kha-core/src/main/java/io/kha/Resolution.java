@@ -22,6 +22,10 @@ import java.util.function.UnaryOperator;
 
 /** Replaces the DNS names of a cluster's hosts by addresses, which are all that steps and checks ever see. */
 final class Resolution {
+    interface Resolver {
+        List<String> apply(String name) throws InterruptedException;
+    }
+
     private Resolution() {}
 
     /**
@@ -29,7 +33,7 @@ final class Resolution {
      *
      * @throws InvalidClusterException if a name resolves to no usable address
      */
-    static Map<String, String> lookUp(Cluster cluster, Function<String, List<String>> resolver) {
+    static Map<String, String> lookUp(Cluster cluster, Resolver resolver) throws InterruptedException {
         var addresses = new HashMap<String, String>();
         var problems = new ArrayList<Problem>();
         for (var host : named(Objects.requireNonNull(cluster, "cluster"))) {

@@ -22,7 +22,7 @@ class SshLoginTest {
     Path folder;
 
     @Test
-    void aHostGoesBeforeItsPoolAndTheCluster_andAllIsWrittenBack() throws IOException {
+    void aHostGoesBeforeItsPoolAndTheCluster_andAllIsWrittenBack() throws IOException, InterruptedException {
         var cluster = Definition.read(Files.writeString(folder.resolve("cluster.yaml"), BASE + """
                 ssh: {user: ops, key: ~/id, port: 23, knownHosts: known}
                 workers: [{name: w1, address: 10.0.0.21}, {name: w2, address: w2.example.org, port: 24}]

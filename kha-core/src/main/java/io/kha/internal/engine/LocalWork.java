@@ -78,7 +78,7 @@ public final class LocalWork {
     }
 
     /** Reports a wait, if that is due, before work that has to stay on the deciding thread. */
-    public void before(String awaited) {
+    public void before(String awaited) throws InterruptedException {
         tasks.tick(List.of(new Task(THIS_MACHINE, false, awaited)));
     }
 

@@ -178,7 +178,7 @@ final class Tasks {
     }
 
     /** Every wait of the deciding thread calls this again and again. */
-    void tick(Collection<Task> running) {
+    void tick(Collection<Task> running) throws CancelledException {
         if (isCancelled() && System.nanoTime() - graceEnd() >= 0) {
             throw new CancelledException();
         }
