@@ -1,10 +1,11 @@
 package io.kha.internal.engine;
 
 import io.kha.Host;
+import io.kha.internal.util.DaemonThreads;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -29,11 +30,12 @@ public final class LocalWork {
     /** Returns when the work has ended. A cancellation, an interrupt or a listener's exception interrupts it. */
     public <T> T run(String awaited, LocalRetries.Work<T> work) throws InterruptedException {
         var task = new Task(THIS_MACHINE, false, awaited);
-        var result = new CompletableFuture<T>();
-        var thread = new Thread(LogContext.around(() -> complete(result, () -> task.run(work::run))), "kha-local");
-        thread.setDaemon(true);
-        worker = thread;
-        thread.start();
+        var result = new FutureTask<T>(() -> task.run(work::run));
+        var thread = DaemonThreads.start("kha-local", LogContext.around(() -> {
+            worker = Thread.currentThread();
+            result.run();
+            posted.add(() -> {});
+        }));
         try {
             while (!result.isDone()) {
                 tasks.tick(List.of(task));
@@ -42,14 +44,14 @@ public final class LocalWork {
                     next.run();
                 }
             }
-            return result.join();
-        } catch (CompletionException e) {
+            return result.get();
+        } catch (ExecutionException e) {
             if (e.getCause() instanceof InterruptedException interrupted) {
                 throw interrupted;
             } else if (e.getCause() instanceof Error error) {
                 throw error;
             }
-            throw e.getCause() instanceof RuntimeException unchecked ? unchecked : e;
+            throw e.getCause() instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
         } finally {
             task.interrupt();
             delivered.release(Integer.MAX_VALUE / 2); // nobody listens any more
@@ -57,15 +59,6 @@ public final class LocalWork {
             delivered.drainPermits();
             posted.clear();
         }
-    }
-
-    private <T> void complete(CompletableFuture<T> result, LocalRetries.Work<T> work) {
-        try {
-            result.complete(work.run());
-        } catch (Throwable e) {
-            result.completeExceptionally(e);
-        }
-        posted.add(() -> {});
     }
 
     private static void join(Thread thread) {

@@ -66,10 +66,11 @@ public final class DaemonThreads {
         T run() throws IOException;
     }
 
-    private static void start(String name, Runnable work) {
+    public static Thread start(String name, Runnable work) {
         var thread = new Thread(work, name);
         thread.setDaemon(true);
         thread.start();
+        return thread;
     }
 
     /**
