@@ -44,7 +44,7 @@ class FixTest {
     void bothWordingsHaveTheSameActions() {
         for (var wording : Wording.values()) {
             assertEquals(
-                    "[[manual make-reachable [w1]], [call retry [w1]], [edit move-hosts [w1] {path=leaving}, call apply]]",
+                    "[[manual make-reachable [w1]], [call retry [w1] {plan=new}], [edit move-hosts [w1] {path=leaving}, call apply]]",
                     actions(silent("w1", wording)));
         }
         assertEquals(

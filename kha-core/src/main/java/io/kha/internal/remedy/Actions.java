@@ -19,8 +19,8 @@ final class Actions {
             case PLAN -> call("plan");
             case APPLY, NEW_PLAN, PLAN_ABSENT -> call("apply");
             case STAGES -> call("apply-stages");
-            case RETRY -> Action.of(Action.CALL, "retry", names(first), Map.of("plan", "new"));
-            case PLAN_WITHOUT, RESTORE_WITHOUT -> on(call("retry"), first);
+            case RETRY, PLAN_WITHOUT, RESTORE_WITHOUT ->
+                Action.of(Action.CALL, "retry", names(first), Map.of("plan", "new"));
             case TAKE_OVER, TAKE_OVER_AGAIN -> call("take-over");
             case ADOPT -> call("adopt");
             case ACCESS, ANY_ACCESS -> call("kubeconfig");
