@@ -17,7 +17,6 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Secret;
-import io.kha.fixtures.HistoryWrites;
 import io.kha.internal.objects.Doc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,6 +27,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What Helm and Kubernetes delete when charts change, and objects that move between add-ons. */
 class ChartLossesTest extends WithSnapshots {
@@ -258,16 +259,25 @@ class ChartLossesTest extends WithSnapshots {
     }
 
     @Tag("slow")
-    @Test
-    void aRestoreGoesOnWithAChartThatGivesLessThanTheBackupHas() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRestoreGoesOnWithAChartThatGivesLessThanTheBackupHas(boolean withHistory) {
         var earlier = with(chart("1.0.0", DEPLOYMENT, SECRET));
         apply(kha.plan(earlier));
         var backup = newFile();
         kha.backup(earlier, backup);
         var later = with(chart("2.0.0", DEPLOYMENT));
-        host(0).delete(HistoryWrites.FILE); // or the restore would know the edit as pending, and leave it
-        says("did not list: shop/Secret/key", kha.apply(kha.restore(later, backup)));
-        apply(kha.plan(later)); // only ends the restore
+        var secret = uids(KEY);
+        if (withHistory) {
+            var restore = kha.restore(later, backup);
+            says("leaves work for the next apply", restore.problems());
+            apply(restore);
+        } else {
+            Built.withoutHistory(fleet);
+            says("did not list: shop/Secret/key", kha.apply(kha.restore(later, backup)));
+            apply(kha.plan(later)); // only ends the restore
+        }
+        assertEquals(secret, uids(KEY));
         assertEquals(List.of("shop/Secret/key"), lost(Converged.to(kha, later)));
     }
 

@@ -14,7 +14,6 @@ import io.kha.Leader;
 import io.kha.Manifests;
 import io.kha.Oidc;
 import io.kha.Secret;
-import io.kha.fixtures.HistoryWrites;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
@@ -190,7 +189,9 @@ class NetworkTrapsTest extends WithSnapshots {
         assertEquals(List.of(), kha.plan(taking).errors());
         assertEquals(List.of(), kha.plan(cluster).errors());
         assertEquals(List.of(), kha.resetCluster(taking).errors());
-        host(0).delete(HistoryWrites.FILE); // or the restore would know the edit as pending, and leave it
+        apply(kha.restore(taking, without));
+        says("take the port 8443 of the API's endpoint", kha.apply(kha.plan(taking)));
+        Built.withoutHistory(fleet); // so the restore cannot tell that the chart is new, and installs it
         apply(kha.restore(taking, without));
         Converged.to(kha, cluster.with(c -> c.addons(helm.install(List.of(chart.values(Map.of("port", 9443)))))));
     }
@@ -200,8 +201,11 @@ class NetworkTrapsTest extends WithSnapshots {
         build("units");
         var backup = newFile();
         kha.backup(cluster, backup);
-        host(0).delete(HistoryWrites.FILE); // or the restore would know the edit as pending, and leave it
-        var restore = kha.restore(with(HOST_PORT, ", tolerations: [{operator: Exists}]"), backup);
+        var taking = with(HOST_PORT, ", tolerations: [{operator: Exists}]");
+        apply(kha.restore(taking, backup));
+        has(taking, "take the port 8443", "ERROR add-on ingress");
+        Built.withoutHistory(fleet); // so the restore cannot tell that the manifest is new, and installs it
+        var restore = kha.restore(taking, backup);
         assertEquals(List.of(), restore.errors());
         says("take the port 8443", restore.problems());
     }

@@ -24,6 +24,7 @@ import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
+import io.kha.internal.document.PlanOrigin;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
@@ -112,7 +113,12 @@ class RepairFirstTest {
         return fleet.ask("GET", "/api/v1/nodes/" + name, "", "").body();
     }
 
-    private void postpones(Plan plan, String... words) {
+    private static void waits(Plan plan, String step) {
+        assertTrue(PlanOrigin.of(plan).agenda().postponed().contains(step), plan::summary);
+    }
+
+    private void postpones(Plan plan, String step, String... words) {
+        waits(plan, step);
         assertEquals(List.of(), plan.errors());
         says(plan.postponed(), words);
         var outcome = kha.apply(Plan.read(plan.cluster(), plan.toJson()));
@@ -150,7 +156,11 @@ class RepairFirstTest {
         dies("m1");
         var wanted = replaced(NEW, "m1", "m2 m3 m4").with(c -> c.kubeadm(k -> k.kubectlUsers("root"))
                 .etcd(OLD.etcd().extraArgs(Map.of("snapshot-count", "5000"))));
-        postpones(kha.plan(wanted), "(waiting: Kubernetes upgrade, kubeadm join", ".kubernetes(\"1.36.4\")");
+        postpones(
+                kha.plan(wanted),
+                "upgrade/control-plane",
+                "waiting: Kubernetes upgrade, kubeadm join",
+                ".kubernetes(\"1.36.4\")");
         joinsFirst(replaced(OLD, "m1", "m2 m3 m4"));
     }
 
@@ -174,7 +184,7 @@ class RepairFirstTest {
         var updated = OLD.with(c -> c.maintenance(m -> m.hostUpdate("next")));
         failsAt(updated, "m1", "reboot-if-needed");
         dies("m1");
-        postpones(kha.plan(updated, "m1"), "(waiting: package update", "m1 does not answer");
+        postpones(kha.plan(updated, "m1"), "upgrade/host", "waiting: package update", "m1 does not answer");
         var rest = kha.plan(updated, "m1");
         assertFalse(rest.isUpToDate());
         says(Metrics.of(kha.status(updated)).with(rest), "kha_plan_errors{cluster=\"prod\"} 1");
@@ -185,7 +195,7 @@ class RepairFirstTest {
     void kubeletsWaitForAnAbsentMaster_andAWorkerJoinsMeanwhile() {
         failsAt(NEW, "m1", "script drain");
         dies("m1");
-        postpones(kha.plan(grown(NEW), "m1"), "Kubernetes upgrade");
+        postpones(kha.plan(grown(NEW), "m1"), "upgrade/kubelet", "Kubernetes upgrade");
         assertEquals(List.of(), ran("script (drain|restart-master)"));
         says(node("w3"), "v1.37.2");
     }
@@ -196,7 +206,8 @@ class RepairFirstTest {
         var wanted = grown(OLD).with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 70))));
         postpones(
                 kha.plan(wanted.with(c -> c.outForRepair("m3"))),
-                "(waiting: Kubernetes configuration",
+                "settings/kubelet",
+                "waiting: Kubernetes configuration",
                 "m3 is out for repair");
         says(node("w3"), "v1.36.4");
         kha.apply(kha.plan(wanted)).orThrow();
@@ -375,7 +386,7 @@ class RepairFirstTest {
         dies("m1");
         says(kha.plan(replaced(with.apply("3.7.0"), "m1", "m2 m3 m4")).errors(), "3.7");
         var wanted = replaced(with.apply("3.6.5"), "m1", "m2 m3 m4");
-        postpones(kha.plan(wanted), "(waiting: etcd");
+        postpones(kha.plan(wanted), "etcd/configured", "waiting: etcd");
         says(node("m4"), "v" + wanted.kubernetes());
         assertEquals(
                 List.of("m2", "m3"),
@@ -396,8 +407,8 @@ class RepairFirstTest {
                 .leaving(List.of(hosts("m3"))));
         var edited = moved.with(c -> c.etcd(moved.etcd().extraArgs(Map.of("snapshot-count", "5000"))));
         var wanted = edited.with(c -> c.kubernetes("1.37.2"));
-        says(kha.plan(edited).postponed(), "(waiting: etcd");
-        says(kha.plan(wanted.with(c -> c.workers(List.of()))).postponed(), "(waiting: etcd");
+        waits(kha.plan(edited), "etcd/configured");
+        waits(kha.plan(wanted.with(c -> c.workers(List.of()))), "etcd/configured");
         says(kha.plan(wanted).errors(), "cannot restart until these hosts have left: [m3]", "only the hosts changed");
         kha.apply(kha.plan(moved)).orThrow();
         kha.apply(kha.plan(wanted)).orThrow();

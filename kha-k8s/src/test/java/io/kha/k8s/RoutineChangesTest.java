@@ -19,6 +19,7 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
+import io.kha.internal.document.PlanOrigin;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Op;
@@ -135,6 +136,7 @@ class RoutineChangesTest {
         var plan = kha.plan(grown);
         assertEquals(List.of(), plan.destroys());
         says(plan.postponed(), "(waiting: add-on web)");
+        assertEquals(List.of((chart ? "chart" : "manifests") + "-objects/web"), waiting(plan));
 
         var stop = Cancellation.create();
         var first = kha.apply(
@@ -161,9 +163,15 @@ class RoutineChangesTest {
         var web = applied(with(WEB.formatted(ON_W1))).addons().all().get(0);
         var grown = CLUSTER.with(c -> c.workers(W1, W2, W3).addons(Addons.of(web, Manifests.of("later", MAP))));
         editWeb("{replicas: 5}");
-        says(kha.plan(grown).postponed(), "(waiting: add-on web)");
+        assertEquals(List.of("manifests-objects/web"), waiting(kha.plan(grown)));
         editWeb("{template: {spec: {nodeSelector: {kubernetes.io/hostname: mistyped}}}}");
-        says(kha.apply(kha.plan(grown)), "(waiting: add-on web, add-on later)");
+        var plan = kha.plan(grown);
+        assertEquals(List.of("manifests-objects/web", "manifests-ready/web", "manifests/later"), waiting(plan));
+        says(kha.apply(plan), "(waiting: add-on web, add-on later)");
+    }
+
+    private static List<String> waiting(Plan plan) {
+        return PlanOrigin.of(plan).agenda().postponed();
     }
 
     @Test

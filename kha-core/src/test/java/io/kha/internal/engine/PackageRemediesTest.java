@@ -2,8 +2,8 @@ package io.kha.internal.engine;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.Host;
 import io.kha.Wording;
+import io.kha.transport.OpResult;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,7 +20,8 @@ class PackageRemediesTest {
             No match for argument: kubeadm-1.36.9-* | repositories answer
             """)
     void theRemedyFitsWhatWasSaid(String said, String remedy) {
-        var help = PackageRemedies.of(Host.of("10.0.0.1"), said).orElse(PackageRemedies.USUAL);
+        var cluster = new Bench().cluster;
+        var help = Remedies.of(cluster.host("m1"), INSTALL, new OpResult(100, "", said), Cause.NONE, cluster);
         assertTrue(help.text(Wording.JAVA).contains(remedy), help.text(Wording.JAVA));
     }
 }
