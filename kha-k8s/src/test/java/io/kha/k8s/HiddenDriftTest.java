@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.kha.Binaries;
 import io.kha.Cluster;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Etcd;
 import io.kha.Finding;
 import io.kha.Host;
@@ -136,7 +138,9 @@ class HiddenDriftTest {
             var plan = kha.renew(CLUSTER);
             assertEquals(
                     !lost.equals("kube-scheduler"), plan.problems().toString().contains("m2 lacks"));
-            kha.apply(plan).orThrow();
+            assertEquals(
+                    lost.equals("kube-scheduler") ? List.of() : List.of(ErrorCode.POSTPONED),
+                    kha.apply(plan).diagnostics().stream().map(Diagnostic::code).toList());
             assertEquals(
                     renewed,
                     String.join(

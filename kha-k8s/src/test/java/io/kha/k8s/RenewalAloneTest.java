@@ -232,7 +232,7 @@ class RenewalAloneTest extends WithSeededHosts {
 
     @Test
     void bareHostsAnotherClusterAndAWrongClockAreRefused() {
-        assertTrue(kha.renew(cluster).errors().toString().contains("no master that answers has a control plane"));
+        assertTrue(kha.renew(cluster).errors().toString().contains("no master has a control plane"));
         running("init");
         fleet.host("w1").write("/var/lib/kha/cluster", "stage\n");
         assertTrue(kha.renew(cluster).errors().toString().contains("belongs to the cluster \"stage\""));
@@ -240,6 +240,8 @@ class RenewalAloneTest extends WithSeededHosts {
         assertTrue(kha.renew(left).isUpToDate());
         fleet.host("m2").skew(Duration.ofHours(-1));
         assertTrue(kha.renew(left).errors().toString().contains("clock"));
+        cluster.masters().forEach(it -> fleet.host(it.name()).delete("/etc/kubernetes/pki/ca.key"));
+        assertTrue(kha.renew(left).errors().toString().contains("no master that answers has a control plane"));
     }
 
     @ParameterizedTest

@@ -73,6 +73,7 @@ class WaysOutTest extends WithSnapshots {
         var backup = newFile();
         kha.backup(then, backup);
         var today = then.with(c -> c.network(Cni.chart("10.244.0.0/16", network.values("mtu: 1400"))));
+        apply(kha.plan(today));
         fleet.failAt(
                 point -> point.op() != null && point.op().describe().contains("helm upgrade"), Fault.exit(1, "broken"));
         assertInstanceOf(Outcome.Failed.class, kha.apply(kha.restore(today, backup)));
