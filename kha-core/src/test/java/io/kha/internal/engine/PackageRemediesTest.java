@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Wording;
 import io.kha.transport.OpResult;
+import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,7 +22,8 @@ class PackageRemediesTest {
             """)
     void theRemedyFitsWhatWasSaid(String said, String remedy) {
         var cluster = new Bench().cluster;
-        var help = Remedies.of(cluster.host("m1"), INSTALL, new OpResult(100, "", said), Cause.NONE, cluster);
+        var install = new Op.Install(Map.of("kubeadm", ""), false, "");
+        var help = Remedies.of(cluster.host("m1"), install, new OpResult(100, "", said), Cause.NONE, cluster);
         assertTrue(help.text(Wording.JAVA).contains(remedy), help.text(Wording.JAVA));
     }
 }
