@@ -61,10 +61,12 @@ class JavaCallsTest {
                 .masters("10.0.0.11")
                 .network(Cni.bridge("10.244.0.0/16"));
         var cluster = builder.build(COMMAND).with(c -> c.workers("10.0.0.12"));
-        assertEquals("run `kha rotate issue-new`", Remedy.ROTATE_STAGE.applied(cluster, Rotation.ISSUE_NEW));
+        assertEquals(
+                "run `kha rotate issue-new`",
+                Remedy.ROTATE_STAGE.run(Rotation.ISSUE_NEW).text(cluster.wording()));
         assertEquals(
                 "apply the plan of kha.rotate(cluster, Rotation.ISSUE_NEW)",
-                Remedy.ROTATE_STAGE.applied(builder.build(), Rotation.ISSUE_NEW));
+                Remedy.ROTATE_STAGE.run(Rotation.ISSUE_NEW).text(builder.build().wording()));
         assertEquals("`kha reset w-1`", Remedy.RESET_HOST.in(cluster, "w-1"));
         assertEquals("`kha backup FILE --survivor m1`", Remedy.BACKUP_FROM.in(cluster, "m1"));
         assertEquals("`leaving`", Remedy.LEAVING.in(cluster));

@@ -31,11 +31,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,18 +47,23 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FollowedRemediesTest {
 
     private static final Map<String, String> EXCEPTIONS = Map.of(
-            "adopt, copy-snapshot, diagnose, kubeconfig, plan, snapshots, status",
-            "they only read, and leave the problem to the user",
-            "set addons.helm, set binaries.signedIn, set dualStack, set etcd.existing, set etcd.programs,"
-                    + " set network.cilium, set pki, set pki.clusterCa, set programs.archive, set programs.folder",
-            "their values are the user's own files, servers or networks",
-            "set kubeadm.timeout",
-            "no simulated host is slow");
+            "diagnose, plan", "they only read, and leave the problem to the user",
+            "set kubeadm.timeout", "no simulated host is slow");
+
+    /** Files that a user would have to provide. */
+    private static final Path FILES = Path.of("target", "remedy-files");
 
     private static final String VIP = "endpoint: {vip: 10.0.0.80}, etcd: {}";
     private static final String DOCKER =
             VIP + ", kubernetes: 1.19.16, runtime: docker, programs: {apt: {uri: 'https://packages.example.org/k8s'}}";
     private static final String PACKAGED = "{vip: 10.0.0.80, nginx: {mode: packaged}}";
+    private static final String DIRECT = "endpoint: {existing: 10.0.0.11, port: 6443}";
+    private static final String APT = "programs: {apt: {uri: 'https://packages.example.org/k8s'}}";
+    private static final String UNITS = "binaries: {}, etcd: {}, endpoint: null";
+    private static final String CHART =
+            "programs: present, addons: {install: [{name: a, chart: 'oci://registry.example.org/a', version: 1.0.0}]}";
+    private static final String EXISTING = "{endpoints: ['https://10.0.0.21:2379'], credentials: {authority: {file: "
+            + FILES + "/cluster/ca.crt}, " + pair("client") + "}}";
     private static final String WORKER = "workers: [{name: w1, address: 10.0.0.21}]";
 
     private static final Probe PLAN = of(CrossingCommand.APPLY);
@@ -65,6 +72,8 @@ class FollowedRemediesTest {
             (kha, site) -> kha.verify(site.definition).diagnostics();
     private static final Probe APPLY =
             (kha, site) -> kha.apply(kha.plan(site.definition)).diagnostics();
+    private static final Probe TAKE_OVER = thrown(Kha::takeOver);
+    private static final Probe REQUESTS = thrown(Kha::requests);
 
     private interface Probe extends BiFunction<Kha, CrossingSite, List<Diagnostic>> {}
 
@@ -109,9 +118,12 @@ class FollowedRemediesTest {
             built("renew", VERIFY, "").after(site -> site.fleet.advance(Duration.ofDays(350))),
             built("rotate", of(CrossingCommand.rotate(Rotation.ISSUE_NEW)), ""),
             built("take-over", APPLY, "").defining("kubeadm.kubelet.maxPods", "50").after(FollowedRemediesTest::lock),
+            built("take-over", TAKE_OVER, WORKER).after(site -> site.switchOff(CrossingSite.host("w1"))),
+            built("adopt", PLAN, DIRECT).after(FollowedRemediesTest::forgetKha).defining("dnsDomain", "other.example"),
             built("undo-restore", PLAN, "").after(FollowedRemediesTest::interruptRestore),
             built("reset-cluster", PLAN, "").defining("network", "{bridge: 10.244.0.0/16}"),
             built("reset-hosts", PLAN, WORKER).after(FollowedRemediesTest::rollBackWithoutWorker),
+            built("reset-hosts, apply", VERIFY, WORKER).after(FollowedRemediesTest::rollBackWithoutWorker),
             built("retry", PLAN, WORKER).losing("w1"),
             built("remove-hosts outForRepair", VERIFY, WORKER).defining("outForRepair", "[w1]").running(CrossingCommand.APPLY),
             built("move-hosts leaving", VERIFY, WORKER).defining("outForRepair", "[w1]").losing("w1"),
@@ -132,7 +144,7 @@ class FollowedRemediesTest {
             built("set etcd.extraArgs.quota-backend-bytes", APPLY, VIP).after(site -> Internals.fillEtcd(site.fleet, 2200L << 20, 2100L << 20, true)),
             built("set etcd.mode", PLAN, DOCKER + ", etcd: {mode: unit}, endpoint: " + PACKAGED).defining("etcd.mode", "container"),
             built("set endpoint.nginx.mode", PLAN, DOCKER + ", etcd: {mode: unit}, endpoint: " + PACKAGED).defining("endpoint.nginx.mode", "container"),
-            built("set endpoint", PLAN, "endpoint: {existing: 10.0.0.11, port: 6443}").after(FollowedRemediesTest::adoptWithLocalProxy).after(CrossingSite::addWorker),
+            built("set endpoint", PLAN, DIRECT).after(FollowedRemediesTest::adoptWithLocalProxy).after(CrossingSite::addWorker),
             built("set programs", PLAN, "").writing("/etc/systemd/system/kubelet.service.d/99-own.conf", "[Service]\nExecStart=\nExecStart=/usr/bin/kubelet $ARGS\n").after(site -> site.fleet.host("m1").delete("/opt/cni/bin/portmap")),
             built("set pki.kubeletServingCertificates, remove kubeadm.extraArgs.apiserver.kubelet-certificate-authority", VERIFY, "").defining("kubeadm.extraArgs.apiserver.kubelet-certificate-authority", "/etc/kubernetes/pki/ca.crt").running(CrossingCommand.APPLY),
             built("set kubeadm.encryptionKeys", PLAN, "").after(CrossingOperation.ENCRYPTION::prepare).running(CrossingCommand.APPLY).after(site -> site.definition = site.former),
@@ -151,6 +163,14 @@ class FollowedRemediesTest {
             built("set endpoint.on = eth0", PLAN, VIP).defining("endpoint.on", "bond7"),
             built("set downloads.versions.runc", PLAN, "").defining("downloads.versions.runc", "1.2.0"),
             bare("set etcd.dataDir = /srv/etcd", VIP).after(site -> site.fleet.host("m1").mkdir("/var/lib/etcd/member")),
+            built("set pki = {}", PLAN, "").defining("pki.clusterCa", "{" + pair("cluster/ca") + "}"),
+            built("set pki.clusterCa = {" + pair("saved") + "}", PLAN, "").after(FollowedRemediesTest::moveCaKeyAway),
+            bare("set programs = {folder: " + FILES + "/units}", UNITS + ", programs: present"),
+            bare("set binaries.signedIn = " + FILES, REQUESTS, UNITS),
+            bare("set etcd.programs = " + FILES + "/bin", VIP + ", " + APT).after(site -> site.fleet.host("m1").install("etcd-server", "3.2.26-1")),
+            bare("set etcd.existing = " + EXISTING, "etcd: {existing: {endpoints: ['https://10.0.0.21:2379']}}").after(FollowedRemediesTest::startEtcd),
+            bare("set etcd = {existing: " + EXISTING + "}", "etcd: {existing: " + EXISTING + "}").after(FollowedRemediesTest::startEtcd).running(CrossingCommand.APPLY).defining("etcd", "{stacked: true}"),
+            bare("set network = {cilium: 1.20.0, podSubnet: 10.244.0.0/16}", "network: {podSubnet: 10.244.0.0/16, chart: {name: cilium, chart: 'oci://registry.example.org/cilium', version: 1.20.0}}"),
             bare("set etcd.image", DOCKER).after(site -> site.fleet.host("m1").machine("aarch64")));
     }
 
@@ -160,8 +180,34 @@ class FollowedRemediesTest {
             "set network = {flannel: 10.244.0.0/16}", DOCKER + ", programs: present, binaries: {flanneld: 0.14.0}, network: {bridge: 10.244.0.0/16}",
             "set endpoint.vip = 10.0.0.80", "endpoint: null, masters: [10.0.0.11, 10.0.0.12, 10.0.0.13]",
             "remove etcd.programs", DOCKER + ", etcd: {programs: target}",
-            "set downloads", "programs: present, addons: {install: [{name: a, chart: 'oci://registry.example.org/a', version: 1.0.0}]}");
+            "set programs = {archive: " + FILES + "/server.tar.gz}", UNITS + ", " + APT,
+            "set dualStack = {podSubnet: 'fd01::/56', serviceSubnet: 'fd02::/112', addresses: {m1: 'fd00::11'}}", "network: {flannel: '10.244.0.0/16,fd01::/56'}",
+            "set addons.helm = " + FILES + "/bin/helm", CHART,
+            "set downloads", CHART);
     // spotless:on
+
+    @BeforeAll
+    static void provideFiles() {
+        Stream.of("bin/etcd", "bin/etcdctl", "bin/helm", "server.tar.gz").forEach(it -> provide(it, "#!/bin/sh\n"));
+        Stream.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubelet", "kube-proxy", "kubectl")
+                .forEach(it -> provide("units/" + it, "#!/bin/sh\n"));
+        Stream.of("etcd", "front-proxy")
+                .forEach(it -> provide(it + "/ca.crt", OutsideEtcd.authority().certificate()));
+        provide("cluster/ca.crt", OutsideEtcd.CA.certificate());
+        provide("cluster/ca.key", OutsideEtcd.CA.key().revealText());
+        var etcd = OutsideEtcd.at(CrossingSite.named("w1")).existing().orElseThrow();
+        provide("client.crt", etcd.credentials().orElseThrow().certificate());
+        provide("client.key", etcd.credentials().orElseThrow().key().revealText());
+    }
+
+    private static void provide(String name, String text) {
+        assertDoesNotThrow(() -> Files.createDirectories(FILES.resolve(name).getParent()));
+        assertDoesNotThrow(() -> Files.writeString(FILES.resolve(name), text));
+    }
+
+    private static String pair(String name) {
+        return "certificate: {file: %1$s.crt}, key: {file: %1$s.key}".formatted(FILES.resolve(name));
+    }
 
     @Test
     void theDefinitionIsValidAfterwards() {
@@ -171,13 +217,15 @@ class FollowedRemediesTest {
             var refusal = assertThrows(InvalidClusterException.class, () -> Definition.parse(text));
             var edit = refusal.diagnostics().stream()
                     .flatMap(it -> CrossingAdvice.in(it).stream())
+                    .map(way -> way.stream().filter(it -> !it.name().equals("manual")).toList())
                     .filter(way -> way.size() == 1 && way.get(0).name().equals(words[0]))
                     .map(way -> way.get(0).action())
                     .findFirst()
                     .orElseThrow(() -> refusal);
             var path = edit.arguments().getOrDefault("path", "");
             var value = edit.arguments().getOrDefault("value", words[words.length - 1]);
-            assertDoesNotThrow(() -> Definition.parse(DefinitionEdits.apply(text, edit.id(), path, value)));
+            var byHand = text.replace(",fd01::/56", ""); // the only manual action: "give one network here"
+            assertDoesNotThrow(() -> Definition.parse(DefinitionEdits.apply(byHand, edit.id(), path, value)));
         }));
     }
 
@@ -206,7 +254,11 @@ class FollowedRemediesTest {
                     () -> "the problem stays: " + after);
             site.blocksDrains = false; // the operator behind an accepted PDB moves its pods
             site.syncPdb();
-            site.run(CrossingCommand.APPLY);
+            if (row.probe().equals(REQUESTS)) {
+                assertEquals(List.of(), after); // an apply has to wait for the signatures
+            } else {
+                site.run(CrossingCommand.APPLY);
+            }
         }
     }
 
@@ -251,6 +303,7 @@ class FollowedRemediesTest {
         switch (action.id()) {
             case "plan", "manual" -> {} // the edits and calls have to be enough
             case "take-over" -> kha.takeOver(site.definition);
+            case "adopt" -> site.definition = kha.adopt(CrossingSite.host("m1"));
             case "apply-stages" ->
                 kha.stages(site.definition)
                         .forEach(it -> kha.apply(kha.planStage(it)).orThrow());
@@ -274,6 +327,17 @@ class FollowedRemediesTest {
         return (kha, site) -> command.plan().apply(kha, site).diagnostics();
     }
 
+    private static Probe thrown(BiConsumer<Kha, Cluster> call) {
+        return (kha, site) -> {
+            try {
+                call.accept(kha, site.definition);
+                return List.of();
+            } catch (KhaException e) {
+                return e.diagnostics();
+            }
+        };
+    }
+
     /** One master in the layout of {@code kha init}. Each key at the top replaces an earlier one. */
     private static String text(String settings) {
         var yaml = "{name: prod, kubernetes: 1.34.2, masters: [{name: m1, address: 10.0.0.11}],"
@@ -288,10 +352,14 @@ class FollowedRemediesTest {
     }
 
     private static Row bare(String actions, String settings) {
+        return bare(actions, PLAN, settings);
+    }
+
+    private static Row bare(String actions, Probe probe, String settings) {
         return new Row(
                 actions,
-                PLAN,
-                () -> new CrossingSite(Layout.INIT, SimulatedFleet.of(single(settings)), single(settings)),
+                probe,
+                () -> new CrossingSite(Layout.INIT, SimulatedFleet.of(CrossingSite.named("m1 w1")), single(settings)),
                 List.of());
     }
 
@@ -343,9 +411,23 @@ class FollowedRemediesTest {
         site.switchOn(CrossingSite.named("w1"));
     }
 
+    private static void startEtcd(CrossingSite site) {
+        OutsideEtcd.start(site.fleet, CrossingSite.named("w1"));
+    }
+
+    private static void moveCaKeyAway(CrossingSite site) {
+        var master = site.fleet.host("m1");
+        Stream.of(".crt", ".key").forEach(it -> provide("saved" + it, master.text("/etc/kubernetes/pki/ca" + it)));
+        master.delete("/etc/kubernetes/pki/ca.key");
+    }
+
+    private static void forgetKha(CrossingSite site) {
+        List.of("/var/lib/kha", Names.INIT_DOCUMENT).forEach(site.fleet.host("m1")::delete);
+    }
+
     private static void adoptWithLocalProxy(CrossingSite site) {
         var master = site.fleet.host("m1");
-        List.of("/var/lib/kha", Names.INIT_DOCUMENT).forEach(master::delete);
+        forgetKha(site);
         for (var path : List.of("/etc/kubernetes/admin.conf", "/etc/kubernetes/kubelet.conf")) {
             master.write(path, master.text(path).replace("10.0.0.11:", "127.0.0.1:"));
         }

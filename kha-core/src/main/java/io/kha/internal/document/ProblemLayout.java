@@ -122,7 +122,8 @@ public final class ProblemLayout {
             return Optional.of(Fix.of(Remedy.REACH.in(Wording.COMMAND, Lists.few(hosts)) + then, List.of()));
         }
         return wording.filter(any -> actions.stream().allMatch(Remedy.RETRY::is) && hosts.size() > 1)
-                .map(it -> Fix.of("or plan without them: " + Remedy.PLAN_WITHOUT.in(it, hosts), List.of()));
+                .map(it -> Remedy.PLAN_WITHOUT.mention(hosts).text(it))
+                .map(option -> Fix.of("or plan without them: " + option, List.of()));
     }
 
     private static String named(List<String> places, int most) {

@@ -13,6 +13,7 @@ import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreWarnings;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.Sha256;
 import io.kha.internal.step.Reported;
@@ -132,8 +133,11 @@ public final class Restores implements AutoCloseable {
     /** The restore that a plan names. */
     Restore named(List<String> arguments, Cluster cluster) {
         return Restore.named(arguments, readFor != null && SameCluster.is(readFor, cluster) ? last : Optional.empty())
-                .orElseThrow(() -> ErrorCode.INVALID_CALL.exception(
-                        "the plan restores a backup that " + Remedy.RESTORE_UNREAD.in(cluster)));
+                .orElseThrow(() -> Help.of(Remedy.RESTORE_UNREAD)
+                        .exception(
+                                ErrorCode.INVALID_CALL,
+                                cluster.wording(),
+                                "the plan restores a backup that it does not contain"));
     }
 
     @Override

@@ -39,12 +39,12 @@ public final class TakeOver {
                 .toList();
         var failed = new HostLocks(engine.connections(), cluster).takeOver(hosts);
         if (!failed.isEmpty()) {
+            var wording = cluster.wording();
             var reasons = new ArrayList<String>();
             failed.forEach((host, why) -> reasons.add(host.name() + " (" + why.getMessage() + ")"));
-            throw ErrorCodes.causedBy(
-                    List.copyOf(failed.values()),
-                    "some hosts were not taken over: " + String.join("; ", reasons) + ". Make them reachable, then "
-                            + Remedy.TAKE_OVER_AGAIN.in(cluster));
+            var help = Remedy.REACH.on(failed.keySet()).as("Make them reachable, then ").and(Remedy.TAKE_OVER_AGAIN);
+            var what = "some hosts were not taken over: " + String.join("; ", reasons) + ". ";
+            throw ErrorCodes.causedBy(List.copyOf(failed.values()), what + help.text(wording), it -> help.to(it, wording));
         }
         return hosts;
     }

@@ -205,10 +205,9 @@ record RepairFirst(Draft plan, Fleet fleet) {
                                 .detail(". ", "Until the upgrade, a master can join only with Kubernetes "
                                 + stored),
                         Help.of(
-                                "apply the definition with ",
-                                Remedy.SET_VERSION.of(stored),
-                                " first, and upgrade afterwards",
-                                Remedy.APPLY.as("")));
+                                Remedy.SET_VERSION.of(stored).and(Remedy.APPLY).as("apply the definition with "),
+                                Remedy.SET_VERSION.mention(stored),
+                                " first, and upgrade afterwards"));
             }
         });
     }

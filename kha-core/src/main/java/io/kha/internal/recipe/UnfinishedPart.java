@@ -119,11 +119,9 @@ final class UnfinishedPart implements StatusPart {
                     .map(Host::name)
                     .toList();
             if (!hosts.isEmpty()) {
-                var remedy = work.equals(RENEWAL)
-                        ? Remedy.RENEW.applied(cluster)
-                        : VersionsCheck.remedy(fleet).text(cluster.wording());
+                var remedy = work.equals(RENEWAL) ? Remedy.RENEW.run() : VersionsCheck.remedy(fleet);
                 var what = work.equals(UPGRADE) ? target(versions, cluster) + " " + work.what : work.what;
-                status.unfinished(work.kind, hosts, what, remedy);
+                status.unfinished(work.kind, hosts, what, remedy.text(cluster.wording()));
             }
         }
         History.of(fleet)

@@ -23,12 +23,8 @@ final class Actions {
                 Action.of(Action.CALL, "retry", names(first), Map.of("plan", "new"));
             case TAKE_OVER, TAKE_OVER_AGAIN -> call("take-over");
             case ADOPT -> call("adopt");
-            case ACCESS, ANY_ACCESS -> call("kubeconfig");
-            case CERTIFICATES, STATUS_CERTIFICATES -> call("status");
             case DIAGNOSE -> call("diagnose");
             case BACKUP_FROM, BACKUP_FROM_ANY -> on(call("backup-survivor"), first);
-            case SNAPSHOTS -> call("snapshots");
-            case COPY_SNAPSHOT -> call("copy-snapshot");
             case RESTORE, RESTORE_UNREAD -> call("restore");
             case UNDO_RESTORE, UNDO_AGAIN -> call("undo-restore");
             case RENEW, RENEW_WITHOUT -> on(call("renew"), first);
@@ -70,7 +66,7 @@ final class Actions {
                 edit("merge", "kubeadm", "{kubelet: {failCgroupV1: false}, ignorePreflight: [SystemVerification]}");
             case VERSION -> edit("set", "kubernetes");
             case SET_VIP -> edit("set", "endpoint.vip");
-            case SET_FLANNEL -> edit("set", "network");
+            case SET_FLANNEL, NETWORK_CILIUM -> edit("set", "network");
             case SET_DUAL_STACK -> edit("set", "dualStack");
             case HELM -> edit("set", "addons.helm");
             case GIVE_KEYS -> edit("set", "kubeadm.encryptionKeys");
@@ -82,8 +78,7 @@ final class Actions {
             case ETCD_DATA -> edit("set", "etcd.dataDir");
             case ETCD_PEER_PORT -> edit("set", "etcd.peerPort");
             case EXISTING_ETCD, ETCD_CREDENTIALS -> edit("set", "etcd.existing");
-            case PROGRAMS_FOLDER -> edit("set", "programs.folder");
-            case PROGRAMS_ARCHIVE, SET_ARCHIVE -> edit("set", "programs.archive");
+            case PROGRAMS_FOLDER, PROGRAMS_ARCHIVE, SET_ARCHIVE -> edit("set", "programs");
             case EXTRA_VOLUMES -> edit("set", "kubeadm.extraVolumes");
             case SIGNED_IN -> edit("set", "binaries.signedIn");
             case CLUSTER_CA -> edit("set", "pki.clusterCa");

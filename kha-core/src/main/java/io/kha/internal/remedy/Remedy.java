@@ -48,9 +48,7 @@ public enum Remedy {
     COPY_SNAPSHOT("kha.copy(cluster, snapshot, backup)", "`kha backup FILE --snapshot HOST:NAME`"),
     RESTORE("kha.restore(cluster, backup)", "`kha restore FILE`"),
     RESTORE_WITHOUT("restore(cluster, backup, %s)", "--absent %s"),
-    RESTORE_UNREAD(
-            "this Kha has not read: call restore(cluster, backup) first, then apply the plan",
-            "it does not contain: run `kha restore FILE`"),
+    RESTORE_UNREAD("call restore(cluster, backup) first, then apply the plan", "run `kha restore FILE`"),
     UNDO_RESTORE("kha.undoRestore(cluster)", "`kha restore --undo`"),
     UNDO_AGAIN("call undoRestore again", "run `kha restore --undo` again"),
     RENEW("kha.renew(cluster)", "`kha renew`"),
@@ -255,11 +253,6 @@ public enum Remedy {
     /** Returns the form for whoever has given the fleet's cluster. */
     public String in(Fleet fleet, Object... arguments) {
         return in(fleet.cluster(), arguments);
-    }
-
-    /** Tells to carry out an operation: a program gets a plan from its call, and the command also applies it. */
-    public String applied(Cluster cluster, Object... arguments) {
-        return (cluster.wording() == Wording.JAVA ? "apply the plan of " : "run ") + in(cluster, arguments);
     }
 
     /** Returns a setting for the problems of a definition's file, which quote no keys. */

@@ -1,5 +1,6 @@
 package io.kha.internal.step;
 
+import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -90,7 +92,7 @@ public final class ErrorCodes {
                         host -> fleet instanceof PlannedFleet planned ? planned.trouble(host).stream() : Stream.empty())
                 .toList();
         var lines = causes.stream().map(it -> "\n  - " + it.getMessage()).collect(Collectors.joining());
-        return causes.isEmpty() ? otherwise.exception(message) : causedBy(causes, message + Shown.lines(lines));
+        return causes.isEmpty() ? otherwise.exception(message) : causedBy(causes, message + Shown.lines(lines), it -> it);
     }
 
     /** The same with a remedy, which is that of the silent hosts if there are any. */
@@ -121,8 +123,8 @@ public final class ErrorCodes {
         return lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, what, help);
     }
 
-    public static KhaException causedBy(List<? extends KhaException> causes, String message) {
-        var all = causes.stream().flatMap(it -> it.diagnostics().stream()).toList();
+    public static KhaException causedBy(List<? extends KhaException> causes, String message, UnaryOperator<Diagnostic> helped) {
+        var all = causes.stream().flatMap(it -> it.diagnostics().stream()).map(helped).toList();
         var code = Diagnostics.code(all);
         var cause = causes.stream().filter(it -> it.code().equals(code)).findFirst();
         return new KhaException(all, message, cause.orElse(null));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Keeps calls and edits from being written as text, which no program can follow. */
 class RemedySourcesTest {
-    private static final Pattern WORDS_ONLY = Pattern.compile("Remedy\\.([A-Z_]+)\\.(?:in|applied)\\(");
+    private static final Pattern WORDS_ONLY = Pattern.compile("Remedy\\.([A-Z_]+)\\.in\\(");
     private static final Pattern SPELLED_OUT =
             Pattern.compile("(?<!as\\(|manual\\()\"(?:apply (?:a plan|the cluster|the definition)\\b|run `kha )");
 
@@ -55,7 +55,6 @@ class RemedySourcesTest {
                 }
             }
         }
-        Files.readAllLines(Path.of("src/test/resources/remedies-as-text.txt")).forEach(found::remove);
         assertEquals(Set.of(), found, "make these parts of a Help");
     }
 

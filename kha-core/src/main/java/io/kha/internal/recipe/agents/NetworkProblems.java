@@ -88,8 +88,7 @@ public final class NetworkProblems {
                                 Help.of("write {podSubnet} in the list ipam.operator.clusterPoolIPv4PodCIDRList")
                                         .or(
                                                 "or select Cilium by name, so that kha sets this value: ",
-                                                Remedy.NETWORK_CILIUM.mention(),
-                                                Help.set("network.cilium")))));
+                                                Remedy.NETWORK_CILIUM))));
     }
 
     /** Cilium gives the nodes their shares from the start of its pool. */

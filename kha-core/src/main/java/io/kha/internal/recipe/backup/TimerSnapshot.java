@@ -92,7 +92,7 @@ public record TimerSnapshot(SnapshotName name, Host member) {
         }
         if (kept.isEmpty() && !seen.text(file("rotations").path()).equals(seen.text(TimerFiles.ROTATIONS.path()))) {
             throw Help.manual("choose a later snapshot, or the one that kha saved with the keys before that rotation. ")
-                    .and(Remedy.SNAPSHOTS, " lists the snapshots")
+                    .and(Remedy.SNAPSHOTS.mention(), " lists the snapshots")
                     .exception(
                             ErrorCode.BACKUP_PROBLEM,
                             fleet.cluster().wording(),

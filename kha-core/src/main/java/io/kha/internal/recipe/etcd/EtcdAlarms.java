@@ -1,9 +1,9 @@
 package io.kha.internal.recipe.etcd;
 
-import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
+import io.kha.Problem;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
@@ -105,10 +105,13 @@ public final class EtcdAlarms {
     }
 
     /** With the alarm CORRUPT no member counts as healthy, although etcd has its quorum. */
-    public Optional<String> obstacleToBackup(Cluster cluster) {
+    public Optional<Problem> obstacleToBackup(Fleet fleet) {
         return sound().findFirst()
-                .map(host -> "no backup was made, because the data of etcd member " + names(corrupt)
-                        + " differ from the other members (alarm CORRUPT). Back up from a member without this alarm, with "
-                        + Remedy.BACKUP_FROM.in(cluster, host.name()));
+                .map(host -> Reported.error(
+                        fleet,
+                        "etcd",
+                        "no backup was made, because the data of etcd member " + names(corrupt)
+                                + " differ from the other members (alarm CORRUPT)",
+                        Help.of("back up from a member without this alarm, with ", Remedy.BACKUP_FROM.of(host))));
     }
 }

@@ -42,8 +42,9 @@ public final class EtcdDefragmented extends NamedStep implements MaintenanceStep
         }
         var healthy = Etcdctl.of(cluster, fleet.inventory()).awaitHealthy(FullEtcd.members(fleet));
         // In one form, because a saved plan holds for every caller.
-        var setting = Remedy.ETCD_FLAG.in(
-                Wording.JAVA, cluster.etcd().isStacked() ? "stacked" : "external", FullEtcd.QUOTA, "BYTES");
+        var setting = Remedy.ETCD_FLAG
+                .mention(cluster.etcd().isStacked() ? "stacked" : "external", FullEtcd.QUOTA, "BYTES")
+                .text(Wording.JAVA);
         return Decision.change(
                 "etcd has reached its quota (alarm NOSPACE), and accepts no writes",
                 healthy,

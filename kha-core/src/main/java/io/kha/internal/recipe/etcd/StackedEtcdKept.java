@@ -51,7 +51,7 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
                             fleet,
                             seen.host().name(),
                             "the cluster uses an existing etcd that kha does not manage, but the definition does not say so",
-                            Help.of("define ", Remedy.EXISTING_ETCD)
+                            Help.of("define ", Remedy.EXISTING_ETCD.mention(), Help.set("etcd"))
                                     .or(
                                             "to change the etcd layout, you must first destroy the cluster with ",
                                             Remedy.RESET));

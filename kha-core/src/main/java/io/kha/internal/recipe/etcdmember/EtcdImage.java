@@ -97,7 +97,7 @@ public final class EtcdImage {
                     has
                             + ". The new tag must show the same or the next minor version, because other versions cannot use the data",
                     "keep the current image, or use one whose tag has the same or the next minor version: "
-                            + Remedy.ETCD_IMAGE.in(wording, EXAMPLE)));
+                            + Remedy.ETCD_IMAGE.mention(EXAMPLE).text(wording)));
         }
         return needed(then.get())
                 .filter(any -> now.get().getMinor() > then.get().getMinor())

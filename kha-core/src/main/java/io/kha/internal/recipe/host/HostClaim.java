@@ -62,15 +62,14 @@ public final class HostClaim extends NamedStep {
         var member = fleet.cluster().etcdMembers().contains(seen.host());
         var data = fleet.cluster().etcd().dataDir();
         if (mark.isFile() && !ours.equals(mark.text())) {
-            return Decision.refused(
-                    seen.host().name(),
-                    "the host belongs to the cluster \""
-                            + seen.text(Notes.CLUSTER).strip() + "\"",
-                    "if this is that cluster, write its name in the definition: "
-                            + seen.text(Notes.CLUSTER).strip()
-                            + "; otherwise use another host, or take this one out with that cluster's definition: by "
-                            + Remedy.LEAVING.in(fleet) + ", " + Remedy.RESET_HOSTS.in(fleet) + " or "
-                            + Remedy.RESET_CLUSTER.in(fleet));
+            var name = seen.text(Notes.CLUSTER).strip();
+            // Only mentioned: a program must not make these calls with this cluster's definition.
+            var help = Help.of("if this is that cluster, write its name in the definition: " + name)
+                    .or("otherwise use another host, or take this one out with that cluster's definition: by ")
+                    .and(Remedy.LEAVING.mention(), ", ", Remedy.RESET_HOSTS.mention())
+                    .and(" or ", Remedy.RESET_CLUSTER.mention());
+            return Reported.refused(
+                    fleet, seen.host().name(), "the host belongs to the cluster \"" + name + "\"", help);
         }
         var other = mark.isFile() ? otherOfTheName(seen.host(), fleet) : Optional.<Decision.Refused>empty();
         if (other.isPresent()) {

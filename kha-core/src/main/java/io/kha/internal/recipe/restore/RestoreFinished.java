@@ -56,11 +56,7 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
     }
 
     /** What to tell somebody who finds etcd stopped, if a restore is the cause. Needs {@link RestoreProgress#READS} of the members. */
-    public static Optional<String> cause(Fleet fleet) {
-        return problem(fleet).map(found -> found.what() + ": " + found.remedy());
-    }
-
-    private static Optional<Problem> problem(Fleet fleet) {
+    public static Optional<Problem> problem(Fleet fleet) {
         var progress = new RestoreProgress(fleet);
         var kind = progress.latest().map(Restore.Kind::of).orElse(Restore.Kind.RESTORE);
         if (progress.committed().isPresent()) {
