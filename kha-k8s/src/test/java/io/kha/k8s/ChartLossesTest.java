@@ -270,8 +270,9 @@ class ChartLossesTest extends WithSnapshots {
         var secret = uids(KEY);
         if (withHistory) {
             var restore = kha.restore(later, backup);
-            says("leaves work for the next apply", restore.problems());
+            says("work for the next apply", restore.problems());
             apply(restore);
+            says("did not list: shop/Secret/key", kha.apply(kha.plan(later)));
         } else {
             Built.withoutHistory(fleet);
             says("did not list: shop/Secret/key", kha.apply(kha.restore(later, backup)));

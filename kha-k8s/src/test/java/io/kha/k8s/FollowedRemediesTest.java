@@ -167,7 +167,7 @@ class FollowedRemediesTest {
             built("set pki.clusterCa = {" + pair("saved") + "}", PLAN, "").after(FollowedRemediesTest::moveCaKeyAway),
             bare("set programs = {folder: " + FILES + "/units}", UNITS + ", programs: present"),
             bare("set binaries.signedIn = " + FILES, REQUESTS, UNITS),
-            bare("set etcd.programs = " + FILES + "/bin", VIP + ", " + APT).after(site -> site.fleet.host("m1").install("etcd-server", "3.2.26-1")),
+            bare("set etcd.programs = " + FILES + "/bin", "etcd: {clientPort: 2479, peerPort: 2480, dataDir: /srv/etcd}, " + APT).after(site -> OutsideEtcd.start(site.fleet, CrossingSite.named("m1"))),
             bare("set etcd.existing = " + EXISTING, "etcd: {existing: {endpoints: ['https://10.0.0.21:2379']}}").after(FollowedRemediesTest::startEtcd),
             bare("set etcd = {existing: " + EXISTING + "}", "etcd: {existing: " + EXISTING + "}").after(FollowedRemediesTest::startEtcd).running(CrossingCommand.APPLY).defining("etcd", "{stacked: true}"),
             bare("set network = {cilium: 1.20.0, podSubnet: 10.244.0.0/16}", "network: {podSubnet: 10.244.0.0/16, chart: {name: cilium, chart: 'oci://registry.example.org/cilium', version: 1.20.0}}"),

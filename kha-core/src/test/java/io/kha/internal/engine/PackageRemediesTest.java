@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Wording;
+import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
