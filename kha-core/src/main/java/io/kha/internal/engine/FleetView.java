@@ -86,6 +86,11 @@ final class FleetView implements PlannedFleet, FleetCache {
     }
 
     @Override
+    public boolean isApplying() {
+        return facts.approved != null;
+    }
+
+    @Override
     public boolean leavesOut(String step, Host host) {
         return facts.approved != null && !facts.approved.shows(step, host.name());
     }

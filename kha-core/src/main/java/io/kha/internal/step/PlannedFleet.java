@@ -23,6 +23,9 @@ public interface PlannedFleet extends Fleet {
     /** Whether a plan is being applied that lacks this step on this host. Optional work then has to stay undone. */
     boolean leavesOut(String step, Host host);
 
+    /** Whether a plan is being applied, and not made for the first time. */
+    boolean isApplying();
+
     /** The error about a host that is left out because another cluster has it. */
     Optional<Problem> foreign(Host host);
 

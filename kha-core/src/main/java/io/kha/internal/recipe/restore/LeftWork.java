@@ -92,7 +92,10 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                 && (edited.test("(etcd|hardening|kubeadm)")
                         || Known.asked(() -> nodes.stream().anyMatch(this::isEdited))
                                 .orElse(false));
+        // A saved plan that took the edits still does when it is resumed, though the hosts that it set up are not new.
+        boolean taken = fleet instanceof PlannedFleet it && it.isApplying() && !PlannedFleet.leavesEdits(it, Fleet.API);
         boolean leaves = mayLeave
+                && !taken
                 && (settings || !edits.isEmpty())
                 && Known.asked(() -> !needsEdits(kept, edited, settings)).orElse(false);
         var unchanged = new HashSet<Host>();
