@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Rotation;
+import io.kha.internal.step.Rewrite;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Matches;
@@ -80,6 +81,7 @@ class StepIdsTest {
         var cases = Pattern.compile("case ([A-Z]+_[A-Z_]+)");
         var standard = StandardRecipe.placements(null).stream()
                 .map(it -> StepId.of(it.step().id()).orElseThrow().name())
+                .filter(name -> !name.equals(Rewrite.ETCD_FLAGS.name())) // also the name of a script
                 .toList();
         var found = new TreeSet<String>();
         sources().forEach((file, text) -> {

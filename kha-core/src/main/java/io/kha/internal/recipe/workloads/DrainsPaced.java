@@ -7,6 +7,8 @@ import io.kha.internal.model.ReadyDaemons;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.step.Area;
+import io.kha.internal.step.Declaration;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
@@ -87,7 +89,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
                         ? !node.at("/metadata/annotations").has(CORDONED)
                         : removed.contains(ApiLists.name(node)));
         // Without another working node, the pods can run again only after the reset host has rejoined.
-        boolean inVain = id().equals(StepId.RESET_PACED.id())
+        boolean inVain = Declaration.of(id()).area() == Area.RESET
                 && nodes.stream()
                         .allMatch(node -> removed.contains(ApiLists.name(node))
                                 ? node.at("/spec/unschedulable").asBoolean()
