@@ -74,8 +74,8 @@ public final class Diagnostic implements JsonDocument {
     /** Returns this diagnostic with secrets masked in its texts. Actions lose the arguments that the mask would change. */
     public Diagnostic redacted(UnaryOperator<String> mask) {
         var what = Shown.visible(mask.apply(what()));
-        var inParts =
-                withText(what, mask.apply(headline()), details().stream().map(mask).toList());
+        var inParts = withText(
+                what, mask.apply(headline()), details().stream().map(mask).toList());
         // A secret may reach across parts, or be known only by the words before it.
         boolean safe = !details().isEmpty()
                 && what.startsWith(inParts.headline())

@@ -36,7 +36,8 @@ record PartialApply(List<String> hosts, List<PlannedStep> unverified) {
         var open = unverified.stream()
                 .findFirst()
                 .map(step -> " (" + unverified.size() + " may be partly applied"
-                        + (unverified.size() == 1 ? ": \"" : ", such as \"") + step.title() + "\" on " + step.host() + ")");
+                        + (unverified.size() == 1 ? ": \"" : ", such as \"") + step.title() + "\" on " + step.host()
+                        + ")");
         return Shown.visible(open.orElse("")) + (hosts.isEmpty() ? "" : "; changes were sent to " + names);
     }
 }

@@ -117,8 +117,10 @@ final class ProblemsText {
     private static boolean repeatsDisk(Diagnostic warning, Plan plan) {
         return warning.remedies().stream().flatMap(it -> it.actions().stream()).anyMatch(Remedy.REPAIR_DISK::is)
                 && plan.diagnostics().stream()
-                        .filter(it -> !it.code().equals(warning.code()) && it.remedies().equals(warning.remedies()))
-                        .anyMatch(it -> it.severity() == Problem.Severity.ERROR || it.code().equals(ErrorCode.POSTPONED));
+                        .filter(it -> !it.code().equals(warning.code())
+                                && it.remedies().equals(warning.remedies()))
+                        .anyMatch(it -> it.severity() == Problem.Severity.ERROR
+                                || it.code().equals(ErrorCode.POSTPONED));
     }
 
     /** Warnings with one remedy, as for each workload of a drain, share a block if they share their place. */

@@ -23,12 +23,12 @@ final class Refusals {
     static Fix run(String purpose, String subcommand, String arguments) {
         var command = ("kha " + subcommand + " " + arguments).strip();
         return Fix.of(
-                purpose + ", run `" + command + "`",
-                List.of(Fix.Action.of(
-                        Fix.Action.CALL,
-                        subcommand,
-                        List.of(),
-                        arguments.isEmpty() ? Map.of() : Map.of("options", arguments))))
+                        purpose + ", run `" + command + "`",
+                        List.of(Fix.Action.of(
+                                Fix.Action.CALL,
+                                subcommand,
+                                List.of(),
+                                arguments.isEmpty() ? Map.of() : Map.of("options", arguments))))
                 .withLines(List.of(purpose + ", run", "  " + command));
     }
 }

@@ -45,9 +45,6 @@ public interface Step {
                 ? Help.manual("apply the definition's other changes first")
                 : Help.reach(unknown.host(), back.of("the host"));
         return Reported.refused(
-                fleet,
-                id(),
-                "the step cannot be planned: " + unknown.getMessage(),
-                first.and(", then ", Remedy.RETRY));
+                fleet, id(), "the step cannot be planned: " + unknown.getMessage(), first.and(", then ", Remedy.RETRY));
     }
 }

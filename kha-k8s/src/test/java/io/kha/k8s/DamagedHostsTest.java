@@ -23,7 +23,6 @@ import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Restarts;
-import io.kha.k8s.Internals;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.CommandAnswer;
@@ -130,7 +129,8 @@ class DamagedHostsTest {
         Internals.fillEtcd(fleet, 2048L << 20, 1024L << 20, true);
         Disks.makeReadOnly(fleet.host("h2"), "/var/lib/etcd");
         says(kha.plan(CLUSTER).errors(), "is read-only", "outForRepair");
-        assertEquals(List.of(), kha.plan(CLUSTER.with(c -> c.outForRepair("h2"))).errors());
+        assertEquals(
+                List.of(), kha.plan(CLUSTER.with(c -> c.outForRepair("h2"))).errors());
         for (var plan : List.of(
                 kha.rotate(CLUSTER, Rotation.TRUST_BOTH, Rotation.Key.ETCD_CA),
                 kha.restore(CLUSTER, Backup.from(new ByteArrayInputStream(backup.toByteArray()))))) {
@@ -321,7 +321,8 @@ class DamagedHostsTest {
 
     private static void showsTheDiskOnce(Plan plan) {
         for (var words : List.of("is stalled", "  I/O hangs in etcd", "replace the disk")) {
-            assertEquals(1, plan.summary().lines().filter(it -> it.contains(words)).count(), plan::summary);
+            assertEquals(
+                    1, plan.summary().lines().filter(it -> it.contains(words)).count(), plan::summary);
         }
     }
 

@@ -158,8 +158,7 @@ class ErrorCodesTest extends WithSeededHosts {
     void aPlanWithoutCodesOrWithLaterOnesIsRead() {
         var json = kha.plan(cluster).toJson();
         for (var text : List.of(
-                json.replace("\"format\" : 5", "\"format\" : 4")
-                        .replaceAll(",\\s+\"(code|retryable)\" : [^,\\s]+", ""),
+                json.replace("\"format\" : 5", "\"format\" : 4").replaceAll(",\\s+\"(code|retryable)\" : [^,\\s]+", ""),
                 json.replace("invalid-definition", "of-a-later-version"))) {
             assertEquals(
                     ErrorCode.UNKNOWN,

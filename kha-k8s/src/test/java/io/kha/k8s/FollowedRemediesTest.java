@@ -217,7 +217,9 @@ class FollowedRemediesTest {
             var refusal = assertThrows(InvalidClusterException.class, () -> Definition.parse(text));
             var edit = refusal.diagnostics().stream()
                     .flatMap(it -> CrossingAdvice.in(it).stream())
-                    .map(way -> way.stream().filter(it -> !it.name().equals("manual")).toList())
+                    .map(way -> way.stream()
+                            .filter(it -> !it.name().equals("manual"))
+                            .toList())
                     .filter(way -> way.size() == 1 && way.get(0).name().equals(words[0]))
                     .map(way -> way.get(0).action())
                     .findFirst()

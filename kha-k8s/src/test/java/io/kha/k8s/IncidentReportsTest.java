@@ -27,7 +27,8 @@ class IncidentReportsTest {
             .toList();
     private static final Cluster CLUSTER = Cluster.of(
             "prod",
-            c -> InitLayout.set(c.kubernetes("1.35.6").masters(HOSTS.subList(0, 3)).workers(HOSTS.get(3))));
+            c -> InitLayout.set(
+                    c.kubernetes("1.35.6").masters(HOSTS.subList(0, 3)).workers(HOSTS.get(3))));
     private static final List<Host> LOST = HOSTS.subList(1, 3);
 
     private final SimulatedFleet fleet = Built.fleet(CLUSTER, HOSTS);
@@ -41,7 +42,8 @@ class IncidentReportsTest {
     @Test
     void lostMastersThatBootAfterARestoreAreFound(@TempDir Path folder) {
         var alone = CLUSTER.with(c -> c.masters(HOSTS.get(0)).leaving(LOST));
-        assertTrue(kha.verify(alone).findings().stream().noneMatch(it -> it.check().equals("etcd/former-members")));
+        assertTrue(
+                kha.verify(alone).findings().stream().noneMatch(it -> it.check().equals("etcd/former-members")));
         loseQuorum();
         var backup = Backup.at(folder.resolve("backup"));
         kha.backup(CLUSTER, backup, "h1");
@@ -121,7 +123,8 @@ class IncidentReportsTest {
         var due = kha.verify(CLUSTER).diagnostics().stream()
                 .filter(it -> actions(it).equals(List.of("[call renew]")))
                 .toList();
-        assertEquals(List.of("h1", "h2", "h3"), due.stream().map(Diagnostic::where).toList());
+        assertEquals(
+                List.of("h1", "h2", "h3"), due.stream().map(Diagnostic::where).toList());
         assertEquals(9, due.get(0).details().size());
     }
 

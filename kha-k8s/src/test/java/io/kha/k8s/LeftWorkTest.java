@@ -235,7 +235,8 @@ class LeftWorkTest {
 
     @Test
     void mastersJoinWithoutInvalidEdits_alsoInASecondAttempt() {
-        kha.apply(kha.plan(define(c -> c.system(s -> s.packages("nfs-common"))))).orThrow();
+        kha.apply(kha.plan(define(c -> c.system(s -> s.packages("nfs-common")))))
+                .orThrow();
         var backup = backUp();
         loseQuorum();
         define(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("feature-gates", "Unknown=true")))
@@ -247,7 +248,9 @@ class LeftWorkTest {
                         .modules("typo")
                         .sysctl(Map.of("vm.typo", "1"))));
         fleet.forget();
-        failAt("kubeadm join", Plan.read(cluster, kha.restore(cluster, backup).orThrow().toJson()));
+        failAt(
+                "kubeadm join",
+                Plan.read(cluster, kha.restore(cluster, backup).orThrow().toJson()));
         var refused = kha.plan(cluster);
         says(refused.errors(), "typo");
         says(refused.highlights(), "to finish without them, restore the same backup again");

@@ -137,7 +137,9 @@ final class HostKeyCheck implements HostKeyVerifier {
                     .orElse(null);
             if (place != null) {
                 String flaw = flaw(certificate);
-                return flaw == null ? null : Statement.of("the host certificate, signed by the CA in " + place + ", " + flaw);
+                return flaw == null
+                        ? null
+                        : Statement.of("the host certificate, signed by the CA in " + place + ", " + flaw);
             }
         }
         List<KnownHosts.Line> lines = lines(KnownHosts.Mark.KEY);
@@ -168,13 +170,18 @@ final class HostKeyCheck implements HostKeyVerifier {
                 .findFirst()
                 .orElse("FILE, and name that file with " + Remedy.KNOWN_HOSTS.in(wording));
         return Statement.of("the host key " + key + " is not known")
-                .detail(". ", "Compare the key with what ssh-keygen -lf /etc/ssh/ssh_host_"
-                + key.type().replaceAll("^ssh-|-sha2.*$", "")
-                + "_key.pub prints on the host's own console")
-                .detail(". ", "Then pin the key ("
-                + Remedy.PIN.in(wording, pinned, key.fingerprint()) + ") or add the key (ssh-keyscan -p "
-                + host.port() + " " + host.address()
-                + " >> " + file + ")");
+                .detail(
+                        ". ",
+                        "Compare the key with what ssh-keygen -lf /etc/ssh/ssh_host_"
+                                + key.type().replaceAll("^ssh-|-sha2.*$", "")
+                                + "_key.pub prints on the host's own console")
+                .detail(
+                        ". ",
+                        "Then pin the key ("
+                                + Remedy.PIN.in(wording, pinned, key.fingerprint())
+                                + ") or add the key (ssh-keyscan -p "
+                                + host.port() + " " + host.address()
+                                + " >> " + file + ")");
     }
 
     /** The lines about this host; those without a port count when there are none with it. */

@@ -71,7 +71,8 @@ final class CloudCheck implements Check {
         if (!unnamed.isEmpty()) {
             findings.error(
                     WHERE,
-                    Statement.of("the cloud controller manager cannot find the machines of nodes that are named after their addresses")
+                    Statement.of(
+                                    "the cloud controller manager cannot find the machines of nodes that are named after their addresses")
                             .detail(": ", String.join(", ", unnamed)),
                     Help.of("give these hosts the names that their machines have in the cloud, or their ids: "
                             + findings.syntax(Remedy.PROVIDER_ID)));

@@ -79,8 +79,8 @@ final class Findings {
 
     /** Adds the problems of files as problems of the setting that names the files. */
     void beneath(String where, Findings files) {
-        files.problems.forEach(p -> problems.add(
-                Statement.of(p).prefixed(p.where() + ": ").to(p).as(p.severity(), where)));
+        files.problems.forEach(p ->
+                problems.add(Statement.of(p).prefixed(p.where() + ": ").to(p).as(p.severity(), where)));
     }
 
     void port(String where, int port) {

@@ -144,9 +144,10 @@ final class MaintenanceCheck implements Check {
             if (YesNo.declines(name)) {
                 findings.error(
                         "maintenance.hostUpdate",
-                        Statement.of(Shown.quoted(name)
-                                + " does not turn updates off")
-                                .detail(": ", "it would be used as the name of a new update of the hosts' operating system, so every host would be drained and updated"),
+                        Statement.of(Shown.quoted(name) + " does not turn updates off")
+                                .detail(
+                                        ": ",
+                                        "it would be used as the name of a new update of the hosts' operating system, so every host would be drained and updated"),
                         Help.of("remove the " + findings.syntax(Remedy.SETTER) + " if you want no update"));
             } else if (!name.matches("[A-Za-z0-9][A-Za-z0-9 ._:-]{0,99}")) {
                 findings.error(

@@ -266,10 +266,12 @@ record ContentCodec<T>(
         var reference = references.of(where, value);
         if (reference == null || reference.size() != 1 || !KINDS.keySet().containsAll(reference.keySet())) {
             throw Statement.of(where + " is a secret, which cannot be written into a definition")
-                            .detail(". ", "Name the file, the environment"
-                            + " variable or the secret that has the key:"
-                            + " Definition.toYaml(cluster, where -> Map.of(\"file\", where)), or \"env\" or \"secret\"")
-                            .exception(ErrorCode.UNSUPPORTED);
+                    .detail(
+                            ". ",
+                            "Name the file, the environment"
+                                    + " variable or the secret that has the key:"
+                                    + " Definition.toYaml(cluster, where -> Map.of(\"file\", where)), or \"env\" or \"secret\"")
+                    .exception(ErrorCode.UNSUPPORTED);
         }
         return reference;
     }

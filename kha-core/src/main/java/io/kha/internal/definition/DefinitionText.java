@@ -131,9 +131,10 @@ public final class DefinitionText {
 
     private static String withoutKeys(String text) {
         if (SecretRule.hasPrivateKey(text)) {
-            throw Statement.of("a flag or field of the cluster has a private key, which cannot be written into a definition")
-                            .detail(". ", "Put the key in a file, and give the component the path of that file")
-                            .exception(ErrorCode.UNSUPPORTED);
+            throw Statement.of(
+                            "a flag or field of the cluster has a private key, which cannot be written into a definition")
+                    .detail(". ", "Put the key in a file, and give the component the path of that file")
+                    .exception(ErrorCode.UNSUPPORTED);
         }
         return text;
     }

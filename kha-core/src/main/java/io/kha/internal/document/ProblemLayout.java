@@ -38,7 +38,7 @@ public final class ProblemLayout {
     private static final String SNIPPET = " ".repeat(10);
     private static final String CONTINUED = " ".repeat(8);
     private static final int SHORT = 60;
-    
+
     /** A longer line stays whole, because unbalanced quotes and braces take quadratic time. */
     private static final int LONGEST = 10_000;
 
@@ -179,9 +179,8 @@ public final class ProblemLayout {
         boolean section = false;
         for (var line : text.split("\n", -1)) {
             section = line.startsWith(SNIPPET) ? section : SECTION.matcher(line).lookingAt();
-            boolean whole = line.length() > LONGEST
-                    || line.startsWith(OUTPUT)
-                    || (line.startsWith(SNIPPET) && !section);
+            boolean whole =
+                    line.length() > LONGEST || line.startsWith(OUTPUT) || (line.startsWith(SNIPPET) && !section);
             int depth = Math.max(
                     section ? SNIPPET.length() : 0,
                     line.length() - line.stripLeading().length());

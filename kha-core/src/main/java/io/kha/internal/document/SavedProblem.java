@@ -26,10 +26,10 @@ public record SavedProblem(
     public record SavedFix(String text, List<String> lines, List<SavedAction> actions) {
         Fix read() {
             return Fix.of(
-                    text,
-                    actions.stream()
-                            .map(it -> Fix.Action.of(it.kind, it.id, it.hosts, it.arguments))
-                            .toList())
+                            text,
+                            actions.stream()
+                                    .map(it -> Fix.Action.of(it.kind, it.id, it.hosts, it.arguments))
+                                    .toList())
                     .withLines(lines);
         }
     }

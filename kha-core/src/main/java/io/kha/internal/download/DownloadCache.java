@@ -219,10 +219,10 @@ public final class DownloadCache {
                                 .map(list -> Addresses.shown(list) + " says ")
                                 .orElse("the pinned one is ")
                         + sha256)
-                        .detail(", ", "so kha has discarded the file")
-                        .detail(". ", "Check that the server has the original file")
-                        .detail(". ", "If you built the file yourself, put its digest in downloads.digests")
-                        .exception(ErrorCode.CHECKSUM_MISMATCH);
+                .detail(", ", "so kha has discarded the file")
+                .detail(". ", "Check that the server has the original file")
+                .detail(". ", "If you built the file yourself, put its digest in downloads.digests")
+                .exception(ErrorCode.CHECKSUM_MISMATCH);
     }
 
     private Path file(Wanted wanted, String sha256) {

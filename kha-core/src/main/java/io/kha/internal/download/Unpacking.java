@@ -150,9 +150,9 @@ final class Unpacking {
 
     private KhaException refused(String what) {
         return Statement.of(archive + " has " + what)
-                        .detail(". ", "kha does not unpack this archive")
-                        .detail(". ", "Use an archive without this entry")
-                        .exception(ErrorCode.INVALID_FILE);
+                .detail(". ", "kha does not unpack this archive")
+                .detail(". ", "Use an archive without this entry")
+                .exception(ErrorCode.INVALID_FILE);
     }
 
     private KhaException tooLarge(String limit) {

@@ -91,7 +91,9 @@ final class AbsenceProblems {
                 .filter(it -> it.code().equals(ErrorCode.NODE_PROBLEM) && it.severity() == Problem.Severity.ERROR)
                 .flatMap(it -> it.remedies().stream())
                 .anyMatch(fix -> fix.actions().stream().allMatch(Remedy.FORGET::is));
-        return lost || unbuilt ? all.stream().map(AbsenceProblems::withoutRemoval).toList() : all;
+        return lost || unbuilt
+                ? all.stream().map(AbsenceProblems::withoutRemoval).toList()
+                : all;
     }
 
     private static Diagnostic withoutRemoval(Diagnostic it) {
@@ -124,7 +126,9 @@ final class AbsenceProblems {
                 ? facts.helped(
                         problem,
                         facts.remedy(host)
-                                .and(AGAIN, Remedies.ifLost(host, cluster).when(Remedies.canLeave(host, cluster, facts))),
+                                .and(
+                                        AGAIN,
+                                        Remedies.ifLost(host, cluster).when(Remedies.canLeave(host, cluster, facts))),
                         cluster.wording())
                 : problem;
     }

@@ -42,8 +42,7 @@ final class OneCause {
     }
 
     void add(String cause, Symptom symptom) {
-        once(new Symptom(
-                symptom.finding(), symptom.sign(), cause, symptom.brief(), symptom.code(), symptom.parts()));
+        once(new Symptom(symptom.finding(), symptom.sign(), cause, symptom.brief(), symptom.code(), symptom.parts()));
     }
 
     private void once(Symptom symptom) {

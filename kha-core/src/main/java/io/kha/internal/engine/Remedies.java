@@ -70,7 +70,10 @@ public final class Remedies {
         var members = cluster.etcdMembers();
         boolean needsThree = !cluster.etcd().isStacked() && cluster.binaries().isEmpty();
         return Help.of("if it is lost for good, move it to ", Remedy.LEAVING.on(host))
-                .withNewMaster(needsThree && cluster.etcd().members().isEmpty() && members.size() == 3 && members.contains(host));
+                .withNewMaster(needsThree
+                        && cluster.etcd().members().isEmpty()
+                        && members.size() == 3
+                        && members.contains(host));
     }
 
     /** Whether there is a cluster, with enough masters and members to remove a host that does not answer. */

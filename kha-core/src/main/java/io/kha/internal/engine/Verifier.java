@@ -149,7 +149,11 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var help = cause.isEmpty() ? remedy(host) : Help.manual("fix that cause");
         boolean canLeave = Remedies.canLeave(host, cluster, facts);
         var symptom = new Symptom(new Finding(Finding.Severity.ERROR, ANSWERS, host.name(), what.text(), ""))
-                .helped(help.and(", then verify again", Remedies.ifLost(host, cluster).when(canLeave)), cluster.wording())
+                .helped(
+                        help.and(
+                                ", then verify again",
+                                Remedies.ifLost(host, cluster).when(canLeave)),
+                        cluster.wording())
                 .stating(what);
         if (api) {
             var next = help.or(Remedy.DIAGNOSE, " collects the logs");

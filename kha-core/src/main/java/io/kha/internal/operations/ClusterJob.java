@@ -122,7 +122,8 @@ public record ClusterJob(
                 && lostMembers.contains(host)
                 && 2 * lostMembers.size() > cluster.masters().size()) {
             // No apply could lock enough masters. If these had joined, the quorum's error takes this advice back.
-            var leave = Help.of("if " + lostMembers + " are lost for good, move them to ", Remedy.LEAVING.on(lostMembers));
+            var leave =
+                    Help.of("if " + lostMembers + " are lost for good, move them to ", Remedy.LEAVING.on(lostMembers));
             return Help.alternative("; ", leave, " and apply ", Remedy.NEW_PLAN);
         }
         // Only an ordinary plan knows what is left of etcd.

@@ -35,9 +35,7 @@ final class LostQuorum {
         var more = "this may also explain what these checks found: " + following;
         return symptoms.stream()
                 .filter(follows.negate())
-                .map(symptom -> symptom.is(cause)
-                        ? symptom.adding("; ", more).explaining(count)
-                        : symptom)
+                .map(symptom -> symptom.is(cause) ? symptom.adding("; ", more).explaining(count) : symptom)
                 .toList();
     }
 

@@ -79,7 +79,9 @@ public final class Restores implements AutoCloseable {
 
     private Plan plan(Restore restore, Fleet members, Job apply) throws InterruptedException {
         var plan = engine.plan(members.cluster(), ClusterJob.restore(apply, restore));
-        return plan.errors().isEmpty() || !restore.swaps() ? with(plan, members, RestoreWarnings.of(restore, members)) : plan;
+        return plan.errors().isEmpty() || !restore.swaps()
+                ? with(plan, members, RestoreWarnings.of(restore, members))
+                : plan;
     }
 
     private static Plan with(Plan plan, Fleet members, List<Problem> warnings) {

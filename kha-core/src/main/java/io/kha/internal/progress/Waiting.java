@@ -19,7 +19,8 @@ public record Waiting(String host, String step, String what, Duration took, List
 
     @Override
     public String toString() {
-        return (host.isEmpty() ? "" : host + ": ") + (step.isEmpty() ? "still waiting for " : step + ": still running: ")
+        return (host.isEmpty() ? "" : host + ": ")
+                + (step.isEmpty() ? "still waiting for " : step + ": still running: ")
                 + what + " (" + took.toSeconds() + " s)"
                 + (others.isEmpty() ? "" : "; also waiting for " + Lists.few(others));
     }

@@ -81,11 +81,13 @@ final class AddonsReview {
                         fleet,
                         "add-on " + release,
                         Statement.of(Repairs.absence(out, cluster)
-                                + ", and the apply fails if a Helm hook needs that node or its pods")
-                                .detail(". ", "The Helm release has the hooks "
-                                + Lists.few(pods.stream()
-                                        .map(pod -> hook(pod, excuse))
-                                        .toList())),
+                                        + ", and the apply fails if a Helm hook needs that node or its pods")
+                                .detail(
+                                        ". ",
+                                        "The Helm release has the hooks "
+                                                + Lists.few(pods.stream()
+                                                        .map(pod -> hook(pod, excuse))
+                                                        .toList())),
                         Help.of(
                                 "if a hook needs the node, leave the add-on unchanged until the host is back, then ",
                                 Remedy.END_REPAIR.of(Lists.few(names)).on(names)))));

@@ -54,8 +54,8 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
         var cause = disk.headline() + " on " + host;
         postpone(host, plan.skipped(cause, help, details), disk.stopsEtcd());
         var error = help.error(ErrorCode.HOST_UNFIT, fleet.cluster().wording(), host.name(), disk.headline(), details);
-        var problem =
-                Reported.problem(fleet, stopsPlan(host, disk) ? error : error.as(Problem.Severity.WARNING, host.name()));
+        var problem = Reported.problem(
+                fleet, stopsPlan(host, disk) ? error : error.as(Problem.Severity.WARNING, host.name()));
         return skipRenewal(host)
                 ? List.of(problem, plan.skipped("the certificates of " + host + " are not renewed", help, disk.what()))
                 : List.of(problem);
@@ -77,7 +77,8 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
         var members = fleet.cluster().etcdMembers();
         return !RenewalRecipe.is(plan.recipe())
                 && (Availability.apiservers(fleet).isEmpty()
-                        || Known.orElse(() -> EtcdMember.healthyAmong(members, fleet).isEmpty(), false));
+                        || Known.orElse(
+                                () -> EtcdMember.healthyAmong(members, fleet).isEmpty(), false));
     }
 
     /** Leaves the renewal out on this host alone, and tells whether one is due there. */
@@ -104,7 +105,8 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
     }
 
     private Help wayOut(Host host, Help repair) {
-        boolean spare = canPostpone() && (!isCentral(host) || fleet.cluster().masters().size() > 2);
+        boolean spare =
+                canPostpone() && (!isCentral(host) || fleet.cluster().masters().size() > 2);
         var out = Help.of("or list the host in ", Remedy.OUT_FOR_REPAIR.on(host), " for now");
         return repair.on(host).or(out.when(spare));
     }
@@ -140,7 +142,8 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
         var waits = plan.steps().stream()
                 .filter(step -> stopsEtcd && waitsForRepair(step, host))
                 .map(PlannedStep::id);
-        Stream.concat(restarts, waits).forEach(step -> plan.requests().postponed().putIfAbsent(step, cause));
+        Stream.concat(restarts, waits)
+                .forEach(step -> plan.requests().postponed().putIfAbsent(step, cause));
     }
 
     /** Joins and repairs go ahead of postponed work, so what the cluster cannot run without must not be among it. */

@@ -155,13 +155,18 @@ public final class NeededFiles {
                 fleet,
                 "downloads.digests",
                 Statement.of("some downloads have no pinned digest")
-                        .detail(". ", "This affects "
-                        + Lists.few(files.stream().map(ReleaseFile::toString).toList()))
+                        .detail(
+                                ". ",
+                                "This affects "
+                                        + Lists.few(files.stream()
+                                                .map(ReleaseFile::toString)
+                                                .toList()))
                         .detail(". ", "The site's checksum files detect corruption, but not tampering"),
-                Help.of(entries.isEmpty()
-                        ? "plan on real hosts to see the digests, because a simulation downloads nothing"
-                        : "verify these digests, then add them under `downloads.digests` in the definition: "
-                                + entries));
+                Help.of(
+                        entries.isEmpty()
+                                ? "plan on real hosts to see the digests, because a simulation downloads nothing"
+                                : "verify these digests, then add them under `downloads.digests` in the definition: "
+                                        + entries));
     }
 
     private static String listed(List<ReleaseFile> files) {

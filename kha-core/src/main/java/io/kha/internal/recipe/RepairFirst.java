@@ -202,8 +202,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
                 plan.postpone(
                         upgrade,
                         Statement.of("the upgrade would stop the API while etcd has only two members")
-                                .detail(". ", "Until the upgrade, a master can join only with Kubernetes "
-                                + stored),
+                                .detail(". ", "Until the upgrade, a master can join only with Kubernetes " + stored),
                         Help.of(
                                 Remedy.SET_VERSION.of(stored).and(Remedy.APPLY).as("apply the definition with "),
                                 Remedy.SET_VERSION.mention(stored),

@@ -135,8 +135,11 @@ record RepairReview(Draft plan, Fleet fleet) {
                                         fleet(),
                                         host.name(),
                                         Statement.of("the node is not Ready, so it is only cordoned")
-                                                .detail(". ", "Kubernetes replaces its pods after five minutes, except StatefulSet pods"),
-                                        Help.of("to move StatefulSet pods too, make sure that the host is powered off, and delete them with `kubectl delete pod --force`"))));
+                                                .detail(
+                                                        ". ",
+                                                        "Kubernetes replaces its pods after five minutes, except StatefulSet pods"),
+                                        Help.of(
+                                                "to move StatefulSet pods too, make sure that the host is powered off, and delete them with `kubectl delete pod --force`"))));
         return problems;
     }
 }

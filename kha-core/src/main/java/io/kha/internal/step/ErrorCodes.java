@@ -92,7 +92,9 @@ public final class ErrorCodes {
                         host -> fleet instanceof PlannedFleet planned ? planned.trouble(host).stream() : Stream.empty())
                 .toList();
         var lines = causes.stream().map(it -> "\n  - " + it.getMessage()).collect(Collectors.joining());
-        return causes.isEmpty() ? otherwise.exception(message) : causedBy(causes, message + Shown.lines(lines), it -> it);
+        return causes.isEmpty()
+                ? otherwise.exception(message)
+                : causedBy(causes, message + Shown.lines(lines), it -> it);
     }
 
     /** The same with a remedy, which is that of the silent hosts if there are any. */
@@ -123,8 +125,12 @@ public final class ErrorCodes {
         return lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, what, help);
     }
 
-    public static KhaException causedBy(List<? extends KhaException> causes, String message, UnaryOperator<Diagnostic> helped) {
-        var all = causes.stream().flatMap(it -> it.diagnostics().stream()).map(helped).toList();
+    public static KhaException causedBy(
+            List<? extends KhaException> causes, String message, UnaryOperator<Diagnostic> helped) {
+        var all = causes.stream()
+                .flatMap(it -> it.diagnostics().stream())
+                .map(helped)
+                .toList();
         var code = Diagnostics.code(all);
         var cause = causes.stream().filter(it -> it.code().equals(code)).findFirst();
         return new KhaException(all, message, cause.orElse(null));

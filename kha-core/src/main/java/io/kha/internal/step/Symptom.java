@@ -53,7 +53,13 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
     }
 
     public Symptom(Finding finding, Sign sign, String cause) {
-        this(finding, sign, cause, Brief.of(finding), ErrorCode.UNKNOWN, Statement.of(finding.what()).error(""));
+        this(
+                finding,
+                sign,
+                cause,
+                Brief.of(finding),
+                ErrorCode.UNKNOWN,
+                Statement.of(finding.what()).error(""));
     }
 
     public Symptom(Finding finding) {

@@ -31,7 +31,8 @@ public final class OlderCharts {
                 warnings.add(Reported.warning(
                         fleet,
                         "add-on " + chart.name(),
-                        Statement.of("the chart is downgraded from " + Shown.plain(installed) + " to " + Shown.plain(wanted))
+                        Statement.of("the chart is downgraded from " + Shown.plain(installed) + " to "
+                                        + Shown.plain(wanted))
                                 .detail(". ", "The older version may not read the data that the newer one has written"),
                         Help.of("check that the definition and the chart are the current ones")));
             }

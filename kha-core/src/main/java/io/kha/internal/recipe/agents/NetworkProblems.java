@@ -128,7 +128,8 @@ public final class NetworkProblems {
                                 "add-on " + addon.name(),
                                 Statement.of("this add-on is a second CNI plugin, in addition to the network setting")
                                         .detail(". ", "Pods use the plugin whose configuration file sorts first"),
-                                Help.of("unless the two plugins are set up to run together, remove the add-on or move it to the network setting")));
+                                Help.of(
+                                        "unless the two plugins are set up to run together, remove the add-on or move it to the network setting")));
     }
 
     private static boolean isNetwork(Addon addon) {
@@ -149,7 +150,9 @@ public final class NetworkProblems {
                                                         .toList())
                                         .find()),
                 Statement.of("the former VIP is removed before the CNI plugin's pods use the new endpoint")
-                        .detail(", ", "because they have the update strategy OnDelete or kha is set not to wait for them"),
+                        .detail(
+                                ", ",
+                                "because they have the update strategy OnDelete or kha is set not to wait for them"),
                 "if these pods use the endpoint, first apply a definition with a rolling update and with wait set to true");
     }
 }

@@ -182,7 +182,10 @@ public final class NetworkReady extends NamedStep {
                             Help.of(stalled, Remedy.APPLY.as("apply the definition"))
                                     .or(
                                             "if that does not help, run ",
-                                            Help.inspect(List.of(), "kubectl -n " + line.replaceFirst("(?s)/.*", "") + " get pods,events"))))
+                                            Help.inspect(
+                                                    List.of(),
+                                                    "kubectl -n " + line.replaceFirst("(?s)/.*", "")
+                                                            + " get pods,events"))))
                     .toList();
         }
     }

@@ -194,14 +194,15 @@ public record BackupContents(
                 .filter(master -> usersEncryption(master, cluster).equals(usersEncryption(first, cluster))
                         && lacking(master, cluster).isEmpty())
                 .findFirst()
-                .orElseThrow(
-                        () -> Statement.of("no backup was made")
-                                        .detail(", ", "because a restore would need "
+                .orElseThrow(() -> Statement.of("no backup was made")
+                        .detail(
+                                ", ",
+                                "because a restore would need "
                                         + String.join(", ", lacking(first, cluster)) + ", which " + first.host()
                                         + " does not have as a regular file")
-                                        .detail(". ", "No other reachable master has all keys")
-                                        .detail(". ", "Put the file there, and make the backup again")
-                                        .exception(ErrorCode.BACKUP_PROBLEM));
+                        .detail(". ", "No other reachable master has all keys")
+                        .detail(". ", "Put the file there, and make the backup again")
+                        .exception(ErrorCode.BACKUP_PROBLEM));
     }
 
     private static List<String> lacking(Seen master, Cluster cluster) {

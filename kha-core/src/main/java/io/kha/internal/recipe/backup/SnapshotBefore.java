@@ -183,7 +183,9 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                             .map(master -> master + " has " + SPACE.mib(fleet.seen(master)) + " MiB free")
                             .collect(Collectors.joining(", ")),
                     Help.manual("free disk space on one of these masters. Earlier snapshots are in " + Notes.SNAPSHOTS)
-                            .and(". To save one before you delete its directory, use ", Remedy.COPY_SNAPSHOT.mention()));
+                            .and(
+                                    ". To save one before you delete its directory, use ",
+                                    Remedy.COPY_SNAPSHOT.mention()));
         }
         return keeper.equals(Optional.of(seen.host()))
                 ? Decision.change(
@@ -232,11 +234,11 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                     Help.of("to be able to roll back if that master fails, make a backup first")));
         }
         return Optional.of(Reported.warning(
-                fleet,
-                "snapshot",
-                Statement.of("the " + occasion.kind() + " reuses the snapshot of an earlier attempt")
-                        .detail(": ", String.join(", ", names)),
-                Help.of("to be able to roll back to what was written since, make a backup first")))
+                        fleet,
+                        "snapshot",
+                        Statement.of("the " + occasion.kind() + " reuses the snapshot of an earlier attempt")
+                                .detail(": ", String.join(", ", names)),
+                        Help.of("to be able to roll back to what was written since, make a backup first")))
                 .filter(any -> takers.isEmpty() && !names.isEmpty());
     }
 

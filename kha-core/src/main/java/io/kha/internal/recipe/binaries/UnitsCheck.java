@@ -47,7 +47,10 @@ public final class UnitsCheck extends NamedCheck implements SymptomCheck, NeedsC
                                             fleet,
                                             host.name(),
                                             program + " is " + state,
-                                            Help.of("read ", Help.inspect(host, "journalctl -u " + program), " on the host")
+                                            Help.of(
+                                                            "read ",
+                                                            Help.inspect(host, "journalctl -u " + program),
+                                                            " on the host")
                                                     .or(
                                                             "or ",
                                                             Remedy.APPLY.as("apply a plan"),

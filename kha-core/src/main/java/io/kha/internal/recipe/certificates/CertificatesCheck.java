@@ -122,7 +122,9 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
                     find(host, path, pem, fleet).ifPresent(found::add);
                 }
             }
-            Lists.grouped(found, it -> List.of(it.finding().severity(), it.finding().remedy()))
+            Lists.grouped(
+                            found,
+                            it -> List.of(it.finding().severity(), it.finding().remedy()))
                     .values()
                     .forEach(alike -> findings.addAll(merged(alike, fleet)));
         }

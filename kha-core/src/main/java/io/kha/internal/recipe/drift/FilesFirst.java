@@ -40,8 +40,7 @@ public final class FilesFirst {
     /** A renewal restarts the control plane, which would not come back without a certificate or a kubeconfig either. */
     public static final Unrepaired FOR_RENEWAL = (host, fleet) -> Lists.concat(
             LOST.files(host, fleet),
-            Known.orElse(
-                    () -> lostCredentials(host, PlannedFleet.advisory(fleet)), List.<String>of()),
+            Known.orElse(() -> lostCredentials(host, PlannedFleet.advisory(fleet)), List.<String>of()),
             lostRuntimeConfig(host, fleet));
 
     private FilesFirst() {}
@@ -52,7 +51,8 @@ public final class FilesFirst {
         return NodeFile.of(seen, fleet.cluster()).stream()
                 .filter(file -> switch (file.kind()) {
                     case CERTIFICATE, KUBECONFIG -> true;
-                    case KUBELET, MANIFEST -> List.of(NodeFile.CA, NodeFile.FLAGS).contains(file.path());
+                    case KUBELET, MANIFEST ->
+                        List.of(NodeFile.CA, NodeFile.FLAGS).contains(file.path());
                     case SHARED ->
                         fleet.answering(fleet.cluster().masters()).stream()
                                 .anyMatch(it -> !isLost(file.path(), LostFiles.listed(fleet.seen(it), "whole")));
@@ -75,7 +75,10 @@ public final class FilesFirst {
                 .filter(host -> FOR_RENEWAL.stops(host, fleet))
                 .toList();
         boolean serves = 2 * stopped.stream().filter(masters::contains).count() < masters.size();
-        var disks = masters.stream().filter(it -> !stopped.isEmpty() && DiskFault.isOn(it, fleet)).map(Host::name).toList();
+        var disks = masters.stream()
+                .filter(it -> !stopped.isEmpty() && DiskFault.isOn(it, fleet))
+                .map(Host::name)
+                .toList();
         var first = Help.of(Remedy.REPAIR_DISK.on(disks), " of ", Lists.few(disks), ", then ");
         return stopped.stream()
                 .map(host -> {
@@ -122,7 +125,8 @@ public final class FilesFirst {
         }
         boolean repairs = !Lists.only(FilesRewritten.class, steps).isEmpty();
         for (var host : fleet.answering(Where.nodes(fleet.cluster()))) {
-            var lost = (repairs && !fleet.cluster().etcdMembers().contains(host) ? LOST : FOR_RENEWAL).files(host, fleet);
+            var lost =
+                    (repairs && !fleet.cluster().etcdMembers().contains(host) ? LOST : FOR_RENEWAL).files(host, fleet);
             if (lost.isEmpty()) {
                 continue;
             }

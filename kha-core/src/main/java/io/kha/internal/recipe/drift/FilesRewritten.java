@@ -150,7 +150,8 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
     private static Set<String> revocable(Set<String> lines, Fleet fleet) {
         return lines.stream()
                 .filter(line -> !line.contains(EncryptionConfig.PATH)
-                        || masters(fleet).noneMatch(it -> it.file(EncryptionConfig.PATH).exists()))
+                        || masters(fleet)
+                                .noneMatch(it -> it.file(EncryptionConfig.PATH).exists()))
                 .collect(Collectors.toSet());
     }
 

@@ -64,16 +64,15 @@ final class KubeletOverrides implements Comparison {
                 .filter(field -> KubeletFields.isFlagOf(flag, field.getKey()) && !agrees(flag, value, field.getValue()))
                 .forEach(field -> overridden.put(field.getKey(), "the running kubelet's flag --" + flag)));
         return overridden.entrySet().stream()
-                .map(
-                        it -> new Drift(
-                                NodeFile.CONFIG,
-                                Drift.Kind.NOT_IN_FORCE,
-                                "cannot put the definition's " + it.getKey() + " into effect, because " + it.getValue()
-                                        + " overrides it",
-                                Help.of(
-                                        "remove that setting on the host, and restart the kubelet (",
-                                        Help.inspect(seen.host(), "systemctl cat kubelet"),
-                                        " shows the files with its flags)")))
+                .map(it -> new Drift(
+                        NodeFile.CONFIG,
+                        Drift.Kind.NOT_IN_FORCE,
+                        "cannot put the definition's " + it.getKey() + " into effect, because " + it.getValue()
+                                + " overrides it",
+                        Help.of(
+                                "remove that setting on the host, and restart the kubelet (",
+                                Help.inspect(seen.host(), "systemctl cat kubelet"),
+                                " shows the files with its flags)")))
                 .toList();
     }
 

@@ -99,10 +99,12 @@ public final class LostEdits {
                             fleet,
                             master.name(),
                             Statement.of("the plan would make "
-                                    + (edit.name().equals(FixedSettings.PREFIX) ? "all objects" : "Secrets")
-                                    + " unreadable")
-                                    .detail(": ", "it overwrites " + edit.path() + ", in which "
-                                    + edit.name() + " " + edit.verb()),
+                                            + (edit.name().equals(FixedSettings.PREFIX) ? "all objects" : "Secrets")
+                                            + " unreadable")
+                                    .detail(
+                                            ": ",
+                                            "it overwrites " + edit.path() + ", in which " + edit.name() + " "
+                                                    + edit.verb()),
                             edit.howToKeep(fleet)))
                     .forEach(problems::add);
         }

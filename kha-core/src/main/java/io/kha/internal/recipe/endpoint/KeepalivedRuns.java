@@ -161,7 +161,7 @@ public final class KeepalivedRuns extends NamedStep implements NamedStep.Restori
                         fleet,
                         seen.host().name(),
                         Statement.of("keepalived on " + master + " still lists " + String.join(", ", retired)
-                                + ", which is no longer a master")
+                                        + ", which is no longer a master")
                                 .detail("; ", "the VIP could end up on two hosts"),
                         Help.of(
                                 "name ",

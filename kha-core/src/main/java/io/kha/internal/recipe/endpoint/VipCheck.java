@@ -74,7 +74,10 @@ public final class VipCheck extends NamedCheck implements NeedsControlPlane {
                         "keepalived does not run",
                         Remedy.APPLY
                                 .as("apply a plan")
-                                .orAfter(", ", "or read the log on the host: ", Help.inspect(host, "journalctl -u kha-keepalived"))));
+                                .orAfter(
+                                        ", ",
+                                        "or read the log on the host: ",
+                                        Help.inspect(host, "journalctl -u kha-keepalived"))));
             }
             if (!NginxRuns.runs(seen, Balancer.of(fleet.cluster()).orElseThrow())) {
                 findings.add(error(

@@ -118,8 +118,9 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
         var now = PlannedFleet.advisory(fleet).seen(member);
         var runtime = Read.text(ContainerdConfig.PATH);
         return Stream.of(StackedEtcd.MANIFEST, Roles.KUBELET, Read.text(NodeFiles.KUBELET_PATH))
-                .anyMatch(file -> !now.get(file).exists())
-                || (!now.get(runtime).exists() && fleet.seen(member).get(runtime).exists());
+                        .anyMatch(file -> !now.get(file).exists())
+                || (!now.get(runtime).exists()
+                        && fleet.seen(member).get(runtime).exists());
     }
 
     private static boolean isBare(Seen master, String data) {

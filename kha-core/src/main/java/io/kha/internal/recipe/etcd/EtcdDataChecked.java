@@ -75,11 +75,13 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
                                 name,
                                 what + ": an interrupted apply has removed it, or a restore left it out",
                                 Help.of(
-                                        "after a restore, first save the host's data if you may need it, by giving its name to ",
-                                        Remedy.BACKUP_FROM_ANY.mention())
-                                        .line(". ", "Then let the host leave, which resets it: apply a definition that has it only in ",
-                                        Remedy.LEAVING.on(name),
-                                        Remedy.APPLY.as(""))
+                                                "after a restore, first save the host's data if you may need it, by giving its name to ",
+                                                Remedy.BACKUP_FROM_ANY.mention())
+                                        .line(
+                                                ". ",
+                                                "Then let the host leave, which resets it: apply a definition that has it only in ",
+                                                Remedy.LEAVING.on(name),
+                                                Remedy.APPLY.as(""))
                                         .line(". ", "After that, add it again"))
                         : Reported.refused(
                                 fleet,

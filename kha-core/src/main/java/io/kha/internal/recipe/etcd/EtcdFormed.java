@@ -108,8 +108,12 @@ public final class EtcdFormed extends NamedStep {
                                         .detail(", ", "but no other host of the definition is a member of that etcd")
                                         .detail(". ", "An apply would bootstrap a second etcd cluster"),
                                 Help.of("the definition may be out of date: take the host out of it")
-                                        .orAfter(". ", "If this is the cluster that you mean, add its other members to the definition; if those are lost, restore a backup")
-                                        .orAfter(". ", "To use the host for a new cluster, first let it leave the old one, or reinstall the host if the old cluster is gone")));
+                                        .orAfter(
+                                                ". ",
+                                                "If this is the cluster that you mean, add its other members to the definition; if those are lost, restore a backup")
+                                        .orAfter(
+                                                ". ",
+                                                "To use the host for a new cluster, first let it leave the old one, or reinstall the host if the old cluster is gone")));
     }
 
     /**

@@ -68,8 +68,9 @@ public final class EtcdRenewed extends NamedStep {
                 .or(() -> member.membership(seen).forgotten(fleet.cluster()).isEmpty()
                         ? Optional.empty()
                         : member.strangers(seen, fleet))
-                .or(() ->
-                        absent.isEmpty() ? Optional.empty() : Optional.of(absentRefusal(fleet, seen.host(), reason, absent)));
+                .or(() -> absent.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(absentRefusal(fleet, seen.host(), reason, absent)));
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -83,9 +84,10 @@ public final class EtcdRenewed extends NamedStep {
         return Reported.refused(
                 fleet,
                 host.name(),
-                Statement.of("etcd's certificates on this host need renewal (" + reason
-                        + ")")
-                        .detail(", ", "which waits until all other members are healthy, but these do not answer: " + absent),
+                Statement.of("etcd's certificates on this host need renewal (" + reason + ")")
+                        .detail(
+                                ", ",
+                                "which waits until all other members are healthy, but these do not answer: " + absent),
                 Help.of("make these members reachable or replace them, then plan again"));
     }
 

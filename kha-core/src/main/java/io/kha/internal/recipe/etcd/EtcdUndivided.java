@@ -76,9 +76,10 @@ public final class EtcdUndivided extends FixedReadsStep {
                 how,
                 Help.manual(
                                 "decide which data to keep. After a restore, keep the data of the hosts that took part in it. If you may need the other data, save it by giving a member's name to ")
-                        .and(
-                                Remedy.BACKUP_FROM_ANY.mention())
-                                .line(". ", "Then name the other hosts in ",
+                        .and(Remedy.BACKUP_FROM_ANY.mention())
+                        .line(
+                                ". ",
+                                "Then name the other hosts in ",
                                 Remedy.LEAVING,
                                 Remedy.APPLY.as(", apply that, and add them again")));
     }

@@ -75,8 +75,11 @@ public final class StackedEtcdFollows extends NamedStep implements MaintenanceSt
                         fleet,
                         "etcd",
                         Statement.of(what)
-                                .detail(". ", "If this etcd was ever restored by etcdctl 3.4 or older, its former members come back, and no master can join"),
-                        Help.of("in that case make a backup and restore it with kha before the upgrade, which removes those members"))
+                                .detail(
+                                        ". ",
+                                        "If this etcd was ever restored by etcdctl 3.4 or older, its former members come back, and no master can join"),
+                        Help.of(
+                                "in that case make a backup and restore it with kha before the upgrade, which removes those members"))
                 : Problem.warning(
                         "etcd",
                         what,

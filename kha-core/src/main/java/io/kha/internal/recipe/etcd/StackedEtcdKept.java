@@ -133,9 +133,8 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
                 fleet,
                 seen.host().name(),
                 "the cluster's etcd is " + has + ", but the definition's is not",
-                Help.of(
-                                has.equals("stacked") ? Remedy.DEFINE_STACKED : Remedy.DEFINE_EXTERNAL)
-                                .line(". ", "kha does not convert a running etcd")
+                Help.of(has.equals("stacked") ? Remedy.DEFINE_STACKED : Remedy.DEFINE_EXTERNAL)
+                        .line(". ", "kha does not convert a running etcd")
                         .orAfter(". ", "If that is not your cluster, take the host out of the definition"));
     }
 }

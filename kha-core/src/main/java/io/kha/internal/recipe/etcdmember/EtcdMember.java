@@ -315,9 +315,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                         host.name(),
                         "the other etcd members expect this member at " + urls + ", but the definition says "
                                 + EtcdMembership.peer(host, cluster),
-                        Help.of(
-                                "restore the old address and ",
-                                Remedy.ETCD_PEER_PORT)
+                        Help.of("restore the old address and ", Remedy.ETCD_PEER_PORT)
                                 .line(". ", "kha does not move etcd members")));
     }
 

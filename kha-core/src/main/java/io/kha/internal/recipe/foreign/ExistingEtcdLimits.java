@@ -28,11 +28,11 @@ public final class ExistingEtcdLimits {
     /** Fails for an existing etcd, which may hold more than this cluster. */
     public static void requireOwnEtcd(Cluster cluster) {
         if (cluster.etcd().existing().isPresent()) {
-            throw Statement.of("kha neither backs up nor restores an existing etcd, which " + cluster.name()
-                            + " uses")
-                            .detail(". ", "Take snapshots with etcdctl, and keep a copy of " + PkiFiles.FOLDER
-                            + " from one master")
-                            .exception(ErrorCode.UNSUPPORTED);
+            throw Statement.of("kha neither backs up nor restores an existing etcd, which " + cluster.name() + " uses")
+                    .detail(
+                            ". ",
+                            "Take snapshots with etcdctl, and keep a copy of " + PkiFiles.FOLDER + " from one master")
+                    .exception(ErrorCode.UNSUPPORTED);
         }
     }
 

@@ -42,7 +42,8 @@ public final class OtherInstallers {
             problems.add(Reported.error(
                     fleet,
                     "kubeadm",
-                    Statement.of("the plan gives kubelets new settings, but these kubelets do not read kubeadm's configuration")
+                    Statement.of(
+                                    "the plan gives kubelets new settings, but these kubelets do not read kubeadm's configuration")
                             .detail(": ", deaf.toString()),
                     Help.of("first " + NodeFiles.HAND_OVER)));
         }

@@ -122,15 +122,17 @@ final class RefusedWorkloads {
         return Reported.warning(
                 fleet,
                 cluster.name(),
-                Statement.of("in the namespace " + namespace
-                        + ", no new pod of these workloads is admitted")
-                        .detail(", ", "because they violate the pod security standard "
-                        + admission.level(namespace) + ": "
-                        + workloads.entrySet().stream()
-                                .map(each -> each.getKey() + " (" + String.join(", ", each.getValue()) + ")")
-                                .collect(Collectors.joining(", "))),
-                Help.of("change the workloads, exempt the namespace in the hardening, or give it the label " + PodSecurity.LABEL
-                        + "=privileged, as podSecurity does for an add-on"));
+                Statement.of("in the namespace " + namespace + ", no new pod of these workloads is admitted")
+                        .detail(
+                                ", ",
+                                "because they violate the pod security standard "
+                                        + admission.level(namespace) + ": "
+                                        + workloads.entrySet().stream()
+                                                .map(each ->
+                                                        each.getKey() + " (" + String.join(", ", each.getValue()) + ")")
+                                                .collect(Collectors.joining(", "))),
+                Help.of("change the workloads, exempt the namespace in the hardening, or give it the label "
+                        + PodSecurity.LABEL + "=privileged, as podSecurity does for an add-on"));
     }
 
     /** The cluster's objects by their kinds; without {@code all} only its namespaces. */

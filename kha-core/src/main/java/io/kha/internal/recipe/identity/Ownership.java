@@ -250,8 +250,8 @@ public final class Ownership {
                                         + ") than the masters (" + ours + ")",
                                 isLeftOver(host)
                                         ? Help.of(
-                                                "that cluster has no master any more. To reset the host, name it in ",
-                                                Remedy.LEAVING.on(host))
+                                                        "that cluster has no master any more. To reset the host, name it in ",
+                                                        Remedy.LEAVING.on(host))
                                                 .line(". ", "Afterwards it can join this cluster")
                                         : Help.of("the definition may be out of date: take the host out of it")
                                                 .orAfter(

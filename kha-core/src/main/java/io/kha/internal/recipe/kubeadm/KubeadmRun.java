@@ -234,7 +234,10 @@ public record KubeadmRun(String verb, String mark) {
             // The first master was lost before this one's join was marked.
             var successor = verb.equals("init") && !cluster.etcd().isStacked() && Roles.hasControlPlane(seen);
             // A rebuilt host keeps users' static pods, and the copies in etcd's folder.
-            var next = !started(seen) && !restored && !successor && !seen.file(Notes.REBUILT).exists()
+            var next = !started(seen)
+                            && !restored
+                            && !successor
+                            && !seen.file(Notes.REBUILT).exists()
                     ? first
                     : verb.equals("join")
                                     && seen.get(Roles.KUBELET).exists()

@@ -10,7 +10,6 @@ import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.host.Swap;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;

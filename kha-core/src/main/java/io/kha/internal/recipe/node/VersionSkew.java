@@ -55,7 +55,7 @@ public final class VersionSkew {
                 .map(has -> Help.of(
                                 "if you do not want that, ",
                                 Remedy.SET_VERSION.of(has).as("define " + has))
-                                .line(". ", "Your copy of the definition may be outdated")
+                        .line(". ", "Your copy of the definition may be outdated")
                         .error(
                                 ErrorCode.UNKNOWN,
                                 plan.fleet().cluster().wording(),

@@ -42,10 +42,7 @@ public final class ApiserverFilesPlaced extends NamedStep {
                         fleet,
                         "kubeadm.encryptionKeys",
                         "the masters have encryption keys for Secrets, but the definition has none",
-                        Help.of(
-                                Remedy.GIVE_KEYS,
-                                ", which are in ",
-                                EncryptionConfig.PATH)
+                        Help.of(Remedy.GIVE_KEYS, ", which are in ", EncryptionConfig.PATH)
                                 .line(". ", "kha does not turn encryption off"));
             }
         } else if (!seen.get(EncryptionFile.READ).exists()) {

@@ -168,12 +168,16 @@ public final class OwnEncryption {
                                 fleet,
                                 seen.host().name(),
                                 Statement.of("the apiserver could no longer decrypt its data")
-                                        .detail(". ", "It encrypts with "
-                                        + Shown.plain(String.join(", ", writing))
-                                        + ", which is missing from the definition's "
-                                        + EncryptionConfig.FLAG + " or has another secret there"),
+                                        .detail(
+                                                ". ",
+                                                "It encrypts with "
+                                                        + Shown.plain(String.join(", ", writing))
+                                                        + ", which is missing from the definition's "
+                                                        + EncryptionConfig.FLAG + " or has another secret there"),
                                 Help.of("keep the current key in the file unchanged, and give a new key another name")
-                                .line(". ", "Remove the old key in a later apply, after the new key is listed first and all data is re-encrypted, for example with `kubectl get secrets -A -o json | kubectl replace -f -`")));
+                                        .line(
+                                                ". ",
+                                                "Remove the old key in a later apply, after the new key is listed first and all data is re-encrypted, for example with `kubectl get secrets -A -o json | kubectl replace -f -`")));
     }
 
     public static List<Loss> losses(String step, Seen seen, Cluster cluster) {

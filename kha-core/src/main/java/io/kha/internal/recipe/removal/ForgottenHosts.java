@@ -97,7 +97,8 @@ final class ForgottenHosts {
                 : Optional.of(Reported.error(
                         fleet,
                         cluster.name(),
-                        Statement.of("the apply would cut off Kubernetes nodes that the definition lists only as etcd members")
+                        Statement.of(
+                                        "the apply would cut off Kubernetes nodes that the definition lists only as etcd members")
                                 .detail(": ", String.join(", ", names)),
                         EtcdInstructions.otherRole(names)));
     }
@@ -148,8 +149,7 @@ final class ForgottenHosts {
                         fleet,
                         cluster.name(),
                         Statement.of("the apply would cut off hosts that are not in the definition")
-                                .detail(", ", "but "
-                                + String.join("; or ", parts)),
+                                .detail(", ", "but " + String.join("; or ", parts)),
                         Help.of("put them back into the definition")
                                 .or(
                                         "or to remove them from the cluster, dead or alive, name them in ",

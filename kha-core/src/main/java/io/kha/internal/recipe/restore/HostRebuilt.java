@@ -117,7 +117,8 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
             all.add(Reported.warning(
                     fleet,
                     "restore",
-                    Statement.of("masters are wiped only because their Kubernetes patch version differs from the backup's")
+                    Statement.of(
+                                    "masters are wiped only because their Kubernetes patch version differs from the backup's")
                             .detail(", ", "although their version could use the backup's data"),
                     Help.of(
                             "to keep them, restore with ",
@@ -146,8 +147,9 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                             "restore",
                             Statement.of("this plan keeps no snapshot of the present data")
                                     .detail(", ", "because etcd has no quorum and no master can replay its newest WAL")
-                                    .detail(". ", "kha cannot restore from the files that it moves to "
-                                    + Notes.REBUILT),
+                                    .detail(
+                                            ". ",
+                                            "kha cannot restore from the files that it moves to " + Notes.REBUILT),
                             Help.of(
                                     "if you may need that data and have no copy, first save it by ",
                                     Remedy.BACKUP_FROM.of(host)))));

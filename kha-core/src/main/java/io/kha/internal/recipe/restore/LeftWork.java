@@ -166,14 +166,17 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
     }
 
     private List<Problem> warning(Set<String> work, boolean leaves) {
-        boolean addons = (leaves || !restore.swaps()) && !AllAddons.of(fleet.cluster()).isEmpty();
+        boolean addons =
+                (leaves || !restore.swaps()) && !AllAddons.of(fleet.cluster()).isEmpty();
         var start = addons ? "the restore leaves the add-ons as they are, and" : "the restore";
         var what = work.isEmpty()
                 ? Statement.of(start + " may leave work for the next apply")
                 : Statement.of(start + " leaves work for the next apply").detail(": ", String.join(", ", work));
         var help = Help.of("afterwards apply ", Remedy.NEW_PLAN)
                 .and(leaves ? ", also if the restore fails for lack of a pending edit" : "");
-        return leaves || addons || !work.isEmpty() ? List.of(Reported.warning(fleet, "restore", what, help)) : List.of();
+        return leaves || addons || !work.isEmpty()
+                ? List.of(Reported.warning(fleet, "restore", what, help))
+                : List.of();
     }
 
     /** Asks about the cluster as it runs now: later in the plan, hosts are stopped and the API's objects are unknown. */

@@ -97,12 +97,17 @@ final class RebuildTried extends FixedReadsStep implements MaintenanceStep, Revi
     private List<Problem> warnings(Fleet fleet) {
         return fleet.answering(Where.mastersAndEtcd(fleet.cluster())).stream()
                 .filter(host -> isDue(fleet.seen(host), fleet) && !canFetch(fleet.seen(host), fleet))
-                .map(host -> Reported.warning(
-                        fleet,
-                        host.name(),
-                        Statement.of("kha cannot test the download of packages and images before it wipes the host")
-                                .detail(". ", "Either the container runtime is stopped, or the host's files, proxy, repositories, mirrors or registry credentials change"),
-                        Help.of("check that the host can download the packages and images of the backup's Kubernetes version")))
+                .map(
+                        host -> Reported.warning(
+                                fleet,
+                                host.name(),
+                                Statement.of(
+                                                "kha cannot test the download of packages and images before it wipes the host")
+                                        .detail(
+                                                ". ",
+                                                "Either the container runtime is stopped, or the host's files, proxy, repositories, mirrors or registry credentials change"),
+                                Help.of(
+                                        "check that the host can download the packages and images of the backup's Kubernetes version")))
                 .toList();
     }
 }

@@ -101,9 +101,12 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
 
     /** A master that an earlier restore has dropped still has the former data. Only an undo has a use for that. */
     public Optional<Help> keptOff(Host host, Fleet fleet) {
-        var ended = History.of(fleet).entries().stream().filter(History.Entry::ended).toList();
+        var ended = History.of(fleet).entries().stream()
+                .filter(History.Entry::ended)
+                .toList();
         int since = (int) ended.stream()
-                .takeWhile(it -> masters(new History(List.of(it))).map(Host::name).noneMatch(host.name()::equals))
+                .takeWhile(
+                        it -> masters(new History(List.of(it))).map(Host::name).noneMatch(host.name()::equals))
                 .count();
         boolean dropped = since > 0 && since < ended.size() && History.isRestore(ended.get(since - 1));
         return Optional.of(Help.of(

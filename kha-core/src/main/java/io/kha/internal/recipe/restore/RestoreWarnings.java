@@ -56,14 +56,18 @@ public final class RestoreWarnings {
         if (restore.kind() == Restore.Kind.UNDO) {
             warn.accept(
                     Statement.of("etcd's revision decreases, so clients that watch the API stop seeing changes")
-                            .detail(". ", "kha restarts the node components and the workloads of kube-system, flannel, Calico and Cilium"),
+                            .detail(
+                                    ". ",
+                                    "kha restarts the node components and the workloads of kube-system, flannel, Calico and Cilium"),
                     "afterwards restart all other pods that watch the API, such as operators and ingress controllers, and the kubelets of nodes that this plan leaves out");
         }
         if (!restore.swaps()) {
             if (restore.kind() == Restore.Kind.RESTORE) {
                 warn.accept(
                         Statement.of("an earlier restore has put its data in place")
-                                .detail(", ", "so this plan only finishes that restore, and keeps what was written since"),
+                                .detail(
+                                        ", ",
+                                        "so this plan only finishes that restore, and keeps what was written since"),
                         Help.of("to restore the same backup again, finish this restore first")
                                 .or(
                                         "if etcd has lost its quorum for good, ",
@@ -87,7 +91,9 @@ public final class RestoreWarnings {
                 && progress.hasSwapped()) {
             warn.accept(
                     Statement.of("an earlier restore has not finished, and this plan starts over")
-                            .detail(": ", "the backup or the members differ, or a member has lost its copy of the restored data"),
+                            .detail(
+                                    ": ",
+                                    "the backup or the members differ, or a member has lost its copy of the restored data"),
                     Help.of("if the API has accepted writes since then, make a backup first")
                             .or(Remedy.UNDO_RESTORE, " rolls back to the data from before that restore"));
         }
@@ -98,8 +104,10 @@ public final class RestoreWarnings {
         if (!others.isEmpty()) {
             warn.accept(
                     Statement.of("the cluster had other files or patches when the backup was made")
-                            .detail(". ", "It starts with the files of the definition, and the backup's files are saved on the masters as "
-                            + String.join(", ", others)),
+                            .detail(
+                                    ". ",
+                                    "It starts with the files of the definition, and the backup's files are saved on the masters as "
+                                            + String.join(", ", others)),
                     "put what is still needed into the definition, and delete these files afterwards");
         }
         for (var folder : List.of(Names.BEFORE_RESTORE, Names.UNDONE_RESTORE)) {
@@ -134,7 +142,8 @@ public final class RestoreWarnings {
                 ? Optional.empty()
                 : Optional.of(Problem.warning(
                         "restore",
-                        "this plan deletes nodes that the definition lacks, even if they still run: " + Lists.few(workers),
+                        "this plan deletes nodes that the definition lacks, even if they still run: "
+                                + Lists.few(workers),
                         "add the nodes that should stay to the definition, and power off the others"));
     }
 
@@ -153,8 +162,10 @@ public final class RestoreWarnings {
                         fleet,
                         "restore",
                         Statement.of(Repairs.absence(away, cluster))
-                                .detail(". ", "While a node is down, kube-proxy can stay at the backup's "
-                                + saved + " on all nodes"),
+                                .detail(
+                                        ". ",
+                                        "While a node is down, kube-proxy can stay at the backup's " + saved
+                                                + " on all nodes"),
                         Help.of("afterwards " + RepairWaits.STALLED)))
                 .toList();
     }

@@ -44,9 +44,11 @@ final class UndoObstacles {
                     fleet,
                     "restore",
                     Statement.of("no member has " + FormerCluster.READ.path()
-                            + ", which an earlier version of kha did not write")
-                            .detail(", ", "so kha cannot tell whether the data in "
-                            + Names.BEFORE_RESTORE + " matches this cluster"),
+                                    + ", which an earlier version of kha did not write")
+                            .detail(
+                                    ", ",
+                                    "so kha cannot tell whether the data in " + Names.BEFORE_RESTORE
+                                            + " matches this cluster"),
                     otherWay()));
         }
         var defined = cluster.etcdMembers().stream()
@@ -161,9 +163,7 @@ final class UndoObstacles {
     }
 
     private static Help otherWay() {
-        return Help.of(
-                "continue the restore, or restore another backup or snapshot, with ",
-                Remedy.RESTORE)
+        return Help.of("continue the restore, or restore another backup or snapshot, with ", Remedy.RESTORE)
                 .line(". ", "If etcd had a quorum before the restore, a master kept a snapshot of that time");
     }
 }

@@ -196,8 +196,11 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
                 fleet,
                 seen.host().name(),
                 Statement.of("kha cannot add the definition's settings to " + PATH)
-                        .detail(", ", "which has inline tables, dotted keys, strings of several lines, or no `version` of 2 or more"),
-                Help.of("write the file with its version and a header for each table, as `containerd config default` does"));
+                        .detail(
+                                ", ",
+                                "which has inline tables, dotted keys, strings of several lines, or no `version` of 2 or more"),
+                Help.of(
+                        "write the file with its version and a header for each table, as `containerd config default` does"));
     }
 
     private static Decision otherRoot(Seen seen, Fleet fleet, String has, String wanted) {

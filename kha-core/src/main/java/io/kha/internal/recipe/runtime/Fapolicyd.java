@@ -27,7 +27,9 @@ public final class Fapolicyd {
                         fleet,
                         String.join(", ", hosts),
                         Statement.of("fapolicyd is active")
-                                .detail(". ", "It can block binaries that come from no package, such as the kubelet and the CNI plugins, with \"Operation not permitted\""),
+                                .detail(
+                                        ". ",
+                                        "It can block binaries that come from no package, such as the kubelet and the CNI plugins, with \"Operation not permitted\""),
                         Help.of("make sure that the rules in /etc/fapolicyd/rules.d allow them")
                                 .or("or run ", Help.command(hosts, "systemctl disable --now fapolicyd"))));
     }

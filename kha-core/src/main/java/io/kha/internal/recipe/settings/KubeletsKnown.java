@@ -73,8 +73,10 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                     fleet,
                     KubeletServing.SETTING,
                     Statement.of(WOULD_FAIL + "on these hosts")
-                            .detail(", ", "which do not answer and so get no serving certificate: "
-                            + String.join(", ", absent)),
+                            .detail(
+                                    ", ",
+                                    "which do not answer and so get no serving certificate: "
+                                            + String.join(", ", absent)),
                     Repairs.wayBackAmong(Where.nodes(fleet.cluster()), fleet));
         }
         // The kubelets restart before the endpoint moves.
@@ -113,13 +115,14 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                 : Reported.refused(
                         fleet,
                         KubeletServing.SETTING,
-                        Statement.of(WOULD_FAIL
-                                + "on these nodes")
-                                .detail(", ", "which are neither masters nor workers of the definition and so get no serving certificate: "
-                                + String.join(", ", others.keySet())),
+                        Statement.of(WOULD_FAIL + "on these nodes")
+                                .detail(
+                                        ", ",
+                                        "which are neither masters nor workers of the definition and so get no serving certificate: "
+                                                + String.join(", ", others.keySet())),
                         Help.of(
-                                "remove these nodes first: by an apply that has them in ",
-                                Remedy.LEAVING.on(others.keySet()))
+                                        "remove these nodes first: by an apply that has them in ",
+                                        Remedy.LEAVING.on(others.keySet()))
                                 .line(". ", "They can come back as workers of the definition"));
     }
 

@@ -127,7 +127,8 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
             return Reported.refused(
                     fleet,
                     "kubeadm",
-                    Statement.of("the definition changes a network, a domain or a name that cannot change in a running cluster")
+                    Statement.of(
+                                    "the definition changes a network, a domain or a name that cannot change in a running cluster")
                             .detail(": ", String.join(", ", lasting)),
                     Help.of("keep these flags and fields as they were"));
         }

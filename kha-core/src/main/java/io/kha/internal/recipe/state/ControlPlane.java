@@ -77,7 +77,9 @@ public final class ControlPlane {
                 && fleet.answering(cluster.masters()).stream()
                         .map(PlannedFleet.advisory(fleet)::seen)
                         .anyMatch(seen -> Roles.hasControlPlane(seen)
-                                && (Roles.isMaster(seen) || seen.get(new Read.Run(Names.JOIN_RUN)).succeeded())
+                                && (Roles.isMaster(seen)
+                                        || seen.get(new Read.Run(Names.JOIN_RUN))
+                                                .succeeded())
                                 && seen.get(EtcdFolder.read(cluster)).exists());
     }
 

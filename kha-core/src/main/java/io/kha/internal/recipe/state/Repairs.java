@@ -102,7 +102,8 @@ public final class Repairs {
             return 2 * fleet.answering(members).size() > members.size() ? wayBack(away, cluster) : back(away, cluster);
         }
         if (survivors.isEmpty()
-                && Known.orElse(() -> ControlPlane.existing(fleet).isEmpty() && ControlPlane.hasJoinedMember(fleet), false)) {
+                && Known.orElse(
+                        () -> ControlPlane.existing(fleet).isEmpty() && ControlPlane.hasJoinedMember(fleet), false)) {
             return back(away, cluster); // likewise
         }
         var onMasters = members.equals(cluster.masters());

@@ -121,9 +121,10 @@ public record ResetScope(Host host, List<String> lines) {
                                                 fleet,
                                                 host.name(),
                                                 Statement.of("etcd's data is not in " + folder
-                                                        + ", so the reset does not delete it")
+                                                                + ", so the reset does not delete it")
                                                         .detail("; ", "it may be on a disk that is not mounted"),
-                                                Help.of("if there is such a disk, mount it and plan again, or erase it yourself, because it contains the cluster's Secrets"))));
+                                                Help.of(
+                                                        "if there is such a disk, mount it and plan again, or erase it yourself, because it contains the cluster's Secrets"))));
                 KubeletState.otherRoot(fleet.cluster())
                         .filter(folder -> Where.isNode(fleet.cluster(), host)
                                 || fleet.cluster().leaving().contains(host))

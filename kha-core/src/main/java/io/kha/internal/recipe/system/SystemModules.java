@@ -93,7 +93,8 @@ public final class SystemModules extends NamedStep {
         if (blocked.isPresent()) {
             return blocked.get();
         }
-        var missing = missing(seen, fleet.cluster()).stream().filter(wanted::contains).toList();
+        var missing =
+                missing(seen, fleet.cluster()).stream().filter(wanted::contains).toList();
         var unknown = missing.stream()
                 .filter(module -> seen.get(toLoad(module)).exit() == 1)
                 .toList();

@@ -136,7 +136,8 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
                 plan -> plan.fleet().answering(plan.fleet().cluster().hosts()).stream()
                         .filter(host -> !PlannedFleet.leavesEdits(plan.fleet(), host))
                         .map(host -> SysctlKernel.of(plan.fleet().seen(host), plan.fleet()))
-                        .flatMap(kernel -> Known.orEmpty(() -> kernel.refusal(plan.fleet()).or(kernel::warning)).stream())
+                        .flatMap(kernel ->
+                                Known.orEmpty(() -> kernel.refusal(plan.fleet()).or(kernel::warning)).stream())
                         .toList());
     }
 

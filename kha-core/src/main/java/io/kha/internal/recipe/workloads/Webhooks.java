@@ -76,12 +76,16 @@ public final class Webhooks {
                                                                 fleet,
                                                                 fleet.cluster().name(),
                                                                 Statement.of("evicted pods may not be created again")
-                                                                        .detail(": ", "the webhook "
-                                                                        + hook.path("name")
-                                                                                .asText() + " of "
-                                                                        + ApiLists.name(configuration)
-                                                                        + " has to admit them, and " + trouble),
-                                                                Help.of("before the apply, run ready pods of the webhook on two nodes, set its failurePolicy to Ignore, or delete it if it is no longer used")))));
+                                                                        .detail(
+                                                                                ": ",
+                                                                                "the webhook "
+                                                                                        + hook.path("name")
+                                                                                                .asText() + " of "
+                                                                                        + ApiLists.name(configuration)
+                                                                                        + " has to admit them, and "
+                                                                                        + trouble),
+                                                                Help.of(
+                                                                        "before the apply, run ready pods of the webhook on two nodes, set its failurePolicy to Ignore, or delete it if it is no longer used")))));
             }
         }
         return warnings;

@@ -3,7 +3,6 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Dns;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom.Sign;
@@ -40,7 +39,8 @@ final class DnsAsDefined extends ApiCheck {
                     cluster.binaries().isPresent()
                                     || DnsChanges.replacement(cluster, api).isPresent()
                             ? Remedy.APPLY.as("apply the cluster")
-                            : installing("coredns", fleet.answering(fleet.cluster().masters())));
+                            : installing(
+                                    "coredns", fleet.answering(fleet.cluster().masters())));
             return;
         }
         if (cluster.dns().equals(Dns.defaults())) {

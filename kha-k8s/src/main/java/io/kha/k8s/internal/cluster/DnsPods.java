@@ -32,7 +32,8 @@ final class DnsPods extends ApiCheck {
                     "the cluster has no DNS",
                     cluster.binaries().isPresent()
                             ? Remedy.APPLY.as("apply the cluster")
-                            : installing("coredns", fleet.answering(fleet.cluster().masters())));
+                            : installing(
+                                    "coredns", fleet.answering(fleet.cluster().masters())));
         }
         if (CloudInitialized.isAwaited(api, fleet)
                 && DnsNodes.of(api).isEmpty()

@@ -71,7 +71,10 @@ final class FlannelHealthy extends ApiCheck {
                             .as("apply the cluster, then verify again")
                             .or(
                                     "if the address stays, run ",
-                                    Help.command(List.of(), "kubectl -n kube-flannel delete pods --field-selector spec.nodeName=" + host),
+                                    Help.command(
+                                            List.of(),
+                                            "kubectl -n kube-flannel delete pods --field-selector spec.nodeName="
+                                                    + host),
                                     Help.manual(", and read the log of the new pod")));
         }
     }

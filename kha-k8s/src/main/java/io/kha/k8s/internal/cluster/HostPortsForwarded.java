@@ -51,8 +51,11 @@ final class HostPortsForwarded extends ApiCheck {
                     "the pod " + namespace + "/" + pod.name() + " has no NAT rule for its hostPort "
                             + String.join(", ", dead) + ", as after a firewall reload that flushes all rules",
                     pod.has("metadata", "annotations", RunningPods.HASH)
-                            ? Help.of("move this static pod's manifest out of the manifests directory until the pod has stopped, then move it back")
-                            : Help.of("recreate the pod with ", Help.command(List.of(), "kubectl -n " + namespace + " delete pod " + pod.name())));
+                            ? Help.of(
+                                    "move this static pod's manifest out of the manifests directory until the pod has stopped, then move it back")
+                            : Help.of(
+                                    "recreate the pod with ",
+                                    Help.command(List.of(), "kubectl -n " + namespace + " delete pod " + pod.name())));
         }
     }
 

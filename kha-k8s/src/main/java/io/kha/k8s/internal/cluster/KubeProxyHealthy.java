@@ -41,7 +41,11 @@ final class KubeProxyHealthy extends ApiCheck {
                     "",
                     "the cluster has no kube-proxy",
                     Help.of("if the network replaces it, set serviceProxy none in the definition")
-                            .or("otherwise ", installing("kube-proxy", fleet.answering(fleet.cluster().masters()))));
+                            .or(
+                                    "otherwise ",
+                                    installing(
+                                            "kube-proxy",
+                                            fleet.answering(fleet.cluster().masters()))));
             return;
         }
         var server = KubeProxyEndpoint.server(cluster);

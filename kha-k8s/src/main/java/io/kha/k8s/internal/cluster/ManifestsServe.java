@@ -98,8 +98,15 @@ final class ManifestsServe extends ApiCheck {
         for (var item : items) {
             var namespace = Kinds.namespace(item.assumed().path());
             var remedy = namespace.isEmpty()
-                    ? Help.of("run ", Help.inspect(List.of(), "kubectl describe " + item.kind() + " " + item.object().name()))
-                    : Help.of("look for the cause with ", Help.inspect(List.of(), "kubectl -n " + namespace + " get pods,events"));
+                    ? Help.of(
+                            "run ",
+                            Help.inspect(
+                                    List.of(),
+                                    "kubectl describe " + item.kind() + " "
+                                            + item.object().name()))
+                    : Help.of(
+                            "look for the cause with ",
+                            Help.inspect(List.of(), "kubectl -n " + namespace + " get pods,events"));
             var what = ManifestsReady.lack(item, api, fleet).map(lack -> addon + " is not ready: " + lack);
             if (what.isPresent() && ManifestsReady.isExcused(item, items, api, fleet)) {
                 findings.warning("", what.get() + RepairWaits.EXCUSE, remedy);

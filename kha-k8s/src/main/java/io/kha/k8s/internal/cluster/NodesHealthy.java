@@ -19,8 +19,7 @@ import java.util.stream.Stream;
 final class NodesHealthy extends ApiCheck {
     /** The conditions under which a kubelet evicts pods, with their remedies. */
     private static final Map<String, String> PRESSURE = Map.of(
-            "DiskPressure",
-                    "make room on the disks of the kubelet and the container runtime",
+            "DiskPressure", "make room on the disks of the kubelet and the container runtime",
             "MemoryPressure", "give the host more memory, or set memory limits for its pods",
             "PIDPressure", "stop whatever starts so many processes on the host, or set podPidsLimit for the kubelet");
 

@@ -45,8 +45,10 @@ final class PortsLeftFree extends ApiCheck {
                             name + " has " + port + " as a hostPort, and intercepts the connections to that port",
                             Help.of(ServedPorts.REMEDY)
                                     .or("if the pod stays because its node has lost the API, run ")
-                                    .and(Help.command(node, "iptables -t nat -F CNI-HOSTPORT-DNAT && systemctl restart kubelet"))
-                                    .and(Help.manual(" there, and delete the node's other pods with a hostPort").on(node)));
+                                    .and(Help.command(
+                                            node, "iptables -t nat -F CNI-HOSTPORT-DNAT && systemctl restart kubelet"))
+                                    .and(Help.manual(" there, and delete the node's other pods with a hostPort")
+                                            .on(node)));
                 }
             });
         }

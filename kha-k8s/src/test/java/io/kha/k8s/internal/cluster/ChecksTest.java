@@ -309,7 +309,8 @@ class ChecksTest {
     @Test
     void dnsIsMissingOrDown() {
         assertEquals(
-                List.of("WARNING dns/pods: the cluster has no DNS: " + ApiCheck.installing("coredns", List.of()).text(Wording.JAVA)),
+                List.of("WARNING dns/pods: the cluster has no DNS: "
+                        + ApiCheck.installing("coredns", List.of()).text(Wording.JAVA)),
                 found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of("coredns-1")))));
         assertEquals(
                 List.of("WARNING dns/pods m2: pod coredns-2 is not ready: CrashLoopBackOff: run `kubectl -n kube-system"
@@ -531,7 +532,8 @@ class ChecksTest {
         var evicted = ApiDocs.pod("coredns-2", "m2", "kube-dns", false).replace("\"Running\"", "\"Failed\"");
         assertEquals(List.of(), found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of(), evicted))));
         assertEquals(
-                List.of("WARNING dns/pods: the cluster has no DNS: " + ApiCheck.installing("coredns", List.of()).text(Wording.JAVA)),
+                List.of("WARNING dns/pods: the cluster has no DNS: "
+                        + ApiCheck.installing("coredns", List.of()).text(Wording.JAVA)),
                 found(new DnsPods(), healthy().there(Pods.PATH, ApiDocs.pods(List.of("coredns-1"), evicted))));
     }
 
