@@ -169,7 +169,7 @@ final class ResultLayout {
 
     /** Whether the summary would say more than the first block does. */
     private static boolean hasSummary(Symptom first) {
-        return !first.brief().cause().equals(first.brief().detail())
+        return first.brief().hasOwnCause()
                 || !first.brief().next().equals(first.finding().remedy());
     }
 

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.LastErrors;
 import io.kha.internal.logs.Suspects;
+import io.kha.internal.step.Brief.Cause;
 import io.kha.internal.util.Lists;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
@@ -14,8 +15,8 @@ import java.util.List;
 final class SilentApi {
     private SilentApi() {}
 
-    /** The cause on the first master that shows one, in lines; empty if none does. */
-    static String cause(Cluster cluster, Facts facts, Survey survey) throws InterruptedException {
+    /** The causes on the first master that shows any. */
+    static List<Cause> causes(Cluster cluster, Facts facts, Survey survey) throws InterruptedException {
         var programs = Lists.concat(List.of("etcd", "kube-apiserver"), Suspects.ofNode(cluster));
         var read = LastErrors.read(LastErrors.LATELY, programs);
         var wanted = new LinkedHashMap<Host, List<Read<?>>>();
@@ -25,10 +26,12 @@ final class SilentApi {
             if (facts.find(master, read) instanceof CommandAnswer answer) {
                 var errors = new LastErrors(master.name(), programs, answer.out());
                 if (errors.hasCause()) {
-                    return facts.redactor().clean(errors.text());
+                    return errors.causes().stream()
+                            .map(it -> new Cause(it.words(), facts.redactor().clean(it.logged())))
+                            .toList();
                 }
             }
         }
-        return "";
+        return List.of();
     }
 }

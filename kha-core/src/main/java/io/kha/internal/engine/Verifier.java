@@ -14,6 +14,7 @@ import io.kha.internal.model.RootCauses;
 import io.kha.internal.model.Verdict;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Brief.Cause;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Harmless;
 import io.kha.internal.step.NeedsControlPlane;
@@ -144,9 +145,12 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                     .with(facts.reports.of(out, ErrorCode.UNKNOWN));
         }
         boolean api = host.equals(Fleet.API);
-        var cause = api ? SilentApi.cause(cluster, facts, survey).strip().replace("\n  ", " ") : "";
-        var what = facts.whySilent(host).detail("; ", cause.replace("\n", "; "));
-        var help = cause.isEmpty() ? remedy(host) : Help.manual("fix that cause");
+        var causes = api ? SilentApi.causes(cluster, facts, survey) : List.<Cause>of();
+        var what = facts.whySilent(host);
+        for (var cause : causes) {
+            what = what.detail("; ", cause.text());
+        }
+        var help = causes.isEmpty() ? remedy(host) : Help.manual("fix that cause");
         boolean canLeave = Remedies.canLeave(host, cluster, facts);
         var symptom = new Symptom(new Finding(Finding.Severity.ERROR, ANSWERS, host.name(), what.text(), ""))
                 .helped(
@@ -158,7 +162,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         if (api) {
             var next = help.or(Remedy.DIAGNOSE, " collects the logs");
             return symptom.root(
-                    Rank.COMPONENT, List.of(), cause.lines().findFirst().orElse(silence), next, cluster.wording());
+                    Rank.COMPONENT, List.of(), causes.isEmpty() ? new Cause(silence, "") : causes.get(0), next, cluster.wording());
         }
         var without = help.or("during a long repair, list it in ", Remedy.OUT_FOR_REPAIR.on(host))
                 .or(Remedies.leave(host, cluster), " and ", Remedy.APPLY.run());

@@ -1,6 +1,7 @@
 package io.kha.internal.logs;
 
 import io.kha.internal.render.Templates;
+import io.kha.internal.step.Brief.Cause;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
 import io.kha.transport.Read;
@@ -179,8 +180,7 @@ public final class LastErrors {
     /** The causes if there are some, else the last errors of each program; empty if nothing was logged. */
     public String text() {
         if (hasCause()) {
-            var causes = breakdowns().stream().filter(Breakdown::isCause);
-            return text(host, causes.toList(), "has exited with an error");
+            return text(causes());
         }
         var text = new StringBuilder();
         for (var program : programs) {
@@ -215,11 +215,23 @@ public final class LastErrors {
 
     /** Tells each error once, also where it stops several programs. */
     static String text(String host, Collection<Breakdown> breakdowns, String ended) {
+        return text(causes(host, breakdowns, ended));
+    }
+
+    private static String text(List<Cause> causes) {
+        return causes.stream().map(it -> it.words() + ":\n  " + it.logged() + "\n").collect(Collectors.joining());
+    }
+
+    public List<Cause> causes() {
+        return causes(host, breakdowns().stream().filter(Breakdown::isCause).toList(), "has exited with an error");
+    }
+
+    private static List<Cause> causes(String host, Collection<Breakdown> breakdowns, String ended) {
         var byGist = new LinkedHashMap<String, Breakdown>();
         breakdowns.forEach(breakdown -> byGist.putIfAbsent(gist(breakdown.words()), breakdown));
         return byGist.values().stream()
-                .map(b -> b.program() + " on " + host + " " + (b.started() ? ended : "cannot be started") + ":\n  "
-                        + b.words() + "\n")
-                .collect(Collectors.joining());
+                .map(b -> new Cause(
+                        b.program() + " on " + host + " " + (b.started() ? ended : "cannot be started"), b.words()))
+                .toList();
     }
 }

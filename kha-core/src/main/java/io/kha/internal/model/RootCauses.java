@@ -3,6 +3,7 @@ package io.kha.internal.model;
 import io.kha.Finding;
 import io.kha.Finding.Severity;
 import io.kha.Host;
+import io.kha.internal.step.Brief;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
@@ -27,6 +28,7 @@ public final class RootCauses {
     public static final String IN_PLAN = "cause";
 
     private static final int SHORT = 150;
+    private static final int LOGGED = 95;
     private static final int LONG = 240;
     private static final int NAMED = 10;
 
@@ -89,7 +91,7 @@ public final class RootCauses {
                     .flatMap(other -> other.hosts().stream())
                     .distinct()
                     .toList();
-            var cause = (hosts.isEmpty() ? "" : Lists.few(hosts) + ": ") + shortened(first.cause());
+            var cause = (hosts.isEmpty() ? "" : Lists.few(hosts) + ": ") + oneLine(first);
             var next = first.next().length() > LONG ? "follow the remedy of the first error below" : first.next();
             var unnamed = hosts.stream()
                     .filter(host -> general(next, host, addresses).equals(next))
@@ -191,13 +193,17 @@ public final class RootCauses {
                 + (count == 0 ? "" : " (and " + count + (count == 1 ? " consequence)" : " consequences)"));
     }
 
-    /** Leaves out the middle: the start of an error says what failed, and its end why. */
-    private static String shortened(String text) {
-        if (text.length() <= SHORT) {
-            return text;
+    /** A long cause goes without its details, or with only the end of the program's error, which says why. */
+    private static String oneLine(Brief brief) {
+        var cause = brief.cause();
+        if (cause.text().length() <= SHORT) {
+            return cause.text();
         }
-        return text.substring(0, SHORT / 3).replaceFirst(" \\S*$", "") + " ... "
-                + text.substring(text.length() - 2 * SHORT / 3 + 5).replaceFirst("^\\S* ", "");
+        int excess = cause.logged().length() - LOGGED;
+        if (excess > 0) {
+            return cause.words() + ": ... " + cause.logged().substring(excess).replaceFirst("^\\S* ", "");
+        }
+        return brief.hasOwnCause() ? cause.text() : brief.found().headline();
     }
 
     private static boolean isError(Symptom symptom) {

@@ -18,7 +18,14 @@ import java.util.function.UnaryOperator;
  * @param consequences how many findings and failed checks it explains
  */
 public record Brief(
-        Rank rank, List<String> hosts, String cause, String next, List<Fix> fixes, Diagnostic found, int consequences) {
+        Rank rank, List<String> hosts, Cause cause, String next, List<Fix> fixes, Diagnostic found, int consequences) {
+    /** @param logged a line of a program's log, or empty. It stays whole until its secrets are masked */
+    public record Cause(String words, String logged) {
+        public String text() {
+            return logged.isEmpty() ? words : words + ": " + logged;
+        }
+    }
+
     /** The kinds of root cause, in the order in which to deal with them. */
     public enum Rank {
         /** An unfinished operation, which has stopped things on purpose. */
@@ -42,11 +49,16 @@ public record Brief(
         return new Brief(
                 Rank.NONE,
                 hosts,
-                finding.what(),
+                new Cause(finding.what(), ""),
                 finding.remedy(),
                 List.of(),
                 Statement.of(finding.what()).error(""),
                 0);
+    }
+
+    /** Whether the cause is more than a repetition of the finding. */
+    public boolean hasOwnCause() {
+        return !cause.text().equals(detail());
     }
 
     public String detail() {
@@ -62,8 +74,8 @@ public record Brief(
 
     Brief redacted(UnaryOperator<String> mask) {
         var help = found.withRemedies(next, fixes).redacted(mask);
-        return new Brief(
-                rank, hosts, mask.apply(cause), help.remedy(), help.remedies(), found.redacted(mask), consequences);
+        var masked = new Cause(mask.apply(cause.words), mask.apply(cause.logged));
+        return new Brief(rank, hosts, masked, help.remedy(), help.remedies(), found.redacted(mask), consequences);
     }
 
     Brief explaining(int more) {

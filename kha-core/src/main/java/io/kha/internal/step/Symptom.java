@@ -8,6 +8,7 @@ import io.kha.Problem;
 import io.kha.Wording;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Statement;
+import io.kha.internal.step.Brief.Cause;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
@@ -143,19 +144,27 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
         return root(rank, brief.cause(), brief.next());
     }
 
+    public Symptom root(Rank rank, Cause what, String next) {
+        return root(rank, brief.hosts(), what, next, List.of());
+    }
+
     public Symptom root(Rank rank, String what, String next) {
         return root(rank, brief.hosts(), what, next);
     }
 
     public Symptom root(Rank rank, List<String> hosts, String what, String next) {
-        return root(rank, hosts, what, next, List.of());
+        return root(rank, hosts, new Cause(what, ""), next, List.of());
     }
 
     public Symptom root(Rank rank, List<String> hosts, String what, Help next, Wording wording) {
+        return root(rank, hosts, new Cause(what, ""), next, wording);
+    }
+
+    public Symptom root(Rank rank, List<String> hosts, Cause what, Help next, Wording wording) {
         return root(rank, hosts, what, next.text(wording), next.fixes(wording));
     }
 
-    private Symptom root(Rank rank, List<String> hosts, String what, String next, List<Fix> fixes) {
+    private Symptom root(Rank rank, List<String> hosts, Cause what, String next, List<Fix> fixes) {
         return new Symptom(
                 finding,
                 sign,

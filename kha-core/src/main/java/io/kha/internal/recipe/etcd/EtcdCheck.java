@@ -201,7 +201,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                 ? fault(finding.host(), fleet)
                         .map(it -> symptom.root(
                                 Rank.COMPONENT,
-                                it.what(),
+                                it.cause(),
                                 it.next(finding.host()).text(fleet.cluster().wording())))
                         .orElse(symptom)
                 : symptom;

@@ -63,7 +63,7 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
                     ? Help.of("apply, naming the dead hosts as absent: ", Remedy.PLAN_ABSENT)
                             .on(Repairs.away(cluster.hosts(), fleet))
                     : fault.next(first.getValue());
-            return lost.root(Rank.QUORUM, first.getValue(), fault.what(), next, cluster.wording());
+            return lost.root(Rank.QUORUM, first.getValue(), fault.cause(), next, cluster.wording());
         }
         if (!dataless.isEmpty()) {
             return lost.root(

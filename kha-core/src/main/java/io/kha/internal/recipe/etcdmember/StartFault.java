@@ -12,6 +12,7 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
+import io.kha.internal.step.Brief.Cause;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  *
  * @param byHand the way out that needs no plan
  */
-public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
+public record StartFault(Rank rank, Cause cause, Help byHand, Cure cure) {
     public static final String FREE_SPACE =
             "free space there. `du -xh DIRECTORY | sort -h | tail` shows what uses the space";
 
@@ -53,6 +54,14 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
         DISK_REPAIR,
         /** The member's data may be damaged. */
         UNKNOWN
+    }
+
+    private StartFault(Rank rank, String what, Help byHand, Cure cure) {
+        this(rank, new Cause(what, ""), byHand, cure);
+    }
+
+    public String what() {
+        return cause.text();
     }
 
     /** What to do first. */
@@ -89,15 +98,13 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
                         Cure.APPLY));
             case "activating", "failed" ->
                 Optional.of(new StartFault(
-                        rank, name + " fails to start" + lastWords(seen, name), readLog(name), Cure.BY_HAND));
+                        rank, new Cause(name + " fails to start", lastWords(seen, name)), readLog(name), Cure.BY_HAND));
             default -> Optional.empty();
         };
     }
 
     private static String lastWords(Seen seen, String program) {
-        return Known.orEmpty(() -> logs(seen).whyEnded(program))
-                .map(why -> ": " + why)
-                .orElse("");
+        return Known.orEmpty(() -> logs(seen).whyEnded(program)).orElse("");
     }
 
     private static LastErrors logs(Seen seen) {
@@ -218,11 +225,11 @@ public record StartFault(Rank rank, String what, Help byHand, Cure cure) {
         var runtime = cluster.runtime().toString();
         return logs.whyNotStarted("etcd")
                 .map(why -> new StartFault(
-                        Rank.RUNTIME, runtime + " cannot start etcd: " + why, readLog(runtime), Cure.BY_HAND))
+                        Rank.RUNTIME, new Cause(runtime + " cannot start etcd", why), readLog(runtime), Cure.BY_HAND))
                 .or(() -> logs.whyEnded("etcd")
                         .map(why -> new StartFault(
                                 Rank.COMPONENT,
-                                "etcd exits: " + why,
+                                new Cause("etcd exits", why),
                                 Help.manual("fix that error. ")
                                         .and(Remedy.DIAGNOSE.mention(), " collects the whole log"),
                                 NOT_THE_DATA.matcher(why).find() ? Cure.BY_HAND : Cure.UNKNOWN)));

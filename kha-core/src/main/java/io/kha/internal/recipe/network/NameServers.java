@@ -97,22 +97,27 @@ record NameServers(String file, List<IPAddress> servers) {
         return hasCoreDns(cluster) && servers.stream().allMatch(server -> loops(server, cluster));
     }
 
-    private Optional<String> trouble(Cluster cluster) {
-        var name = Shown.plain(file);
-        if (servers.isEmpty()) {
-            return Optional.of(name + " has no name server");
+    /** @param server one that the cluster's DNS cannot use; empty if the file has none at all */
+    private record Trouble(String file, Optional<IPAddress> server) {
+        String what(Cluster cluster) {
+            return Shown.plain(file)
+                    + server.map(it -> loops(it, cluster)
+                                    ? " has the name server " + it
+                                            + ", which would make the cluster DNS forward queries to itself"
+                                    : " has only name servers that pods cannot reach, such as " + it)
+                            .orElse(" has no name server");
         }
+    }
+
+    private Optional<Trouble> trouble(Cluster cluster) {
         var families = IpFamily.of(cluster);
         boolean reached = servers.stream()
                 .filter(server -> !(server.isIPv6() && server.isLinkLocal()))
                 .anyMatch(server -> families.stream().anyMatch(family -> family.isV6() == server.isIPv6()));
-        return servers.stream()
-                .filter(server -> loops(server, cluster))
-                .findFirst()
-                .map(server -> name + " has the name server " + server
-                        + ", which would make the cluster DNS forward queries to itself")
-                .or(() -> Optional.of(name + " has only name servers that pods cannot reach, such as " + servers.get(0))
-                        .filter(any -> !reached));
+        var looping = servers.stream().filter(server -> loops(server, cluster)).findFirst();
+        return reached && looping.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Trouble(file, looping.or(() -> servers.stream().findFirst())));
     }
 
     /** @param awaited whether the plan builds the cluster and waits for its DNS */
@@ -122,7 +127,7 @@ record NameServers(String file, List<IPAddress> servers) {
                 || !cluster.binaries().map(Binaries::hasDns).orElse(true)) {
             return List.of();
         }
-        var troubles = new LinkedHashMap<String, List<Host>>();
+        var troubles = new LinkedHashMap<Trouble, List<Host>>();
         var stopping = new ArrayList<Host>();
         for (var node : nodes) {
             of(fleet.seen(node), cluster).ifPresent(own -> {
@@ -148,12 +153,12 @@ record NameServers(String file, List<IPAddress> servers) {
                         ? Reported.error(
                                 fleet,
                                 NetworkFits.names(trouble.getValue()),
-                                trouble.getKey() + ", so CoreDNS would not start",
+                                trouble.getKey().what(cluster) + ", so CoreDNS would not start",
                                 remedy)
                         : Reported.warning(
                                 fleet,
                                 NetworkFits.names(trouble.getValue()),
-                                trouble.getKey() + ", so pods of the cluster's DNS may fail there",
+                                trouble.getKey().what(cluster) + ", so pods of the cluster's DNS may fail there",
                                 remedy))
                 .toList();
     }

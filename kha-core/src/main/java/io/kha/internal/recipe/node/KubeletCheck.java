@@ -76,7 +76,7 @@ public final class KubeletCheck extends NamedCheck implements SymptomCheck {
                 cluster.binaries().isEmpty() ? StartFault.ofNode(seen, cluster) : StartFault.ofRuntime(seen, cluster);
         return fault.map(it -> new Symptom(error(seen.host().name(), it.what(), ""))
                 .helped(it.next(seen.host()), cluster.wording())
-                .root(it.rank()));
+                .root(it.rank(), it.cause(), it.next(seen.host()).text(cluster.wording())));
     }
 
     private Finding driver(Seen seen, String own, Fleet fleet) {
