@@ -67,8 +67,12 @@ public class KhaException extends RuntimeException implements JsonDocument {
         var message = Stream.of(it.where(), it.what(), it.remedy())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(": "));
-        var diagnostics = List.of(it);
-        return new KhaException(diagnostics, "", message, null);
+        return about(it, message, null);
+    }
+
+    /** The same with a cause, and a message that has the same facts in another form. */
+    public static KhaException about(Diagnostic it, String message, @Nullable Throwable cause) {
+        return new KhaException(List.of(it), "", message, cause);
     }
 
     static String listed(String summary, List<Problem> problems) {

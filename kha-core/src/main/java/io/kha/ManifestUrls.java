@@ -7,7 +7,9 @@ import io.kha.internal.download.Watcher;
 import io.kha.internal.model.MutableDraft;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.LateManifest;
+import io.kha.internal.util.Lists;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -67,8 +69,9 @@ final class ManifestUrls {
         if (!jdks.trouble().isEmpty() && network.hasEnvironmentProxy()) {
             return download(url, () -> network);
         }
+        var trouble = String.join(". ", Lists.concat(List.of(jdks.trouble()), network.proxyNote(url)));
         return GivenManifest.isDownloadFailure(jdks.code())
-                ? new GivenManifest(jdks.source(), "", jdks.trouble() + network.proxyNote(url), jdks.code())
+                ? new GivenManifest(jdks.source(), "", trouble, jdks.code())
                 : jdks;
     }
 

@@ -205,7 +205,7 @@ public final class BundleFile implements AutoCloseable {
 
     /** Throws one exception with all damages, if there are any. */
     void require(List<String> damages) {
-        Problems.requireNone(ErrorCode.INVALID_FILE, "the bundle " + path + " is damaged; " + AGAIN, damages);
+        Problems.requireNone(ErrorCode.INVALID_FILE, "the bundle " + path + " is damaged", AGAIN, damages);
     }
 
     /**

@@ -106,8 +106,8 @@ public final class BundleSource implements ReleaseSource {
                 .forEach(name -> problems.add("it lacks the chart " + name));
         Problems.requireNone(
                 ErrorCode.DOWNLOAD_REFUSED,
-                "the bundle " + file
-                        + " does not match the definition. Name a new file in downloads.bundle, and write it on a machine with Internet access",
+                "the bundle " + file + " does not match the definition",
+                "name a new file in downloads.bundle, and write it on a machine with Internet access",
                 problems);
         return files;
     }

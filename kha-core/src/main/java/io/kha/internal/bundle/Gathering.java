@@ -173,12 +173,13 @@ public final class Gathering {
     /** A retry helps only if all problems can pass. */
     private void requireNoProblems() {
         if (!problems.isEmpty()) {
-            var message = Problems.listed("no bundle was written", Problems.messages(problems));
+            var error = Problems.error("no bundle was written", "", Problems.messages(problems));
+            var message = Problems.listed(error.headline(), Problems.messages(problems));
             throw problems.stream()
                     .filter(it -> !it.retryable())
                     .findFirst()
-                    .map(lasting -> lasting.code().exception(message))
-                    .orElseGet(() -> new DownloadFailedException(message, problems.get(0)));
+                    .map(lasting -> KhaException.about(error.withCode(lasting.code()), message, null))
+                    .orElseGet(() -> new DownloadFailedException(error, message, problems.get(0)));
         }
     }
 

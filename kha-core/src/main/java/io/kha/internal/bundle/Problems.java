@@ -1,7 +1,9 @@
 package io.kha.internal.bundle;
 
+import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
+import io.kha.internal.remedy.Statement;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -9,9 +11,10 @@ import java.util.stream.Collectors;
 final class Problems {
     private Problems() {}
 
-    static void requireNone(ErrorCode code, String head, List<String> problems) {
+    static void requireNone(ErrorCode code, String head, String remedy, List<String> problems) {
         if (!problems.isEmpty()) {
-            throw code.exception(listed(head, problems));
+            var message = listed(remedy.isEmpty() ? head : head + "; " + remedy, problems);
+            throw KhaException.about(error(head, remedy, problems).withCode(code), message, null);
         }
     }
 
@@ -27,5 +30,10 @@ final class Problems {
                 .map(it -> String.valueOf(it.getMessage()))
                 .distinct()
                 .toList();
+    }
+
+    static Diagnostic error(String head, String remedy, List<String> problems) {
+        var details = problems.stream().distinct().flatMap(String::lines).toList();
+        return Statement.of(head).error("", remedy).withText(head, details);
     }
 }

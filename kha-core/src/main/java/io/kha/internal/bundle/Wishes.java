@@ -45,6 +45,6 @@ public record Wishes(
         helm.filter(path -> !Files.isRegularFile(path))
                 .ifPresent(path -> problems.add(
                         Shown.quoted(path.toString()) + " is not a file: give the path of the helm binary"));
-        Problems.requireNone(ErrorCode.INVALID_CALL, head, problems);
+        Problems.requireNone(ErrorCode.INVALID_CALL, head, "", problems);
     }
 }

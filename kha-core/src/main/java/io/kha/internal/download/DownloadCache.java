@@ -214,11 +214,9 @@ public final class DownloadCache {
                     address + " gives a web page instead of the file",
                     "check the address, and whether a" + " proxy or a login page answers in its place");
         }
-        return Statement.of(address + " has the SHA-256 " + found + ", but "
-                        + wanted.checksums()
-                                .map(list -> Addresses.shown(list) + " says ")
-                                .orElse("the pinned one is ")
-                        + sha256)
+        var expected = wanted.checksums().map(list -> Addresses.shown(list) + " says ").orElse("the pinned one is ");
+        return Statement.of(address + " has the SHA-256 " + found)
+                .detail(", ", "but " + expected + sha256)
                 .detail(", ", "so kha has discarded the file")
                 .detail(". ", "Check that the server has the original file")
                 .detail(". ", "If you built the file yourself, put its digest in downloads.digests")

@@ -72,7 +72,7 @@ final class Get implements AutoCloseable {
             close();
             address = target(answer.header("location"));
         }
-        throw Failed.lasting("it is redirected more than " + REDIRECTS + " times: check the address");
+        throw Failed.lasting("it is redirected more than " + REDIRECTS + " times", "check the address");
     }
 
     /** Reads from the body. */
@@ -83,8 +83,10 @@ final class Get implements AutoCloseable {
             throw notHttp(e);
         } catch (IOException e) {
             throw because(
-                    Failed.passing("the download from " + server() + " broke off (" + reason(e)
-                            + "): check the network, and try again"),
+                    Failed.passing(
+                            "the download from " + server() + " broke off",
+                            reason(e),
+                            "check the network, and try again"),
                     e);
         }
     }
@@ -100,14 +102,16 @@ final class Get implements AutoCloseable {
             throw noTarget();
         }
         if (Addresses.isTls(address) && !Addresses.isTls(target)) {
-            throw Failed.lasting(server() + " redirects from https to " + Addresses.shown(target)
-                    + ", which kha does not follow: have the server redirect to https");
+            throw Failed.lasting(
+                    server() + " redirects from https to " + Addresses.shown(target)
+                    + ", which kha does not follow",
+                    "have the server redirect to https");
         }
         return target;
     }
 
     private Failed noTarget() {
-        return Failed.lasting(server() + " redirects, but not to a valid http or https address: check the server");
+        return Failed.lasting(server() + " redirects, but not to a valid http or https address", "check the server");
     }
 
     private HttpAnswer ask(List<String> range) throws Failed {
@@ -171,9 +175,10 @@ final class Get implements AutoCloseable {
             throw refusal(answer, name);
         }
         if (answer.status() / 100 != 2) {
-            var message = name + " does not connect to " + to + " (status " + answer.status()
-                    + "): check that the proxy allows and reaches this server";
-            throw answer.status() >= 500 ? Failed.passing(message) : Failed.lasting(message);
+            var what = name + " does not connect to " + to;
+            var said = "status " + answer.status();
+            var remedy = "check that the proxy allows and reaches this server";
+            throw answer.status() >= 500 ? Failed.passing(what, said, remedy) : Failed.lasting(what, said, remedy);
         }
     }
 
@@ -209,36 +214,35 @@ final class Get implements AutoCloseable {
         var status = answer.status();
         var wait = RetryAfter.of(answer::header);
         var later = "try again " + (wait.isZero() ? "later" : "in " + wait.toSeconds() + " s") + ", or use a mirror";
-        var message =
+        var said = "status " + status;
+        var failed =
                 switch (status) {
-                    case 401, 403 -> who + " refuses access (status " + status + "): " + accessRemedy();
+                    case 401, 403 -> Failed.lasting(who + " refuses access", said, accessRemedy());
                     case 404, 410 ->
-                        who + " has no such file (status " + status + "): check the version and the address";
-                    case 407 -> proxyRefusal(answer.header("proxy-authenticate"));
-                    case 429 -> who + " limits the rate of requests (status 429): " + later;
+                        Failed.lasting(who + " has no such file", said, "check the version and the address");
+                    case 407 -> proxyRefusal(answer.header("proxy-authenticate"), said);
+                    case 429 -> Failed.lasting(who + " limits the rate of requests", said, later);
                     default ->
-                        who + " answers with the status " + status + ": "
-                                + (status < 500 ? "check the address" : later);
+                        Failed.lasting(who + " answers with the " + said, status < 500 ? "check the address" : later);
                 };
-        if (status == 404) {
-            return Failed.missing(message, first);
-        }
-        var passes = Set.of(408, 429, 500, 502, 503, 504).contains(status) && wait.compareTo(RetryAfter.LONGEST) <= 0;
-        return passes ? Failed.passing(message, wait) : Failed.lasting(message);
+        return failed.ofStatus(status, wait, first);
     }
 
-    private String proxyRefusal(String challenges) {
+    private Failed proxyRefusal(String challenges, String said) {
         var schemes = Stream.of(challenges.replaceAll("\"[^\"]*\"", "").split(",", -1))
                 .map(challenge -> challenge.strip().split(" ", -1)[0])
                 .filter(word -> word.matches("[\\w-]{1,20}"))
                 .toList();
         if (!schemes.isEmpty() && schemes.stream().noneMatch("Basic"::equalsIgnoreCase)) {
-            return "the proxy accepts only " + String.join(" or ", schemes)
-                    + " authentication, and kha supports only Basic (status 407): use a local proxy that logs in for you, such as Px or Cntlm, or use a mirror";
+            return Failed.lasting(
+                    "the proxy accepts only " + String.join(" or ", schemes)
+                            + " authentication, and kha supports only Basic",
+                    said,
+                    "use a local proxy that logs in for you, such as Px or Cntlm, or use a mirror");
         }
         return network.proxyFor(address).flatMap(HttpProxy::user).isPresent()
-                ? "the proxy rejects the credentials (status 407): check its user and password"
-                : "the proxy requires credentials (status 407): set its user and password";
+                ? Failed.lasting("the proxy rejects the credentials", said, "check its user and password")
+                : Failed.lasting("the proxy requires credentials", said, "set its user and password");
     }
 
     private String accessRemedy() {
@@ -256,16 +260,19 @@ final class Get implements AutoCloseable {
             while (root.getCause() != null) {
                 root = root.getCause();
             }
-            return Failed.lasting("the certificate of " + peer + " is not trusted (" + reason(root)
-                    + "): check the address, or add its CA to "
+            return Failed.lasting(
+                    "the certificate of " + peer + " is not trusted",
+                    reason(root),
+                    "check the address, or add its CA to "
                     + (network.machine().isPresent()
                             ? "the system's trust store or to the file that SSL_CERT_FILE names"
                             : "Java's trust store with `keytool -importcert -cacerts` (an installed kha has its own keytool in runtime/bin). To trust the system's CAs, call "
                                     + TELL));
         }
-        return Failed.passing(peer + " cannot be reached ("
-                + (e instanceof UnknownHostException ? "its name is not found" : reason(e))
-                + "): check the network"
+        return Failed.passing(
+                peer + " cannot be reached",
+                e instanceof UnknownHostException ? "its name is not found" : reason(e),
+                "check the network"
                 + proxyRemedy());
     }
 
@@ -279,7 +286,7 @@ final class Get implements AutoCloseable {
     }
 
     private static Failed notHttp(ProtocolException e) {
-        return Failed.lasting(reason(e) + ": check the address and its port");
+        return Failed.lasting(reason(e), "check the address and its port");
     }
 
     private static String reason(Throwable e) {

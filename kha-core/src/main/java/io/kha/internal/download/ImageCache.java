@@ -2,6 +2,7 @@ package io.kha.internal.download;
 
 import io.kha.ErrorCode;
 import io.kha.KhaException;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.TextDigest;
 import java.io.IOException;
 import java.net.URI;
@@ -112,7 +113,8 @@ public final class ImageCache {
         var failures = new Failed[servers.size()];
         for (int round = 1; ; round++) {
             var again = false;
-            var message = new StringBuilder("cannot pull " + name);
+            var error = Statement.of("cannot pull " + name).error("");
+            var message = new StringBuilder(error.headline());
             for (int i = 0; i < failures.length; i++) {
                 if (round == 1 || failures[i].isPassing()) {
                     try {
@@ -123,12 +125,13 @@ public final class ImageCache {
                         again |= e.isPassing();
                     }
                 }
-                message.append(i == 0 ? "" : "\nnor").append(" from " + Addresses.shown(servers.get(i)) + ": ");
-                message.append(failures[i].getMessage());
+                var from = "from " + Addresses.shown(servers.get(i)) + ": ";
+                message.append(i == 0 ? " " : "\nnor ").append(from).append(failures[i].getMessage());
+                error = failures[i].addedTo(error, from);
             }
             if (!again || round == Network.ATTEMPTS) {
-                throw new KhaException(
-                        again ? ErrorCode.DOWNLOAD_FAILED : ErrorCode.DOWNLOAD_REFUSED, message.toString());
+                var code = again ? ErrorCode.DOWNLOAD_FAILED : ErrorCode.DOWNLOAD_REFUSED;
+                throw KhaException.about(error.withCode(code), message.toString(), null);
             }
             Stop.pause(network.pauseAfter(round), watcher);
         }
@@ -137,8 +140,9 @@ public final class ImageCache {
     private static Manifest top(Skopeo server, Reference name) throws IOException, InterruptedException {
         var top = server.manifest(name);
         if (name.digest().isPresent() && !name.digest().get().equals(top.digest())) {
-            throw Failed.lasting("the registry sends a manifest with the unexpected digest " + top.digest()
-                    + ": have the image pushed again");
+            throw Failed.lasting(
+                    "the registry sends a manifest with the unexpected digest " + top.digest(),
+                    "have the image pushed again");
         }
         return top;
     }
@@ -196,7 +200,8 @@ public final class ImageCache {
             var image = server.copy(name, digest, folder, bytes -> watcher.progress(shown, before + bytes, -1));
             if (!image.digest().equals(digest)) {
                 throw Failed.lasting(
-                        "the image index refers to a nested index, which kha does not read: name an image from the nested index");
+                        "the image index refers to a nested index, which kha does not read",
+                        "name an image from the nested index");
             }
             if (!top.isIndex()) { // then only its configuration tells
                 var platform = Manifest.platform(Manifest.JSON.readTree(
@@ -217,8 +222,9 @@ public final class ImageCache {
     }
 
     private static Failed lacks(String architecture, String platforms) {
-        return Failed.lasting("the image is only for " + platforms + ", not for linux/" + architecture
-                + ": use an image that is built for it, or leave this architecture out");
+        return Failed.lasting(
+                "the image is only for " + platforms + ", not for linux/" + architecture,
+                "use an image that is built for it, or leave this architecture out");
     }
 
     private Pulled pulled(Reference name, String digest, String architecture) {

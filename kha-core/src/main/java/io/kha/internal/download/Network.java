@@ -13,6 +13,7 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -75,8 +76,8 @@ public record Network(
     }
 
     /** A sentence to append to a failure: what became of the proxy variable, if one is set. Its value may have a password anywhere. */
-    public String proxyNote(URI address) {
-        return variable(address).map(name -> ". " + use(name, address)).orElse("");
+    public List<String> proxyNote(URI address) {
+        return variable(address).map(name -> use(name, address)).stream().toList();
     }
 
     private String use(String variable, URI address) {

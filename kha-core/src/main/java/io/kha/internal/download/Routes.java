@@ -1,7 +1,9 @@
 package io.kha.internal.download;
 
+import io.kha.internal.util.Lists;
 import java.io.IOException;
 import java.net.URI;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -66,16 +68,16 @@ public final class Routes {
         } catch (Failed direct) {
             if (direct.is(Failed.Trait.UNREACHABLE)) {
                 onlyProxied.add(Addresses.origin(server));
-                throw proxied.adding(network.proxyNote(server) + ". The server cannot be reached directly");
+                throw proxied.adding(Lists.with(network.proxyNote(server), "The server cannot be reached directly"));
             }
-            if (String.valueOf(direct.getMessage()).equals(proxied.getMessage())) {
+            if (direct.isLike(proxied)) {
                 throw direct;
             }
             boolean tellsMore =
                     direct.isPassing() || direct.missing().isPresent() || proxied.is(Failed.Trait.UNREACHABLE);
             throw tellsMore && proxied.notBefore().isZero()
-                    ? direct.adding(". Through " + network.proxyName(server) + ", " + proxied.getMessage())
-                    : proxied.adding(". Without " + network.proxyName(server) + ", " + direct.getMessage());
+                    ? direct.adding(List.of("Through " + network.proxyName(server) + ", " + proxied.getMessage()))
+                    : proxied.adding(List.of("Without " + network.proxyName(server) + ", " + direct.getMessage()));
         }
     }
 

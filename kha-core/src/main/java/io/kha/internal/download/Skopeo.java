@@ -66,7 +66,7 @@ final class Skopeo {
 
     private String source(String path) throws Failed {
         if (!server.getRawPath().matches("(/v2)?/*")) {
-            throw Failed.lasting("skopeo cannot use a mirror with a path: use one with a dedicated host name");
+            throw Failed.lasting("skopeo cannot use a mirror with a path", "use one with a dedicated host name");
         }
         return "docker://" + server.getRawAuthority() + "/" + path;
     }
@@ -109,7 +109,8 @@ final class Skopeo {
                     progress.accept(size);
                 } else if (Duration.ofNanos(System.nanoTime() - changed).compareTo(patience) > 0) {
                     throw Failed.lasting(
-                            "no data has arrived for " + patience.toSeconds() + " s: check the network, and try again");
+                            "no data has arrived for " + patience.toSeconds() + " s",
+                            "check the network, and try again");
                 }
             }
         } finally {
@@ -179,37 +180,46 @@ final class Skopeo {
                 .replace("\\\"", "\"")
                 .replaceAll("(https?://[^\\s?\"]*)\\?[^\\s\"]*", "$1") // queries have signatures
                 .replaceAll("://[^\\s/@]*@", "://");
-        var said = " (skopeo says: " + Shown.visible(last.substring(Math.max(0, last.length() - 500))) + "): ";
+        var said = "skopeo says: " + Shown.visible(last.substring(Math.max(0, last.length() - 500)));
         var text = last.toLowerCase(Locale.ROOT).replaceAll("docker://\\S+", "");
         if (has(text, "no space left", "quota exceeded")) {
             return new IOException("No space left on device");
         }
         if (has(text, "toomanyrequests", "too many requests", " 429 ")) {
-            return Failed.lasting("the registry limits the rate of pulls" + said
-                    + "try again later, set credentials for this registry, or use a mirror");
+            return Failed.lasting(
+                    "the registry limits the rate of pulls",
+                    said,
+                    "try again later, set credentials for this registry, or use a mirror");
         }
         if (has(text, "proxy authentication required")) {
-            return Failed.lasting("the proxy requires valid credentials" + said + "check its user and password");
+            return Failed.lasting("the proxy requires valid credentials", said, "check its user and password");
         }
         if (has(text, "unauthorized", "denied:", "authentication required", "invalid username", "forbidden")) {
-            return Failed.lasting("the registry refuses access" + said + "check the image's name, and "
+            return Failed.lasting(
+                    "the registry refuses access",
+                    said,
+                    "check the image's name, and "
                     + (network.loginFor(server).isPresent() ? "the credentials" : "whether it needs credentials"));
         }
         if (has(text, "manifest unknown", "name unknown", "not found")) {
-            return Failed.lasting("the registry has no such image" + said + "check the name, and the tag or digest");
+            return Failed.lasting("the registry has no such image", said, "check the name, and the tag or digest");
         }
         if (has(text, "x509:")) {
             return Failed.lasting(
-                    "the registry's certificate is not trusted" + said + "add its CA to this machine's trust store");
+                    "the registry's certificate is not trusted",
+                    said,
+                    "add its CA to this machine's trust store");
         }
         if (has(text, "unknown flag")) {
-            return Failed.lasting("skopeo is too old" + said + "install skopeo 1.6 or later");
+            return Failed.lasting("skopeo is too old", said, "install skopeo 1.6 or later");
         }
         if (has(text, "digest did not match", "does not match", "digest mismatch")) {
             return Failed.lasting(
-                    "the data from the registry has a wrong digest" + said + "have the image pushed there again");
+                    "the data from the registry has a wrong digest",
+                    said,
+                    "have the image pushed there again");
         }
-        return Failed.passing("the pull fails" + said + "check the network, and whether this machine needs a proxy");
+        return Failed.passing("the pull fails", said, "check the network, and whether this machine needs a proxy");
     }
 
     private static boolean has(String text, String... words) {

@@ -56,13 +56,13 @@ final class SystemCas {
     }
 
     /** A sentence to append for each variable that names a file without certificates. */
-    static String unusable(DownloadEnvironment environment) {
+    static List<String> unusable(DownloadEnvironment environment) {
         return VARIABLES.stream()
                 .filter(name -> !environment.value(name).isEmpty())
                 .filter(name -> inFile(new File(environment.value(name))).isEmpty())
-                .map(name -> ". " + name + " names " + Shown.quoted(environment.value(name))
+                .map(name -> name + " names " + Shown.quoted(environment.value(name))
                         + ", which is not a readable file of PEM certificates")
-                .collect(Collectors.joining());
+                .toList();
     }
 
     private static List<String> inFile(File file) {

@@ -2,6 +2,8 @@ package io.kha.internal.download;
 
 import io.kha.DownloadFailedException;
 import io.kha.ErrorCode;
+import io.kha.KhaException;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.HttpAnswer;
 import io.kha.internal.util.RetryAfter;
 import java.io.ByteArrayOutputStream;
@@ -131,7 +133,7 @@ public final class Transfers {
         var range = RANGE.matcher(answer.header("content-range"));
         if (!range.matches() || Long.parseLong(range.group(1)) > file.size()) {
             file.truncate(0);
-            throw Failed.passing("the server sends another part of the file than kha asks for: try again");
+            throw Failed.passing("the server sends another part of the file than kha asks for", "", "try again");
         }
         file.truncate(Long.parseLong(range.group(1)));
         return range.group(2).equals("*") ? -1 : Long.parseLong(range.group(2));
@@ -155,24 +157,26 @@ public final class Transfers {
             }
         }
         if (done < total) {
-            throw Failed.passing("the server sends only a part of the file: try again");
+            throw Failed.passing("the server sends only a part of the file", "", "try again");
         }
         watcher.progress(name, done, done);
     }
 
     private static void requireAtMost(long size, long largest) throws Failed {
         if (size > largest) {
-            throw Failed.lasting("it is larger than the limit of " + (largest >> 20) + " MiB: check the address");
+            throw Failed.lasting("it is larger than the limit of " + (largest >> 20) + " MiB", "check the address");
         }
     }
 
     private void awaitNext(URI address, int attempt, Failed e) throws InterruptedException {
         Stop.check(watcher);
         if (!e.isPassing() || attempt == Network.ATTEMPTS) {
-            var message = "cannot download " + Addresses.shown(address) + ": " + e.getMessage();
+            var headline = "cannot download " + Addresses.shown(address);
+            var error = e.addedTo(Diagnostics.error(ErrorCode.DOWNLOAD_REFUSED, "", headline, ""), "");
+            var message = headline + ": " + e.getMessage();
             throw e.isPassing()
-                    ? new DownloadFailedException(message, e)
-                    : ErrorCode.DOWNLOAD_REFUSED.exception(message, e);
+                    ? new DownloadFailedException(error, message, e)
+                    : KhaException.about(error, message, e);
         }
         LOG.debug("attempt {} at {}: {}", attempt, Addresses.shown(address), e.getMessage());
         if (!e.notBefore().isZero()) {

@@ -67,8 +67,8 @@ public final class Elf {
     void refuseCrlf() {
         if (LineEndings.isCrlfScript(head)) {
             throw ErrorCode.INVALID_FILE.exception(
-                    program
-                            + " is a script with CRLF line endings, which Linux cannot run: save it with LF, and set eol=lf for it in .gitattributes");
+                    program + " is a script with CRLF line endings, which Linux cannot run",
+                    "save it with LF, and set eol=lf for it in .gitattributes");
         }
     }
 

@@ -5,6 +5,7 @@ import io.kha.Downloads;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.RegistryLogin;
+import io.kha.Wording;
 import io.kha.internal.download.DownloadCache;
 import io.kha.internal.download.Fetched;
 import io.kha.internal.download.Network;
@@ -12,6 +13,7 @@ import io.kha.internal.download.Wanted;
 import io.kha.internal.download.Watcher;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.ReleaseFile;
+import io.kha.internal.remedy.Help;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,7 +74,7 @@ public final class ReleaseSites implements ReleaseSource {
     /** Whoever fills a mirror needs the whole list. At a project's site, the first missing file tells of a wrong version. */
     @Override
     public void expect(Collection<ReleaseFile> files) throws InterruptedException {
-        var missing = new StringBuilder();
+        var missing = new ArrayList<String>();
         var checksums = false;
         for (var file : files) {
             try {
@@ -81,18 +83,20 @@ public final class ReleaseSites implements ReleaseSource {
                 var address = DownloadCache.missing(e)
                         .filter(any -> file.mirror().isPresent())
                         .orElseThrow(() -> e);
-                missing.append("\n  - ").append(address);
-                if (!address.equals(file.address())) {
-                    missing.append(", with the checksum of ").append(file.name());
-                    checksums = true;
-                }
+                boolean isChecksum = !address.equals(file.address());
+                missing.add(address + (isChecksum ? ", with the checksum of " + file.name() : ""));
+                checksums |= isChecksum;
             }
         }
         if (!missing.isEmpty()) {
-            throw ErrorCode.DOWNLOAD_REFUSED.exception(
-                    "the mirror lacks these files (status 404). Check its address and the versions, or add them to it:"
-                            + missing
-                            + (checksums ? "\nA digest in downloads.digests takes the place of a checksum file." : ""));
+            var headline = "the mirror lacks these files (status 404)";
+            var remedy = "Check its address and the versions, or add them to it";
+            var digest = checksums ? "A digest in downloads.digests takes the place of a checksum file." : "";
+            var error = Help.of(remedy)
+                    .orAfter(". ", digest)
+                    .error(ErrorCode.DOWNLOAD_REFUSED, Wording.JAVA, "", headline, missing.toArray(String[]::new));
+            var message = headline + ". " + remedy + ":\n  - " + String.join("\n  - ", missing) + "\n" + digest;
+            throw KhaException.about(error, message.strip(), null);
         }
     }
 

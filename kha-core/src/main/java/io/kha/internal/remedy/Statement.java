@@ -42,7 +42,15 @@ public record Statement(String text, String headline, List<String> details) {
 
     /** An error without a code or a remedy. */
     public Diagnostic error(String where) {
-        return to(Diagnostic.of(ErrorCode.UNKNOWN, Problem.error(where, "", "")));
+        return error(where, "");
+    }
+
+    public Diagnostic error(String where, String remedy) {
+        return to(Diagnostic.of(ErrorCode.UNKNOWN, Problem.error(where, "", remedy)));
+    }
+
+    public Diagnostic warning(String where, String remedy) {
+        return error(where, remedy).as(Problem.Severity.WARNING, where);
     }
 
     public KhaException exception(ErrorCode code) {
