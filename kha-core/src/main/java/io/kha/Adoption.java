@@ -2,6 +2,8 @@ package io.kha;
 
 import io.kha.internal.definition.Sources;
 import io.kha.internal.operations.AdoptionRun;
+import io.kha.internal.remedy.Statement;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.util.List;
@@ -33,17 +35,17 @@ final class Adoption {
                             e))
                     .orElse(e);
         }
-        var better = last.map(revision -> Problem.warning(
-                "history",
-                "this definition is read from the hosts, because the recorded definition of revision "
-                        + revision.number() + " needs " + needs(revision),
-                "take the definition from the cluster's history, and provide what it needs"));
+        var better = last.map(revision -> Statement.of("this definition is read from the hosts")
+                .detail(", ", "because the recorded definition of revision "
+                        + revision.number() + " needs " + needs(revision))
+                .warning("history", "take the definition from the cluster's history, and provide what it needs"));
+        var warnings = Lists.concat(better.stream().toList(), found.warnings());
         return new Cluster(
                 found.cluster().draft,
-                Lists.concat(better.stream().toList(), found.warnings()),
+                Diagnostics.problems(warnings),
                 Map.of(),
                 wording,
-                Sources.NONE);
+                Sources.NONE.importing(warnings));
     }
 
     /** Empty if a file is missing, and for one with secrets: no host decides which of this machine's secrets a cluster gets. */
@@ -55,19 +57,17 @@ final class Adoption {
         } catch (KhaException e) {
             return Optional.empty(); // the warning names what it needs
         }
-        var told = Problem.warning(
-                "history",
-                "the definition comes from revision " + revision.number()
-                        + (revision.ended() ? "" : ", whose apply has not finished")
-                        + (revision.needs().isEmpty() ? "" : ". On this machine it needs " + needs(revision)),
-                "read its plan before you apply it");
-        var warnings = revision.ended() && revision.needs().isEmpty() ? List.<Problem>of() : List.of(told);
+        var told = Statement.of("the definition comes from revision " + revision.number()
+                        + (revision.ended() ? "" : ", whose apply has not finished"))
+                .detail(". ", revision.needs().isEmpty() ? "" : "On this machine it needs " + needs(revision))
+                .warning("history", "read its plan before you apply it");
+        var warnings = revision.ended() && revision.needs().isEmpty() ? List.<Diagnostic>of() : List.of(told);
         return Optional.of(new Cluster(
                 cluster.draft.withoutLogins(),
-                Lists.concat(warnings, cluster.warnings()),
+                Lists.concat(Diagnostics.problems(warnings), cluster.warnings()),
                 Map.of(),
                 wording,
-                cluster.sources));
+                cluster.sources.importing(warnings)));
     }
 
     private static String needs(Revision revision) {

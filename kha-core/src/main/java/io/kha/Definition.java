@@ -6,6 +6,7 @@ import io.kha.internal.definition.Schema;
 import io.kha.internal.model.Draft;
 import io.kha.internal.util.Diagnostics;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -79,6 +80,11 @@ public final class Definition {
      */
     public static Cluster parse(String text, Function<String, Secret> secrets) {
         return cluster(DefinitionText.parse(text, Optional.of(secrets), Wording.JAVA), Wording.JAVA);
+    }
+
+    /** Returns {@link Cluster#warnings()} with their codes, and with the details of those from {@link Kha#adopt(Host)}. */
+    public static List<Diagnostic> diagnostics(Cluster cluster) {
+        return cluster.sources.diagnostics(cluster.warnings());
     }
 
     /**

@@ -6,6 +6,7 @@ import io.kha.internal.ansible.InventoryLogins;
 import io.kha.internal.ansible.InventoryRoles;
 import io.kha.internal.ansible.Kubespray;
 import io.kha.internal.ansible.Role;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,16 +32,16 @@ import java.util.TreeSet;
 public final class Inventory {
     private final InventoryRoles roles;
     private final Map<Host, InventoryHost> hosts = new LinkedHashMap<>();
-    private final List<Problem> ofFiles;
-    private final List<Problem> warnings;
+    private final List<Diagnostic> ofFiles;
+    private final List<Diagnostic> warnings;
     private final Wording wording;
 
-    private Inventory(InventoryRoles roles, List<Problem> ofFiles, Wording wording) {
+    private Inventory(InventoryRoles roles, List<Diagnostic> ofFiles, Wording wording) {
         this.roles = roles;
         this.ofFiles = ofFiles;
         this.wording = wording;
         warnings = Lists.concat(ofFiles, roles.problems(wording));
-        InvalidClusterException.throwIfInvalid("the inventory", warnings);
+        requireValid(warnings);
         roles.content().hosts().forEach(each -> hosts.put(each.host(), each));
     }
 
@@ -55,6 +56,11 @@ public final class Inventory {
         public Conversion {
             warnings = List.copyOf(warnings);
         }
+
+        /** The {@link #warnings()} with their codes and details. */
+        public List<Diagnostic> diagnostics() {
+            return cluster.sources.diagnostics(warnings);
+        }
     }
 
     /**
@@ -68,7 +74,7 @@ public final class Inventory {
 
     /** The same, with the remedies of its problems in this wording. */
     public static Inventory read(Path file, Wording wording) {
-        var problems = new ArrayList<Problem>();
+        var problems = new ArrayList<Diagnostic>();
         var content = InventoryContent.read(Objects.requireNonNull(file, "file"), problems);
         return new Inventory(new InventoryRoles(content, Map.of()), problems, wording);
     }
@@ -101,7 +107,7 @@ public final class Inventory {
      * @throws InvalidClusterException if no group gives masters, or the hosts do not fit the rest
      */
     public Conversion convert(Cluster defaults) {
-        InvalidClusterException.throwIfInvalid("the inventory", roles.lackOfMasters(wording));
+        requireValid(roles.lackOfMasters(wording));
         var etcd = hasOwnEtcd() && defaults.etcd().isStacked() ? Etcd.external() : defaults.etcd();
         var kubespray = new Kubespray(roles);
         var cluster = kubespray.into(
@@ -110,10 +116,11 @@ public final class Inventory {
                     variables.accept(addTo(c.etcd(etcd)).ssh(ssh -> InventoryLogins.into(ssh, roles)));
                     c.build(wording); // reports errors in this inventory's wording
                 }));
+        var all = Lists.concat(warnings, kubespray.warnings(), roles.content().notTaken(Kubespray.VARIABLES, wording));
         return new Conversion(
-                cluster,
+                new Cluster(cluster.draft, cluster.warnings(), Map.of(), cluster.wording(), cluster.sources.importing(all)),
                 roles.summary() + kubespray.summary(),
-                Lists.concat(warnings, kubespray.warnings(), roles.content().notTaken(Kubespray.VARIABLES, wording)));
+                Diagnostics.problems(all));
     }
 
     /**
@@ -151,7 +158,7 @@ public final class Inventory {
 
     /** The variables that {@link #addTo} does not take, doubtful guesses of roles, and the hosts that have no role. */
     public List<Problem> warnings() {
-        return Lists.concat(warnings, roles.content().notTaken(List.of(), wording));
+        return Diagnostics.problems(Lists.concat(warnings, roles.content().notTaken(List.of(), wording)));
     }
 
     /** A host's {@code ansible_user}. */
@@ -177,6 +184,10 @@ public final class Inventory {
     @Override
     public String toString() {
         return "an inventory with masters " + hosts(roles.masters()) + " and workers " + hosts(roles.workers());
+    }
+
+    private static void requireValid(List<Diagnostic> found) {
+        InvalidClusterException.throwErrors("the inventory", Diagnostics.coded(ErrorCode.INVALID_DEFINITION, found));
     }
 
     private boolean hasOwnEtcd() {

@@ -1,7 +1,6 @@
 package io.kha.cli;
 
 import io.kha.Definition;
-import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Wording;
 import java.io.IOException;
@@ -48,7 +47,8 @@ final class Adopt extends HostsCommand {
                 return Main.DONE;
             }
             var cluster = kha.adopt(Host.of(master).port(port), Wording.COMMAND);
-            terminal().warn(coded(ErrorCode.INVALID_DEFINITION, cluster.warnings()));
+            var problems = Definition.diagnostics(cluster);
+            terminal().warn(problems);
             var text = Definition.toYaml(cluster, where -> {
                 var name = where.replace('/', '_');
                 secrets.add(file.resolveSibling(name));
@@ -56,7 +56,6 @@ final class Adopt extends HostsCommand {
             });
             Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
             var missing = secrets.stream().map(Path::toString).toList();
-            var problems = coded(ErrorCode.INVALID_DEFINITION, cluster.warnings());
             document(Map.of("file", file.toString(), "problems", problems, "secretFiles", missing));
         }
         people().println("Wrote " + file + ". Read it, then run kha plan.");

@@ -1,9 +1,9 @@
 package io.kha.cli;
 
 import io.kha.Definition;
+import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Inventory;
-import io.kha.Problem;
 import io.kha.Wording;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,15 +63,15 @@ final class Init extends Subcommand {
                     file + " exists, and kha does not overwrite it", "name another file with --file");
         }
         var text = resource("cluster.yaml");
-        List<Problem> warnings = List.of();
+        List<Diagnostic> warnings = List.of();
         if (inventory != null) {
             var found = Inventory.read(inventory, Wording.COMMAND);
             found = masters == null ? found : found.mastersFrom(masters);
             found = workers == null ? found : found.workersFrom(workers);
             found = etcd == null ? found : found.etcdFrom(etcd);
             var made = found.convert(Definition.parse(text));
-            warnings = made.warnings();
-            terminal().warn(coded(ErrorCode.INVALID_DEFINITION, warnings));
+            warnings = made.diagnostics();
+            terminal().warn(warnings);
             people().print(made.summary());
             text = resource("from-inventory.yaml") + Definition.toYaml(made.cluster());
         } else if (masters != null || workers != null || etcd != null) {
@@ -83,7 +83,7 @@ final class Init extends Subcommand {
                 + (inventory == null
                         ? ". Put your hosts and networks into it, then run kha plan.\nTo try it as it is, run kha apply --simulated."
                         : ". Check its name, roles, version and network, then run kha plan."));
-        document(Map.of("file", file.toString(), "problems", coded(ErrorCode.INVALID_DEFINITION, warnings)));
+        document(Map.of("file", file.toString(), "problems", warnings));
         return Main.DONE;
     }
 

@@ -1,12 +1,12 @@
 package io.kha.internal.adoption;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.InvalidClusterException;
 import io.kha.Kubeadm.Component;
 import io.kha.NodeProxy;
 import io.kha.Pool;
-import io.kha.Problem;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.render.ApiNames;
@@ -98,7 +98,7 @@ public final class Disagreements {
                 : List.of("the cluster has no worker " + named(List.of(worker)));
     }
 
-    private static List<String> words(List<Problem> problems) {
+    private static List<String> words(List<Diagnostic> problems) {
         return problems.stream()
                 .map(problem -> problem.what() + " (" + problem.where() + ")")
                 .toList();

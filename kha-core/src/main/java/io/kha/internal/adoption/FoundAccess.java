@@ -2,9 +2,10 @@ package io.kha.internal.adoption;
 
 import io.kha.Cluster;
 import io.kha.ContainerRuntime;
+import io.kha.Diagnostic;
 import io.kha.HttpProxy;
-import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.LoginFiles;
 import io.kha.internal.render.ProxyFiles;
@@ -34,27 +35,25 @@ public final class FoundAccess {
         return Read.text(ProxyFiles.dropInPath(runtime));
     }
 
-    public static Cluster added(Cluster found, Seen master, Consumer<Problem> warnings) {
+    public static Cluster added(Cluster found, Seen master, Consumer<Diagnostic> warnings) {
         var proxy = ProxyFiles.read(
                 text(master, PROXY), master.text(dropIn(found.runtime()).path()));
         var logins = found.runtime().engine() == Engine.DOCKER
                 ? LoginFiles.inDocker(text(master, DOCKER))
                 : LoginFiles.inContainerd(text(master, CONTAINERD));
         if (proxy.isEmpty() && master.get(PROXY).exists()) {
-            warnings.accept(Problem.warning(
-                    master.host().name(),
-                    PROXY.path()
-                            + " differs from what kha writes, so the definition has no proxy and an apply removes the file",
-                    "add system.proxy to the definition"));
+            warnings.accept(Statement.of(PROXY.path()
+                            + " differs from what kha writes")
+                    .detail(", ", "so the definition has no proxy and an apply removes the file")
+                    .warning(master.host().name(), "add system.proxy to the definition"));
         }
         var passwords = new ArrayList<String>();
         proxy.flatMap(HttpProxy::user).ifPresent(user -> passwords.add(user + " at the proxy"));
         logins.forEach((registry, login) -> passwords.add(login.user() + " at " + registry));
         if (!passwords.isEmpty()) {
-            warnings.accept(Problem.warning(
-                    master.host().name(),
-                    "the definition refers to the passwords of these users as secrets: " + String.join(", ", passwords),
-                    "for a definition in YAML, write each password into the file that the definition names"));
+            warnings.accept(Statement.of("the definition refers to the passwords of these users as secrets")
+                    .detail(": ", String.join(", ", passwords))
+                    .warning(master.host().name(), "for a definition in YAML, write each password into the file that the definition names"));
         }
         return found.with(c -> {
             proxy.ifPresent(known -> c.system(s -> s.proxy(known)));

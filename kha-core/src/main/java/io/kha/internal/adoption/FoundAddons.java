@@ -2,12 +2,13 @@ package io.kha.internal.adoption;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.Dns;
-import io.kha.Problem;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Installed;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.TakenOver;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Corefile;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
@@ -85,15 +86,14 @@ public final class FoundAddons {
     }
 
     /** The cluster has neither the files of its add-ons nor Helm for this machine, so the definition only keeps them. */
-    public static Cluster added(Cluster cluster, Seen api, Consumer<Problem> warnings) {
+    public static Cluster added(Cluster cluster, Seen api, Consumer<Diagnostic> warnings) {
         var names = names(api, true);
         if (!names.isEmpty()) {
             warnings.accept(
-                    Problem.warning(
-                            "addons.keep",
-                            "kha cannot read back the add-ons that it has installed, so the definition neither changes nor removes them: "
-                                    + String.join(", ", names),
-                            "to change one of these add-ons, define it under the same name and remove it from keep (an add-on that is only removed from keep is uninstalled)"));
+                    Statement.of("kha cannot read back the add-ons that it has installed")
+                            .detail(", ", "so the definition neither changes nor removes them")
+                            .detail(": ", String.join(", ", names))
+                            .warning("addons.keep", "to change one of these add-ons, define it under the same name and remove it from keep (an add-on that is only removed from keep is uninstalled)"));
         }
         return cluster.with(c ->
                 c.addons(cluster.addons().keep(names.toArray(String[]::new))).dns(d -> dns(api)));

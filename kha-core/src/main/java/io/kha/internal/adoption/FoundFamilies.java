@@ -1,8 +1,9 @@
 package io.kha.internal.adoption;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Diagnostic;
 import io.kha.DualStack;
-import io.kha.Problem;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Shown;
 import java.util.List;
@@ -27,26 +28,22 @@ record FoundFamilies(List<String> pods, List<String> services, List<JsonNode> no
                 .toList();
     }
 
-    List<Problem> obstacles() {
+    List<Diagnostic> obstacles() {
         if (pods.size() == 1 && services.size() == 1) {
             return List.of();
         }
         if (pods.size() != 2 || services.size() != 2 || !families(pods).equals(families(services))) {
-            return List.of(Problem.error(
-                    "kubeadm-config",
-                    "the pod network is " + Shown.plain(String.join(",", pods)) + " and the service network is "
-                            + Shown.plain(String.join(",", services))
-                            + ", but kha needs both to have the same IP families in the same order",
-                    "keep managing this cluster with kubeadm"));
+            return List.of(Statement.of("the pod network is " + Shown.plain(String.join(",", pods)) + " and the service network is "
+                            + Shown.plain(String.join(",", services)))
+                    .detail(", ", "but kha needs both to have the same IP families in the same order")
+                    .error("kubeadm-config", "keep managing this cluster with kubeadm"));
         }
         var order = pods.get(0).contains(":") ? "IPV6,IPV4" : "IPV4,IPV6";
         return nodes.stream()
                 .filter(node -> !families(FoundCluster.addresses(node)).equals(families(pods)))
-                .map(node -> Problem.error(
-                        FoundCluster.host(node).name(),
-                        "the node has the addresses " + FoundCluster.addresses(node)
-                                + ", but needs one of each IP family, in the order of the networks",
-                        "give its kubelet the flag node-ip=" + order + " with the host's addresses"))
+                .map(node -> Statement.of("the node has the addresses " + FoundCluster.addresses(node))
+                        .detail(", ", "but needs one of each IP family, in the order of the networks")
+                        .error(FoundCluster.host(node).name(), "give its kubelet the flag node-ip=" + order + " with the host's addresses"))
                 .toList();
     }
 

@@ -4,11 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
+import io.kha.Diagnostic;
 import io.kha.Hardening;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Oidc;
-import io.kha.Problem;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ApiserverProxy;
 import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
@@ -91,7 +92,7 @@ public final class FoundFiles {
     }
 
     /** The definition with these settings, in place of the flags and volumes that follow from them. */
-    public Cluster added(boolean hardened, Consumer<Problem> warnings) {
+    public Cluster added(boolean hardened, Consumer<Diagnostic> warnings) {
         var kubeadm = settings();
         var admission = Documents.first(kubeadm.admissionConfig());
         var bare = withPolicy(found.with(c -> {
@@ -106,10 +107,9 @@ public final class FoundFiles {
         // Twice, because a flag such as audit-policy-file makes kha leave out others.
         var cluster = withMissingFlags(withMissingFlags(bare));
         if (!secret.isEmpty()) {
-            warnings.accept(Problem.warning(
-                    master.host().name(),
-                    "the definition refers to these files as secrets: " + String.join(", ", secret),
-                    "for a definition in YAML, copy them from this host to the files that the definition names"));
+            warnings.accept(Statement.of("the definition refers to these files as secrets")
+                    .detail(": ", String.join(", ", secret))
+                    .warning(master.host().name(), "for a definition in YAML, copy them from this host to the files that the definition names"));
         }
         return cluster;
     }

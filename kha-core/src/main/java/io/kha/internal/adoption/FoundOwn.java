@@ -2,13 +2,14 @@ package io.kha.internal.adoption;
 
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.Diagnostic;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.ExistingEtcd;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
-import io.kha.Problem;
 import io.kha.Secret;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.EtcdArguments;
@@ -41,7 +42,7 @@ public final class FoundOwn {
 
     private FoundOwn() {}
 
-    public static Cluster added(Cluster found, Seen master, Consumer<Problem> warnings) {
+    public static Cluster added(Cluster found, Seen master, Consumer<Diagnostic> warnings) {
         var bridge = master.text(BridgeCni.PATH);
         var network = Cni.bridge(found.network().podSubnet());
         var sized = network.nodePrefix() == found.network().nodePrefix()
@@ -62,10 +63,8 @@ public final class FoundOwn {
             if (!keys.isEmpty() && flags.remove(EncryptionConfig.FLAG, EncryptionConfig.PATH)) {
                 c.kubeadm(k -> k.extraArgs(Component.APISERVER, flags)
                         .encryptionKeys(keys.stream().map(Secret::of).toArray(Secret[]::new)));
-                warnings.accept(Problem.warning(
-                        master.host().name(),
-                        "the definition refers to the cluster's encryption keys as secrets",
-                        "for a definition in YAML, copy each key from " + KEYS.path()
+                warnings.accept(Statement.of("the definition refers to the cluster's encryption keys as secrets")
+                        .warning(master.host().name(), "for a definition in YAML, copy each key from " + KEYS.path()
                                 + " into the file that the definition names, in the same order"));
             }
         });

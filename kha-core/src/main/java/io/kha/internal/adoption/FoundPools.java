@@ -2,6 +2,7 @@ package io.kha.internal.adoption;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.InvalidClusterException;
 import io.kha.Kubeadm;
@@ -11,6 +12,7 @@ import io.kha.Taint;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
@@ -48,7 +50,7 @@ public final class FoundPools {
      * @param nodes the nodes that have answered
      * @param warn is told if kha allows no such pools
      */
-    public static Cluster added(Cluster plain, FoundCluster found, List<NodeFiles> nodes, Consumer<Problem> warn) {
+    public static Cluster added(Cluster plain, FoundCluster found, List<NodeFiles> nodes, Consumer<Diagnostic> warn) {
         var open = found.nodes().stream().filter(FoundCluster::isMaster).noneMatch(NodeRoles::isTaintedMaster);
         var objects = found.nodes().stream()
                 .collect(Collectors.toMap(node -> node.at("/metadata/name").asText(), node -> node, (a, b) -> a));
@@ -77,11 +79,10 @@ public final class FoundPools {
         } catch (InvalidClusterException e) {
             e.problems().stream()
                     .filter(problem -> problem.severity() == Problem.Severity.ERROR)
-                    .forEach(problem -> warn.accept(Problem.warning(
-                            "pools",
-                            "the nodes' labels and taints are not in the definition, because the node pools for them would be invalid: "
-                                    + problem.what(),
-                            "define the pools yourself (until then, the nodes keep their labels and taints)")));
+                    .forEach(problem -> warn.accept(Statement.of("the nodes' labels and taints are not in the definition")
+                            .detail(", ", "because the node pools for them would be invalid")
+                            .detail(": ", problem.what())
+                            .warning("pools", "define the pools yourself (until then, the nodes keep their labels and taints)")));
             return plain;
         }
     }

@@ -1,11 +1,12 @@
 package io.kha.internal.adoption;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.Kubeadm.Component;
-import io.kha.Problem;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.LeafCheck;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ApiNames;
 import io.kha.internal.render.CloudFlags;
 import io.kha.internal.render.ControlPlaneFiles;
@@ -25,14 +26,14 @@ import java.util.stream.Stream;
 public final class Losses {
     private final FoundCluster found;
     private final Cluster cluster;
-    private final List<Problem> all = new ArrayList<>();
+    private final List<Diagnostic> all = new ArrayList<>();
 
     private Losses(FoundCluster found, Cluster cluster) {
         this.found = found;
         this.cluster = cluster;
     }
 
-    public static List<Problem> of(FoundCluster found, Cluster cluster, List<NodeFiles> nodes) {
+    public static List<Diagnostic> of(FoundCluster found, Cluster cluster, List<NodeFiles> nodes) {
         var losses = new Losses(found, cluster);
         losses.settings();
         losses.installers(nodes);
@@ -46,9 +47,9 @@ public final class Losses {
         return List.copyOf(losses.all);
     }
 
-    private void warn(String where, String what, List<String> names, String remedy) {
+    private void warn(String where, Statement what, List<String> names, String remedy) {
         if (!names.isEmpty()) {
-            all.add(Problem.warning(where, what + ": " + String.join(", ", names), remedy));
+            all.add(what.detail(": ", String.join(", ", names)).warning(where, remedy));
         }
     }
 
@@ -70,19 +71,18 @@ public final class Losses {
         }
         warn(
                 "kubeadm-config",
-                "these settings are not in the definition, and are lost when kha changes a setting of the cluster",
+                Statement.of("these settings are not in the definition")
+                        .detail(", ", "and are lost when kha changes a setting of the cluster"),
                 lost,
                 "do without them, or keep the definition's settings as they are");
         warn(
                 "masters",
-                "these volumes and flags name files that kha does not send to new masters",
+                Statement.of("these volumes and flags name files that kha does not send to new masters"),
                 files(),
                 "keep copies, and give them to a new master before it joins");
         if (found.settings().path("controlPlaneEndpoint").asText().isEmpty()) {
-            all.add(Problem.warning(
-                    "kubeadm-config",
-                    "the cluster has no controlPlaneEndpoint, so kubeadm cannot join more masters",
-                    "stay with one master"));
+            all.add(Statement.of("the cluster has no controlPlaneEndpoint, so kubeadm cannot join more masters")
+                    .warning("kubeadm-config", "stay with one master"));
         }
     }
 
@@ -90,26 +90,26 @@ public final class Losses {
     private void installers(List<NodeFiles> nodes) {
         warn(
                 "nodes",
-                "another installer's unit starts the kubelet, so kha refuses upgrades there",
+                Statement.of("another installer's unit starts the kubelet, so kha refuses upgrades there"),
                 names(nodes, node -> !node.takesKhasPrograms()),
                 "before an upgrade or a change of the kubelets' settings, " + NodeFiles.HAND_OVER);
         warn(
                 "nodes",
-                "kha does not give kubeadm the patches in " + NodeFiles.PATCHES.path()
-                        + ", so the next upgrade or change of settings reverts them on",
+                Statement.of("kha does not give kubeadm the patches in " + NodeFiles.PATCHES.path())
+                        .detail(", ", "so the next upgrade or change of settings reverts them on"),
                 names(nodes, node -> node.seen().get(NodeFiles.PATCHES).exists()),
                 "after the adoption, put what should stay into kubeadm.patches, and apply that first");
         warn(
                 "workers",
-                "a machine-controller creates and replaces these nodes, so they are not in the definition",
+                Statement.of("a machine-controller creates and replaces these nodes, so they are not in the definition"),
                 found.machines(),
                 "upgrade them by their MachineDeployments, after the control plane");
         if (found.kubelet().path("serverTLSBootstrap").asBoolean()) {
             all.add(
-                    Problem.warning(
-                            "kubelet-config",
-                            "the kubelets request their serving certificates (serverTLSBootstrap), and kha does not approve these CSRs. Without a certificate, `kubectl logs` and `kubectl exec` fail",
-                            "run an approver in the cluster, or use `kubectl certificate approve` after each join and before a certificate expires"));
+                    Statement.of("the kubelets request their serving certificates (serverTLSBootstrap)")
+                            .detail(", ", "and kha does not approve these CSRs")
+                            .detail(". ", "Without a certificate, `kubectl logs` and `kubectl exec` fail")
+                            .warning("kubelet-config", "run an approver in the cluster, or use `kubectl certificate approve` after each join and before a certificate expires"));
         }
     }
 
@@ -140,7 +140,8 @@ public final class Losses {
         var flags = Documents.differences(own, settings.kubeletArgs());
         warn(
                 name,
-                "these flags of the kubelet are not in the definition, and are lost when the host rejoins",
+                Statement.of("these flags of the kubelet are not in the definition")
+                        .detail(", ", "and are lost when the host rejoins"),
                 flags.stream()
                         .filter(flag -> !flag.equals(PoolKubelet.TAINTS)
                                 || settings.taints().isEmpty())
@@ -159,8 +160,9 @@ public final class Losses {
                 .forEach(each -> each.keySet().removeAll(node.poolFields().keySet()));
         warn(
                 name,
-                file.path()
-                        + " differs from the ConfigMap kubelet-config, and the next upgrade or change of settings reverts the difference",
+                Statement.of(file.path()
+                        + " differs from the ConfigMap kubelet-config")
+                        .detail(", ", "and the next upgrade or change of settings reverts the difference"),
                 Documents.differences(Given.tree(name, fields), Given.tree(name, kept)),
                 "put what all nodes should have into the ConfigMap, then adopt again");
     }
@@ -169,8 +171,9 @@ public final class Losses {
         for (var program : found.programs()) {
             warn(
                     master.host().name(),
-                    "the manifest of " + program
-                            + " differs from the ConfigMap kubeadm-config, and the next upgrade or change of settings reverts the difference",
+                    Statement.of("the manifest of " + program
+                            + " differs from the ConfigMap kubeadm-config")
+                            .detail(", ", "and the next upgrade or change of settings reverts the difference"),
                     StaticPod.of(master, program).edits(found),
                     "put what should stay into the ConfigMap, then adopt again");
         }
@@ -188,16 +191,16 @@ public final class Losses {
         try {
             warn(
                     master.host().name(),
-                    "these names are only in the apiserver's certificate, and are lost when it is regenerated",
+                    Statement.of("these names are only in the apiserver's certificate")
+                            .detail(", ", "and are lost when it is regenerated"),
                     LeafCheck.names(master.get(NodeFiles.SERVING)).stream()
                             .filter(name -> !known.contains(Ip.canonical(name)))
                             .toList(),
                     "add them to apiServer.certSANs in the ConfigMap kubeadm-config, then adopt again");
         } catch (BadPemException e) {
-            all.add(Problem.warning(
-                    master.host().name(),
-                    "the names in " + NodeFiles.SERVING.path() + " are unknown: " + e.getMessage(),
-                    "check the file on the host"));
+            all.add(Statement.of("the names in " + NodeFiles.SERVING.path() + " are unknown")
+                    .detail(": ", e.getMessage())
+                    .warning(master.host().name(), "check the file on the host"));
         }
     }
 }

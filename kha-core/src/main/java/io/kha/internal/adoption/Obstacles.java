@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
-import io.kha.Problem;
+import io.kha.Diagnostic;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.Ip;
 import java.util.ArrayList;
@@ -15,43 +16,35 @@ public final class Obstacles {
     private Obstacles() {}
 
     /** Those that the API shows. */
-    public static List<Problem> of(FoundCluster found) {
+    public static List<Diagnostic> of(FoundCluster found) {
         if (!found.settings().isObject()) {
-            return List.of(Problem.error(
-                    CONFIG,
-                    "the ConfigMap is missing or has no ClusterConfiguration",
-                    "run `kubeadm init phase upload-config all --config FILE` (kha adopts only kubeadm clusters)"));
+            return List.of(Statement.of("the ConfigMap is missing or has no ClusterConfiguration")
+                    .error(CONFIG, "run `kubeadm init phase upload-config all --config FILE` (kha adopts only kubeadm clusters)"));
         }
-        var all = new ArrayList<Problem>();
+        var all = new ArrayList<Diagnostic>();
         if (found.network("podSubnet").isEmpty()) {
-            all.add(Problem.error(
-                    CONFIG,
-                    "networking.podSubnet is not set",
-                    "set it to the pod CIDR, and give controllerManager the flag allocate-node-cidrs=false"));
+            all.add(Statement.of("networking.podSubnet is not set")
+                    .error(CONFIG, "set it to the pod CIDR, and give controllerManager the flag allocate-node-cidrs=false"));
         }
         all.addAll(FoundFamilies.of(found).obstacles());
         if (found.runtimes().size() > 1 || !List.of("containerd", "docker").containsAll(found.runtimes())) {
-            all.add(Problem.error(
-                    "nodes",
-                    "the container runtimes are " + String.join(", ", found.runtimes()),
-                    "move all nodes to containerd"));
+            all.add(Statement.of("the container runtimes are " + String.join(", ", found.runtimes()))
+                    .error("nodes", "move all nodes to containerd"));
         }
         if (found.hosts(true).isEmpty()) {
-            all.add(Problem.error(
-                    "nodes",
-                    "no node has the label node-role.kubernetes.io/control-plane",
-                    "label the masters (kha adopts Kubernetes 1.22 or later)"));
+            all.add(Statement.of("no node has the label node-role.kubernetes.io/control-plane")
+                    .error("nodes", "label the masters (kha adopts Kubernetes 1.22 or later)"));
         }
         Stream.concat(found.hosts(true).stream(), found.hosts(false).stream())
                 .filter(host -> Ip.trouble(host.address()).isPresent())
-                .forEach(host -> all.add(Problem.error(
-                        host.name(), "the node has no usable InternalIP", "give its kubelet the flag node-ip")));
+                .forEach(host -> all.add(Statement.of("the node has no usable InternalIP")
+                        .error(host.name(), "give its kubelet the flag node-ip")));
         return all;
     }
 
     /** Those that the masters' files show. */
-    public static List<Problem> of(FoundCluster found, List<NodeFiles> masters) {
-        var all = new ArrayList<Problem>();
+    public static List<Diagnostic> of(FoundCluster found, List<NodeFiles> masters) {
+        var all = new ArrayList<Diagnostic>();
         for (var master : masters) {
             var host = master.seen().host();
             var missing = found.programs().stream()
@@ -59,42 +52,34 @@ public final class Obstacles {
                             StaticPod.of(master.seen(), program).flags().isEmpty())
                     .toList();
             if (!missing.isEmpty()) {
-                all.add(Problem.error(
-                        host.name(),
-                        "these static pods have no readable manifest: " + String.join(", ", missing),
-                        "repair the master, or remove it from the cluster"));
+                all.add(Statement.of("these static pods have no readable manifest")
+                        .detail(": ", String.join(", ", missing))
+                        .error(host.name(), "repair the master, or remove it from the cluster"));
                 continue;
             }
             var folder = found.certificatesDir();
             if (!folder.equals(PkiFiles.USUAL)
                     && !PkiFiles.leadsTo(master.seen().get(NodeFiles.USUAL_FOLDER), folder)) {
-                all.add(Problem.error(
-                        host.name(),
-                        "the certificates are in " + folder + ", and " + PkiFiles.USUAL
-                                + " is not a symlink to that directory",
-                        "on every node, move away whatever is at the symlink's path, and run `ln -s " + folder + " "
+                all.add(Statement.of("the certificates are in " + folder)
+                        .detail(", ", "and " + PkiFiles.USUAL
+                                + " is not a symlink to that directory")
+                        .error(host.name(), "on every node, move away whatever is at the symlink's path, and run `ln -s " + folder + " "
                                 + PkiFiles.USUAL + "`"));
             }
             var servers = List.of(master.apiserver("etcd-servers").split(","));
             if (!found.etcdEndpoints().isEmpty() && !Set.copyOf(servers).equals(Set.copyOf(found.etcdEndpoints()))) {
-                all.add(Problem.error(
-                        host.name(),
-                        "the apiserver's etcd endpoints differ from the endpoints in " + CONFIG,
-                        "make etcd.external.endpoints in the ConfigMap and --etcd-servers in the manifest the same"));
+                all.add(Statement.of("the apiserver's etcd endpoints differ from the endpoints in " + CONFIG)
+                        .error(host.name(), "make etcd.external.endpoints in the ConfigMap and --etcd-servers in the manifest the same"));
             }
             var advertised = master.apiserver("advertise-address");
             if (!Ip.canonical(advertised).equals(host.address())) {
-                all.add(Problem.error(
-                        host.name(),
-                        "the node has the address " + host.address() + ", but its apiserver has " + advertised,
-                        "give its kubelet the flag node-ip=" + advertised));
+                all.add(Statement.of("the node has the address " + host.address() + ", but its apiserver has " + advertised)
+                        .error(host.name(), "give its kubelet the flag node-ip=" + advertised));
             }
             if (StaticPod.of(master.seen(), "kube-apiserver").edits(found).contains("--encryption-provider-config")) {
-                all.add(Problem.error(
-                        host.name(),
-                        "the apiserver's --encryption-provider-config differs from the value in " + CONFIG
-                                + ", so an upgrade would make Secrets unreadable",
-                        "add the flag and its volume to the ConfigMap"));
+                all.add(Statement.of("the apiserver's --encryption-provider-config differs from the value in " + CONFIG)
+                        .detail(", ", "so an upgrade would make Secrets unreadable")
+                        .error(host.name(), "add the flag and its volume to the ConfigMap"));
             }
         }
         if (masters.stream()
@@ -103,8 +88,8 @@ public final class Obstacles {
                         .distinct()
                         .count()
                 > 1) {
-            all.add(Problem.error(
-                    "masters", "the apiservers have different ports", "give all apiservers the same --secure-port"));
+            all.add(Statement.of("the apiservers have different ports")
+                    .error("masters", "give all apiservers the same --secure-port"));
         }
         return all;
     }

@@ -1,8 +1,10 @@
 package io.kha.internal.ansible;
 
+import io.kha.Diagnostic;
 import io.kha.Problem;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Shown;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -24,15 +26,13 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
     private static final int MOST_SHOWN = 20;
 
     /** Reads an inventory, and adds what is wrong with it to the problems. */
-    public static InventoryContent read(Path file, List<Problem> problems) {
+    public static InventoryContent read(Path file, List<Diagnostic> problems) {
         var content = new InventoryContent(file.toString(), new LinkedHashMap<>(), new TreeSet<>());
         try {
             content.fill(InventoryFiles.read(file, problems), problems);
         } catch (Limits.Exceeded e) {
-            problems.add(Problem.error(
-                    content.where,
-                    String.valueOf(e.getMessage()),
-                    "give kha an inventory with only this cluster's hosts and variables"));
+            problems.add(Statement.of(String.valueOf(e.getMessage()))
+                    .error(content.where, "give kha an inventory with only this cluster's hosts and variables"));
         }
         return content;
     }
@@ -41,13 +41,12 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
         return groups.getOrDefault(Groups.ALL, List.of());
     }
 
-    private void fill(Groups read, List<Problem> problems) {
+    private void fill(Groups read, List<Diagnostic> problems) {
         var circles = read.circles();
         if (!circles.isEmpty()) {
-            problems.add(Problem.error(
-                    where,
-                    "these groups contain each other: " + shown(circles),
-                    "remove one of them from the other's children"));
+            problems.add(Statement.of("these groups contain each other")
+                    .detail(": ", shown(circles))
+                    .error(where, "remove one of them from the other's children"));
             return;
         }
         var hosts = new LinkedHashMap<String, InventoryHost>();
@@ -57,41 +56,39 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
                         name,
                         read.members(List.of(name)).stream().map(hosts::get).toList()));
         if (hosts.isEmpty() && problems.stream().noneMatch(problem -> problem.severity() == Problem.Severity.ERROR)) {
-            problems.add(Problem.error(where, "the inventory has no host", "name the file that lists the hosts"));
+            problems.add(Statement.of("the inventory has no host")
+                    .error(where, "name the file that lists the hosts"));
         }
         var unreadable = new TreeMap<String, Set<String>>();
         hosts().forEach(each -> each.unreadable().forEach(name -> unreadable
                 .computeIfAbsent(name, any -> new TreeSet<>())
                 .add(each.host().name())));
-        unreadable.forEach((name, names) -> problems.add(Problem.warning(
-                where,
-                name
-                        + " is not imported. Its value is a template, is encrypted, or has an unexpected format for "
-                        + shown(names),
-                "write a literal value in the inventory; or add the setting to the definition")));
+        unreadable.forEach((name, names) -> problems.add(Statement.of(name
+                        + " is not imported")
+                .detail(". ", "Its value is a template, is encrypted, or has an unexpected format for "
+                        + shown(names))
+                .warning(where, "write a literal value in the inventory; or add the setting to the definition")));
         var empty = groups.keySet().stream()
                 .filter(name -> groups.getOrDefault(name, List.of()).isEmpty()
                         && !read.group(name).inline.isEmpty())
                 .toList();
         if (!empty.isEmpty()) {
-            problems.add(Problem.warning(
-                    where,
-                    "these groups have variables, but no host: " + shown(empty),
-                    "check how their names are spelled"));
+            problems.add(Statement.of("these groups have variables, but no host")
+                    .detail(": ", shown(empty))
+                    .warning(where, "check how their names are spelled"));
         }
     }
 
     /** Warns of all variables but these and those of {@link InventoryHost}. */
-    public List<Problem> notTaken(Collection<String> taken, Wording wording) {
+    public List<Diagnostic> notTaken(Collection<String> taken, Wording wording) {
         return variables.stream()
                 .filter(name -> !InventoryHost.TAKEN.contains(name) && !taken.contains(name))
                 .collect(Collectors.groupingBy(name -> name.startsWith("ansible_"), TreeMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
-                .map(ofLogin -> Problem.warning(
-                        where,
-                        "kha does not import these variables: " + shown(ofLogin.getValue()),
-                        ofLogin.getKey()
+                .map(ofLogin -> Statement.of("kha does not import these variables")
+                        .detail(": ", shown(ofLogin.getValue()))
+                        .warning(where, ofLogin.getKey()
                                 ? Remedy.PASSWORDS_AND_JUMPS.in(wording) + ", if you need them"
                                 : "add the settings that the cluster needs to its definition"))
                 .toList();

@@ -1,6 +1,7 @@
 package io.kha.internal.ansible;
 
-import io.kha.Problem;
+import io.kha.Diagnostic;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.LocalPaths;
@@ -38,17 +39,17 @@ final class InventoryFiles {
 
     private final Groups groups = new Groups();
     private final Limits limits = groups.limits;
-    private final List<Problem> problems;
+    private final List<Diagnostic> problems;
 
     /** The one that is being read. */
     private Path file;
 
-    private InventoryFiles(Path file, List<Problem> problems) {
+    private InventoryFiles(Path file, List<Diagnostic> problems) {
         this.file = file;
         this.problems = problems;
     }
 
-    static Groups read(Path source, List<Problem> problems) {
+    static Groups read(Path source, List<Diagnostic> problems) {
         var files = new InventoryFiles(source, problems);
         try {
             files.all(source);
@@ -106,7 +107,8 @@ final class InventoryFiles {
 
     private void error(Object where, String what, String remedy) {
         limits.errors.add(1);
-        problems.add(Problem.error(where.toString(), what, remedy));
+        problems.add(Statement.of(what)
+                .error(where.toString(), remedy));
     }
 
     private Optional<String> text(boolean listsHosts) {
@@ -130,10 +132,8 @@ final class InventoryFiles {
             return Optional.empty();
         }
         if (text.startsWith("$ANSIBLE_VAULT")) {
-            problems.add(Problem.warning(
-                    file.toString(),
-                    "the file is encrypted, so its variables are not imported",
-                    "give kha a decrypted copy if the file sets host addresses or SSH settings"));
+            problems.add(Statement.of("the file is encrypted, so its variables are not imported")
+                    .warning(file.toString(), "give kha a decrypted copy if the file sets host addresses or SSH settings"));
             return Optional.empty();
         }
         return Optional.of(text);
@@ -252,11 +252,10 @@ final class InventoryFiles {
             }
         }
         if (!undefined.isEmpty()) {
-            problems.add(Problem.warning(
-                    file.toString(),
-                    "Ansible refuses children that have no section. kha treats these child groups as empty: "
-                            + InventoryContent.shown(undefined),
-                    "check how their names are spelled"));
+            problems.add(Statement.of("Ansible refuses children that have no section")
+                    .detail(". ", "kha treats these child groups as empty: "
+                            + InventoryContent.shown(undefined))
+                    .warning(file.toString(), "check how their names are spelled"));
         }
     }
 

@@ -2,10 +2,11 @@ package io.kha.internal.ansible;
 
 import static io.kha.internal.ansible.InventoryContent.shown;
 
+import io.kha.Diagnostic;
 import io.kha.Pool;
-import io.kha.Problem;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
@@ -94,21 +95,17 @@ public record InventoryRoles(InventoryContent content, Map<Role, List<String>> n
     }
 
     /** Errors for named groups without hosts, and warnings of doubtful guesses and of hosts without a role. */
-    public List<Problem> problems(Wording wording) {
-        var problems = new ArrayList<Problem>();
+    public List<Diagnostic> problems(Wording wording) {
+        var problems = new ArrayList<Diagnostic>();
         for (var role : Role.values()) {
             for (var group : groups(role)) {
                 if (members(group).isEmpty()) {
-                    problems.add(Problem.error(
-                            content.where(),
-                            "no host is in a group " + Shown.quoted(group),
-                            "choose the " + role + " from one of these groups: " + shown(filledGroups())));
+                    problems.add(Statement.of("no host is in a group " + Shown.quoted(group))
+                            .error(content.where(), "choose the " + role + " from one of these groups: " + shown(filledGroups())));
                 } else if (!named.containsKey(role) && role.isGeneric(group)) {
-                    problems.add(Problem.warning(
-                            content.where(),
-                            "kha guessed that the group " + group + " has the " + role
-                                    + ". The group's name is generic, and its hosts are: " + names(members(group)),
-                            "check that these are the right hosts; or name the groups: "
+                    problems.add(Statement.of("kha guessed that the group " + group + " has the " + role)
+                            .detail(". ", "The group's name is generic, and its hosts are: " + names(members(group)))
+                            .warning(content.where(), "check that these are the right hosts; or name the groups: "
                                     + Remedy.INVENTORY_GROUPS.in(wording)));
                 }
             }
@@ -117,21 +114,19 @@ public record InventoryRoles(InventoryContent content, Map<Role, List<String>> n
         var without =
                 content.hosts().stream().filter(each -> !placed.contains(each)).toList();
         if (!without.isEmpty()) {
-            problems.add(Problem.warning(
-                    content.where(),
-                    "these hosts are in no group of masters, workers or etcd: " + names(without),
-                    "if they belong to the cluster, name their groups: " + Remedy.INVENTORY_GROUPS.in(wording)));
+            problems.add(Statement.of("these hosts are in no group of masters, workers or etcd")
+                    .detail(": ", names(without))
+                    .warning(content.where(), "if they belong to the cluster, name their groups: " + Remedy.INVENTORY_GROUPS.in(wording)));
         }
         return problems;
     }
 
     /** An error if no group gives masters. */
-    public List<Problem> lackOfMasters(Wording wording) {
+    public List<Diagnostic> lackOfMasters(Wording wording) {
         return masters().isEmpty()
-                ? List.of(Problem.error(
-                        content.where(),
-                        "kha cannot tell which of these groups has the masters: " + shown(filledGroups()),
-                        "name the groups: " + Remedy.INVENTORY_GROUPS.in(wording)))
+                ? List.of(Statement.of("kha cannot tell which of these groups has the masters")
+                        .detail(": ", shown(filledGroups()))
+                        .error(content.where(), "name the groups: " + Remedy.INVENTORY_GROUPS.in(wording)))
                 : List.of();
     }
 

@@ -2,9 +2,11 @@ package io.kha.internal.ansible;
 
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.Diagnostic;
 import io.kha.InvalidClusterException;
 import io.kha.Problem;
 import io.kha.internal.model.NetworkChart;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YesNo;
@@ -48,7 +50,7 @@ public final class Kubespray {
                     VERSION));
 
     private final Map<String, String> taken = new LinkedHashMap<>();
-    private final List<Problem> warnings = new ArrayList<>();
+    private final List<Diagnostic> warnings = new ArrayList<>();
     private final String where;
 
     public Kubespray(InventoryRoles roles) {
@@ -109,14 +111,12 @@ public final class Kubespray {
         var cluster = with.apply(taken);
         NetworkChart.named(cluster.network())
                 .filter(chart -> taken.containsKey(PLUGIN) && !taken.containsKey(chart + "_version"))
-                .ifPresent(chart -> warnings.add(Problem.warning(
-                        where,
-                        "kha chose release " + chart.example() + " of " + chart + ", with its default settings",
-                        "check that it supports Kubernetes " + cluster.kubernetes())));
+                .ifPresent(chart -> warnings.add(Statement.of("kha chose release " + chart.example() + " of " + chart + ", with its default settings")
+                        .warning(where, "check that it supports Kubernetes " + cluster.kubernetes())));
         return cluster;
     }
 
-    public List<Problem> warnings() {
+    public List<Diagnostic> warnings() {
         return warnings;
     }
 
@@ -142,8 +142,9 @@ public final class Kubespray {
 
     private void leaveOut(String name, String why, String remedy) {
         var value = taken.remove(name);
-        warnings.add(Problem.warning(
-                where, name + (value == null ? "" : " " + Shown.quoted(value)) + " is not imported: " + why, remedy));
+        warnings.add(Statement.of(name + (value == null ? "" : " " + Shown.quoted(value)) + " is not imported")
+                .detail(": ", why)
+                .warning(where, remedy));
     }
 
     private static void set(Cluster.Builder cluster, Cni otherwise, Map<String, String> values) {

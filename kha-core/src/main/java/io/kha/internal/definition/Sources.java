@@ -2,9 +2,12 @@ package io.kha.internal.definition;
 
 import io.kha.Cluster;
 import io.kha.Diagnostic;
+import io.kha.ErrorCode;
+import io.kha.Problem;
 import io.kha.Secret;
 import io.kha.internal.model.Draft;
 import io.kha.internal.pki.PemText;
+import io.kha.internal.step.Reported;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +19,7 @@ import java.util.Map;
  * @param paths the text of each path by its absolute form
  * @param origins where each content came from
  * @param positions a problem with its position as data, by its {@code where} with the position in words
+ * @param imported the warnings of an adoption or an inventory, which the released lists have only as text
  * @param confined whether the document was not trusted
  */
 public record Sources(
@@ -23,10 +27,11 @@ public record Sources(
         Map<String, String> paths,
         List<Origin> origins,
         Map<String, Diagnostic> positions,
+        List<Diagnostic> imported,
         boolean confined)
         implements SecretReferences {
     /** Of a cluster that a program has built. */
-    public static final Sources NONE = new Sources(Map.of(), Map.of(), List.of(), Map.of(), false);
+    public static final Sources NONE = new Sources(Map.of(), Map.of(), List.of(), Map.of(), List.of(), false);
 
     private static final VarHandle OF_CLUSTER = Draft.field("sources", Sources.class);
 
@@ -42,6 +47,19 @@ public record Sources(
         return (Sources) OF_CLUSTER.get(cluster);
     }
 
+    public Sources importing(List<Diagnostic> warnings) {
+        return new Sources(names, paths, origins, positions, warnings, confined);
+    }
+
+    /** These warnings with all that is known of them. */
+    public List<Diagnostic> diagnostics(List<Problem> warnings) {
+        var known = new Reported.Table();
+        imported.forEach(known::add);
+        return warnings.stream()
+                .map(it -> located(known.of(it, ErrorCode.INVALID_DEFINITION)))
+                .toList();
+    }
+
     /** Adds the position to a warning of the document. */
     public Diagnostic located(Diagnostic it) {
         var at = positions.getOrDefault(it.where(), it);
@@ -50,7 +68,7 @@ public record Sources(
 
     /** What still holds after a program has changed any settings. */
     public Sources afterChange() {
-        return new Sources(Map.of(), paths, origins, Map.of(), confined);
+        return new Sources(Map.of(), paths, origins, Map.of(), List.of(), confined);
     }
 
     /** Goes by the content, because a program may have replaced the secret, or moved its add-on. Empty if no name fits. */

@@ -6,7 +6,6 @@ import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.InvalidClusterException;
 import io.kha.KhaException;
-import io.kha.Problem;
 import io.kha.internal.adoption.FoundAccess;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.adoption.FoundChoices;
@@ -26,6 +25,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.hardening.HostHardened;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -44,7 +44,7 @@ import java.util.function.Function;
  */
 public record AdoptionRun(Engine engine, Cluster entry) {
     /** A definition with its warnings, which also say what it lacks of the cluster. */
-    public record Result(Cluster cluster, List<Problem> warnings) {}
+    public record Result(Cluster cluster, List<Diagnostic> warnings) {}
 
     public Result run() throws InterruptedException {
         try {
@@ -80,7 +80,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                     "name a master of the cluster")));
         }
         var found = FoundCluster.of(first.seen(Fleet.API));
-        require(Diagnostics.all(ErrorCode.UNSUPPORTED, Obstacles.of(found)));
+        require(Diagnostics.coded(ErrorCode.UNSUPPORTED, Obstacles.of(found)));
         var masters = withPort(found.hosts(true));
         var workers = withPort(found.hosts(false));
         var hosts = Lists.concat(masters, workers);
@@ -94,7 +94,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                         .toList()));
         var nodes = new ArrayList<NodeFiles>();
         var obstacles = new ArrayList<Diagnostic>();
-        var losses = new ArrayList<Problem>();
+        var losses = new ArrayList<Diagnostic>();
         for (var host : hosts) {
             try {
                 var node = new NodeFiles(fleet.seen(host));
@@ -105,24 +105,22 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                 if (masters.contains(host)) {
                     obstacles.add(unread(u));
                 } else {
-                    losses.add(Problem.warning(
-                            host.name(),
-                            "the worker's own settings are unknown: " + u.getMessage(),
-                            "make the host reachable, or take it out of the definition"));
+                    losses.add(Statement.of("the worker's own settings are unknown")
+                            .detail(": ", u.getMessage())
+                            .warning(host.name(), "make the host reachable, or take it out of the definition"));
                 }
             }
         }
         var ofMasters = nodes.stream()
                 .filter(node -> masters.contains(node.seen().host()))
                 .toList();
-        obstacles.addAll(Diagnostics.all(ErrorCode.UNSUPPORTED, Obstacles.of(found, ofMasters)));
+        obstacles.addAll(Diagnostics.coded(ErrorCode.UNSUPPORTED, Obstacles.of(found, ofMasters)));
         require(obstacles);
         var claim = first.seen(master()).text(Ownership.CLAIM.path()).strip();
         if (!claim.isEmpty()) {
-            losses.add(Problem.warning(
-                    claim,
-                    "kha already manages this cluster. Adoption cannot read back the order of the masters, nginx's settings, a network other than the bridge, or the source of the binaries",
-                    "use the cluster's original definition if you have it"));
+            losses.add(Statement.of("kha already manages this cluster")
+                    .detail(". ", "Adoption cannot read back the order of the masters, nginx's settings, a network other than the bridge, or the source of the binaries")
+                    .warning(claim, "use the cluster's original definition if you have it"));
         }
         var cluster = FoundDefinition.of(
                 claim.isEmpty() ? FoundDefinition.name(found) : claim, found, masters, workers, nodes, entry.wording());
@@ -138,7 +136,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
             cluster = withFiles(cluster, first.seen(master()), nodes, losses::add);
         }
         losses.addAll(Losses.of(found, cluster, nodes));
-        losses.addAll(0, cluster.warnings());
+        losses.addAll(0, Diagnostics.all(ErrorCode.INVALID_DEFINITION, cluster.warnings()));
         return new Result(cluster, losses);
     }
 
@@ -155,15 +153,15 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                 : cluster;
     }
 
-    private static Cluster withTimer(Cluster cluster, Seen master, Consumer<Problem> warnings) {
+    private static Cluster withTimer(Cluster cluster, Seen master, Consumer<Diagnostic> warnings) {
         var timer = TimerFiles.found(master);
         if (timer.isPresent() && cluster.etcd().existing().isPresent()) {
             warnings.accept(
-                    Problem.warning(
-                            "maintenance.snapshots",
-                            "the definition has no snapshot timer, because it treats etcd as an existing one that kha does not manage. The members have "
-                                    + timer.get(),
-                            "add the snapshot timer when you let kha manage etcd, because otherwise an apply deletes the snapshots"));
+                    Statement.of("the definition has no snapshot timer")
+                            .detail(", ", "because it treats etcd as an existing one that kha does not manage")
+                            .detail(". ", "The members have "
+                                    + timer.get())
+                            .warning("maintenance.snapshots", "add the snapshot timer when you let kha manage etcd, because otherwise an apply deletes the snapshots"));
             return cluster;
         }
         return timer.map(found -> cluster.with(c -> c.maintenance(m -> m.snapshots(found))))
@@ -171,7 +169,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
     }
 
     /** A note names the folders, and only these tell the names of their files. */
-    private Cluster withFiles(Cluster cluster, Seen notes, List<NodeFiles> nodes, Consumer<Problem> warnings)
+    private Cluster withFiles(Cluster cluster, Seen notes, List<NodeFiles> nodes, Consumer<Diagnostic> warnings)
             throws InterruptedException {
         var noted = DefinedFiles.noted(notes);
         var reads = FoundFiles.reads(cluster, noted, ofMaster(FoundFiles.listings(noted)));

@@ -142,7 +142,9 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
         try {
             return hosts.isEmpty()
                     ? List.of()
-                    : Losses.of(FoundCluster.of(fleet.seen(Fleet.API)), fleet.cluster(), files(hosts, fleet));
+                    : Losses.of(FoundCluster.of(fleet.seen(Fleet.API)), fleet.cluster(), files(hosts, fleet)).stream()
+                            .map(it -> Reported.problem(fleet, it))
+                            .toList();
         } catch (UnknownRead u) {
             return List.of(Reported.warning(
                     fleet,
