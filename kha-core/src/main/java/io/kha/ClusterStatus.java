@@ -32,6 +32,7 @@ public final class ClusterStatus implements JsonDocument {
     private final List<EtcdMemberStatus> etcd;
     private final List<CertificateStatus> certificates;
     private final List<UnfinishedWork> unfinished;
+    private final List<Diagnostic> diagnostics;
     private final List<String> unknown;
     private final Health health;
 
@@ -51,6 +52,7 @@ public final class ClusterStatus implements JsonDocument {
                 .sorted(Comparator.comparing(CertificateStatus::end))
                 .toList();
         this.unfinished = List.copyOf(builder.unfinished);
+        this.diagnostics = List.copyOf(builder.diagnostics);
         this.unknown = List.copyOf(builder.unknown);
         this.health = new Redundancy(builder.cluster, this, builder.instances).health();
     }
@@ -147,6 +149,11 @@ public final class ClusterStatus implements JsonDocument {
         return unfinished;
     }
 
+    /** A warning for each entry of {@link #unfinished()}, in the same order, with its remedies as data. Its place is the entry's kind. */
+    public List<Diagnostic> diagnostics() {
+        return diagnostics;
+    }
+
     /** What could not be read from reachable hosts and from the API, and why: a sentence each. */
     public List<String> unknown() {
         return unknown;
@@ -173,6 +180,7 @@ public final class ClusterStatus implements JsonDocument {
         private final Map<String, Leader> leaders = new LinkedHashMap<>();
         private final List<CertificateStatus> certificates = new ArrayList<>();
         private final List<UnfinishedWork> unfinished = new ArrayList<>();
+        private final List<Diagnostic> diagnostics = new ArrayList<>();
         private final Set<String> unknown = new LinkedHashSet<>();
 
         private final Map<String, Map<String, Boolean>> instances = new LinkedHashMap<>();
@@ -280,8 +288,18 @@ public final class ClusterStatus implements JsonDocument {
 
         /** Adds {@link UnfinishedWork}. */
         public Builder unfinished(String kind, List<String> hosts, String what, String remedy) {
-            unfinished.add(new UnfinishedWork(
-                    shown(kind), hosts.stream().map(this::hostName).toList(), shown(what), shown(remedy)));
+            return unfinished(kind, hosts, what, remedy, List.of(Fix.of(shown(remedy), List.of())));
+        }
+
+        /** The same with the remedy as data. */
+        public Builder unfinished(String kind, List<String> hosts, String what, String remedy, List<Fix> remedies) {
+            var work = new UnfinishedWork(
+                    shown(kind), hosts.stream().map(this::hostName).toList(), shown(what), shown(remedy));
+            var masked = remedies.stream().map(it -> it.redacted(redactor::masked)).toList();
+            unfinished.add(work);
+            diagnostics.add(Diagnostic.of(ErrorCode.UNFINISHED_WORK, Problem.warning(work.kind(), work.what(), ""))
+                    .withHosts(work.hosts())
+                    .withRemedies(work.remedy(), masked));
             return this;
         }
 

@@ -10,7 +10,7 @@ import java.util.List;
  *     {@code apply} for the last apply as a whole. Later versions may add kinds
  * @param hosts the names of the hosts that have some of it left; empty if only the cluster as a whole is known to have
  * @param what the state, for people
- * @param remedy the command or call that finishes it, for people
+ * @param remedy the command or call that finishes it, for people. {@link ClusterStatus#diagnostics()} has it as data
  */
 public record UnfinishedWork(String kind, List<String> hosts, String what, String remedy) {
     public UnfinishedWork {

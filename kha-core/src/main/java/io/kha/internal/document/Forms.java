@@ -102,7 +102,8 @@ public final class Forms {
                     .key("format", it -> 1)
                     .keys("cluster", "at", "complete", "apiVersion", "health")
                     .key("leaders", Forms::leaders)
-                    .keys("hosts", "otherNodes", "etcd", "certificates", "unfinished", "unknown"),
+                    .keys("hosts", "otherNodes", "etcd", "certificates", "unfinished", "unknown", "diagnostics")
+                    .optional("diagnostics"),
             new Form<>(Leader.class).keys("known", "hosts", "since", "reason", "changes", "component"),
             new Form<>(HostStatus.class)
                     .keys("name", "address", "roles", "reachable", "unreachableReason", "os", "node", "ready")

@@ -32,6 +32,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreProgress;
 import io.kha.internal.recipe.state.RunningSettings;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -152,8 +153,9 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         var first = asked.seen(master);
         var text = first.text(folder.about().path());
         if (text.isEmpty()) {
-            throw new IOException(master + " does not have " + name.path() + " any more; "
-                    + Remedy.SNAPSHOTS.in(cluster) + " lists what is there");
+            var what = master + " does not have " + name.path() + " any more";
+            throw Help.of(Remedy.SNAPSHOTS, Help.manual(" lists what is there"))
+                    .exception(ErrorCode.BACKUP_PROBLEM, cluster.wording(), what);
         }
         var about = JSON.readTree(text);
         if (name.byTimer()) {

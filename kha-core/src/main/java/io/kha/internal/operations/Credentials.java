@@ -69,8 +69,8 @@ public record Credentials(Engine engine, Cluster cluster) {
                     fleet,
                     cluster.hosts(),
                     ErrorCode.UNREADABLE_STATE,
-                    "the list of certificates would be incomplete: " + String.join("; ", status.unknown()) + ". "
-                            + Remedy.STATUS_CERTIFICATES.in(cluster) + " lists what can be read");
+                    "the list of certificates would be incomplete: " + String.join("; ", status.unknown()),
+                    Help.of(Remedy.STATUS_CERTIFICATES, " lists what can be read"));
         }
         return status.certificates();
     }
@@ -191,7 +191,8 @@ public record Credentials(Engine engine, Cluster cluster) {
                     fleet,
                     silent,
                     ErrorCode.HOST_UNREACHABLE,
-                    "the hosts " + silent + " no longer answer: make them reachable, then call requests again");
+                    "the hosts " + silent + " no longer answer",
+                    Remedy.REACH.on(silent).as("make them reachable, then call requests again"));
         }
         var open = RequestsMade.open(fleet);
         open.forEach((file, request) -> {

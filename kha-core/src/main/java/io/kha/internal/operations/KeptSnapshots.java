@@ -14,6 +14,7 @@ import io.kha.internal.recipe.backup.SnapshotName;
 import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.util.Lists;
 import io.kha.step.UnknownRead;
@@ -36,7 +37,8 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
                     fleet,
                     cluster.masters(),
                     ErrorCode.HOST_LEFT_OUT,
-                    "no master of " + cluster.name() + " answers: make one reachable, then list the snapshots again");
+                    "no master of " + cluster.name() + " answers",
+                    Remedy.REACH.on(cluster.masters()).as("make one reachable, then list the snapshots again"));
         }
         Where.mastersAndEtcd(cluster).stream()
                 .flatMap(host -> Ownership.refusal(host, fleet).stream())

@@ -19,6 +19,7 @@ import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.pki.OwnEncryption;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ErrorCodes;
@@ -168,7 +169,8 @@ public final class RehearsalRun {
                         fleet,
                         cluster.masters(),
                         ErrorCode.HOST_UNFIT,
-                        NOT_REHEARSED + redactor.clean(obstacles.toString())));
+                        NOT_REHEARSED + redactor.clean(obstacles.toString()),
+                        Help.NONE));
     }
 
     /** What a restore would say of the backup. */

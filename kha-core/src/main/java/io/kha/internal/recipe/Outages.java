@@ -7,6 +7,7 @@ import io.kha.Taint;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -20,7 +21,7 @@ public final class Outages {
 
     public static List<Problem> warnings(Draft plan) {
         return felt(plan).stream()
-                .map(outage -> outage.warning(plan.fleet().cluster()))
+                .map(outage -> Reported.problem(plan.fleet(), outage.warning(plan.fleet().cluster())))
                 .toList();
     }
 

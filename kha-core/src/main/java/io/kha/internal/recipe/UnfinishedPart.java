@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.Version;
+import io.kha.Wording;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.certificates.NodeBack;
@@ -22,9 +23,11 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.AddonsUpgraded;
 import io.kha.internal.recipe.upgrade.DrainingStep;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -42,6 +45,12 @@ import java.util.stream.Stream;
 /** Finds the work that has begun and not ended. Between two hosts no marker exists, so versions and the history are asked too. */
 final class UnfinishedPart implements StatusPart {
     private record Marked(String kind, String what, List<Unfinished> markers) {}
+
+    private record Found(ClusterStatus.Builder status, Wording wording) {
+        void add(String kind, List<String> hosts, String what, Help help) {
+            status.unfinished(kind, hosts, what, help.text(wording), help.fixes(wording));
+        }
+    }
 
     private static final Marked UPGRADE =
             new Marked("upgrade", "is not rolled out to all nodes yet", List.of(Pending.UPGRADE, AddonsUpgraded.DUE));
@@ -89,26 +98,19 @@ final class UnfinishedPart implements StatusPart {
         if (!cluster.hosts().stream().filter(fleet::answers).findFirst().equals(Optional.of(seen.host()))) {
             return; // the first adds for all
         }
-        var restore = new RestoreFinished().findings(fleet);
-        restore.forEach(it -> status.unfinished("restore", List.of(), it.what(), it.remedy()));
-        if (!restore.isEmpty()) {
+        var found = new Found(status, cluster.wording());
+        var restore = RestoreFinished.problem(fleet);
+        restore.ifPresent(it -> found.add("restore", List.of(), it.what(), Reported.help(fleet, it)));
+        if (restore.isPresent()) {
             return; // any other command would be refused
         }
         var stale = StaleMasters.names(fleet);
         if (!stale.isEmpty()) {
-            status.unfinished(
-                    "removal",
-                    stale,
-                    StaleMasters.WHAT,
-                    StaleMasters.remedy(stale).text(cluster.wording()));
+            found.add("removal", stale, StaleMasters.WHAT, StaleMasters.remedy(stale));
             return; // its markers and its version are out of date too
         }
         RotationNote.of(fleet)
-                .ifPresent(note -> status.unfinished(
-                        "rotation",
-                        List.of(),
-                        note.state(fleet),
-                        note.remedy(cluster).text(cluster.wording())));
+                .ifPresent(note -> found.add("rotation", List.of(), note.state(fleet), note.remedy(cluster)));
         var versions = VersionsCheck.running(fleet);
         for (var work : ALL) {
             var hosts = fleet.answering(cluster.hosts()).stream()
@@ -121,17 +123,13 @@ final class UnfinishedPart implements StatusPart {
             if (!hosts.isEmpty()) {
                 var remedy = work.equals(RENEWAL) ? Remedy.RENEW.run() : VersionsCheck.remedy(fleet);
                 var what = work.equals(UPGRADE) ? target(versions, cluster) + " " + work.what : work.what;
-                status.unfinished(work.kind, hosts, what, remedy.text(cluster.wording()));
+                found.add(work.kind, hosts, what, remedy);
             }
         }
         History.of(fleet)
                 .newest()
                 .filter(last -> !last.ended())
-                .ifPresent(last -> status.unfinished(
-                        "apply",
-                        List.of(),
-                        Highlights.named(last) + " has not finished",
-                        VersionsCheck.remedy(fleet).text(fleet.cluster().wording())));
+                .ifPresent(last -> found.add("apply", List.of(), Highlights.named(last) + " has not finished", VersionsCheck.remedy(fleet)));
     }
 
     /** The definition may have been reverted, and no control plane may have the new version yet. */

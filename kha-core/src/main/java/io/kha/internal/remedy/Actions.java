@@ -24,6 +24,10 @@ final class Actions {
             case TAKE_OVER, TAKE_OVER_AGAIN -> call("take-over");
             case ADOPT -> call("adopt");
             case DIAGNOSE -> call("diagnose");
+            case CERTIFICATES, STATUS_CERTIFICATES -> call("status");
+            case ACCESS, ANY_ACCESS -> call("kubeconfig");
+            case SNAPSHOTS -> call("snapshots");
+            case COPY_SNAPSHOT -> call("copy-snapshot");
             case BACKUP_FROM, BACKUP_FROM_ANY -> on(call("backup-survivor"), first);
             case RESTORE, RESTORE_UNREAD -> call("restore");
             case UNDO_RESTORE, UNDO_AGAIN -> call("undo-restore");

@@ -5,6 +5,7 @@ import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Problem;
+import io.kha.Wording;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Diagnostics;
@@ -86,31 +87,36 @@ public final class ErrorCodes {
     }
 
     /** The exception for something that some hosts lack. Those that do not answer may have it, so they are then the cause. */
-    public static KhaException lacking(Fleet fleet, List<Host> hosts, ErrorCode otherwise, String message) {
+    public static KhaException lacking(Fleet fleet, List<Host> hosts, ErrorCode otherwise, String what, Help help) {
+        var wording = fleet.cluster().wording();
         var causes = hosts.stream()
                 .flatMap(
                         host -> fleet instanceof PlannedFleet planned ? planned.trouble(host).stream() : Stream.empty())
                 .toList();
+        if (causes.isEmpty()) {
+            return help.isEmpty() ? otherwise.exception(what) : help.exception(otherwise, wording, what);
+        }
         var lines = causes.stream().map(it -> "\n  - " + it.getMessage()).collect(Collectors.joining());
-        return causes.isEmpty()
-                ? otherwise.exception(message)
-                : causedBy(causes, message + Shown.lines(lines), it -> it);
+        var message = what + (help.isEmpty() ? "" : ": " + help.text(wording)) + Shown.lines(lines);
+        return causedBy(causes, message, it -> forSilent(it, help, wording));
     }
 
-    /** The same with a remedy, which is that of the silent hosts if there are any. */
-    public static KhaException lacking(Fleet fleet, List<Host> hosts, ErrorCode otherwise, String what, Help help) {
-        var wording = fleet.cluster().wording();
-        return hosts.stream().allMatch(fleet::answers)
-                ? help.exception(otherwise, wording, what)
-                : lacking(fleet, hosts, otherwise, what + ": " + help.text(wording));
+    /** Bringing the host back comes first, unless the help has that already. */
+    private static Diagnostic forSilent(Diagnostic host, Help help, Wording wording) {
+        var back = host.code().retryable() ? Remedy.REACH : Remedy.FIX_LOGIN;
+        boolean fits = host.code().retryable() || host.code().equals(ErrorCode.AUTHENTICATION_FAILED);
+        boolean has = help.fixes(wording).stream().flatMap(it -> it.actions().stream()).anyMatch(back::is);
+        var first = host.remedies().isEmpty() ? back.on(host.where()).when(fits && !has) : Help.of(host);
+        return first.or(help).to(host, wording).withHosts(List.of(host.where()));
     }
 
     /** Fails if something was not found while one of the hosts that may have it could not be asked. */
     public static void requireAnswers(Fleet fleet, List<Host> hosts, String what) {
         if (fleet instanceof PlannedFleet read
                 && hosts.stream().anyMatch(host -> read.trouble(host).isPresent())) {
-            throw lacking(
-                    fleet, hosts, ErrorCode.HOST_UNREACHABLE, what + ": make these hosts reachable, then try again");
+            var silent = hosts.stream().filter(host -> !fleet.answers(host)).toList();
+            var help = Remedy.REACH.on(silent).as("make these hosts reachable, then try again");
+            throw lacking(fleet, hosts, ErrorCode.HOST_UNREACHABLE, what, help);
         }
     }
 
@@ -120,7 +126,7 @@ public final class ErrorCodes {
         boolean some = cluster.masters().stream().anyMatch(fleet::answers);
         var help = some
                 ? Remedy.APPLY.as("apply a plan first").orAfter(", ", "or check the masters")
-                : Help.of("make one reachable, then try again");
+                : Remedy.REACH.on(cluster.masters()).as("make one reachable, then try again");
         var what = "no master of " + cluster.name() + (some ? " that answers has " + thing : " answers");
         return lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, what, help);
     }

@@ -183,9 +183,10 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                             .map(master -> master + " has " + SPACE.mib(fleet.seen(master)) + " MiB free")
                             .collect(Collectors.joining(", ")),
                     Help.manual("free disk space on one of these masters. Earlier snapshots are in " + Notes.SNAPSHOTS)
-                            .and(
-                                    ". To save one before you delete its directory, use ",
-                                    Remedy.COPY_SNAPSHOT.mention()));
+                            .orAfter(
+                                    ". ",
+                                    "To save one before you delete its directory, use ",
+                                    Help.of(Remedy.COPY_SNAPSHOT, Help.manual("")).on(able)));
         }
         return keeper.equals(Optional.of(seen.host()))
                 ? Decision.change(

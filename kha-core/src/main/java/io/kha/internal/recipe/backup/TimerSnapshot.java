@@ -91,8 +91,8 @@ public record TimerSnapshot(SnapshotName name, Host member) {
                     + "): choose a snapshot of this cluster");
         }
         if (kept.isEmpty() && !seen.text(file("rotations").path()).equals(seen.text(TimerFiles.ROTATIONS.path()))) {
-            throw Help.manual("choose a later snapshot, or the one that kha saved with the keys before that rotation. ")
-                    .and(Remedy.SNAPSHOTS.mention(), " lists the snapshots")
+            throw Help.of("choose a later snapshot, or the one that kha saved with the keys before that rotation. ")
+                    .and(Remedy.SNAPSHOTS, Help.manual(" lists the snapshots"))
                     .exception(
                             ErrorCode.BACKUP_PROBLEM,
                             fleet.cluster().wording(),

@@ -1,10 +1,13 @@
 package io.kha.internal.recipe.base;
 
 import io.kha.Cluster;
-import io.kha.Problem;
+import io.kha.Diagnostic;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 
 /** What a step does to the cluster's users, with the plan's warning. Warnings come in this order. */
+@SuppressWarnings("ImmutableEnumChecker") // a Help is immutable
 public enum Outage {
     RESTORE(
             "this plan stops the API, and reverts every change since the backup",
@@ -35,10 +38,11 @@ public enum Outage {
             "apply in a maintenance window; to exempt a pod, annotate it with io.kha/reloads-credentials=true"),
     NEW_SIGNER(
             "external clients that trust only the old CA lose their connection",
-            "first give them the old and the new CA. The kubeconfig from %s contains both"),
+            Help.of("first give them the old and the new CA. The kubeconfig from ", Remedy.ACCESS)
+                    .and(Help.manual(" contains both"))),
     OLD_KEYS_DISTRUSTED(
             "certificates and tokens signed with the old keys stop working",
-            "give external clients new kubeconfigs first, from %s"),
+            Help.of("give external clients new kubeconfigs first, from ", Remedy.ANY_ACCESS, Help.manual(""))),
     /** Felt only if the host has the only apiserver. */
     APISERVER_RESTART("the API is unavailable while the only apiserver restarts", "apply in a maintenance window"),
     /** Felt only if the other members are no quorum. */
@@ -51,17 +55,18 @@ public enum Outage {
             "apply in a maintenance window");
 
     private final String what;
-    private final String remedy;
+    private final Help remedy;
 
     Outage(String what, String remedy) {
+        this(what, Help.of(remedy));
+    }
+
+    Outage(String what, Help remedy) {
         this.what = what;
         this.remedy = remedy;
     }
 
-    public Problem warning(Cluster cluster) {
-        return Problem.warning(
-                cluster.name(),
-                what,
-                remedy.formatted((this == NEW_SIGNER ? Remedy.ACCESS : Remedy.ANY_ACCESS).in(cluster)));
+    public Diagnostic warning(Cluster cluster) {
+        return remedy.to(Statement.of(what).warning(cluster.name(), ""), cluster.wording());
     }
 }

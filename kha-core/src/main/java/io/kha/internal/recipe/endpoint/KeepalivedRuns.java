@@ -223,12 +223,15 @@ public final class KeepalivedRuns extends NamedStep implements NamedStep.Restori
                 && seen.unit(PACKAGES.unit()).isActive()
                 && Keepalived.has(
                         seen.text(Keepalived.PACKAGES_CONFIG), vip.get().address())) {
-            return Decision.refused(
+            return Reported.refused(
+                    fleet,
                     seen.host().name(),
                     "the host's own keepalived also has the VIP " + vip.get().address() + ", in "
                             + Keepalived.PACKAGES_CONFIG,
-                    "remove the address from that file and restart keepalived; or, if the file has nothing else, run"
-                            + " `systemctl disable --now keepalived` and remove the file");
+                    Help.of("remove the address from that file and restart keepalived")
+                            .or("or, if the file has nothing else, run ")
+                            .and(Help.command(seen.host(), "systemctl disable --now keepalived"))
+                            .and(Help.manual(" and remove the file")));
         }
         if (seen.host().equals(fleet.cluster().masters().get(0))
                 && VipTaken.keepsMastersOut(PlannedFleet.advisory(fleet))) {

@@ -98,11 +98,13 @@ public final class HostFacts extends NamedStep implements Reviewer {
         for (var other :
                 identity.isEmpty() ? List.<Host>of() : byIdentity(fleet).getOrDefault(identity, List.of())) {
             if (!other.equals(seen.host())) {
-                return Decision.refused(
+                return Reported.refused(
+                        fleet,
                         name,
                         "the host has the same machine-id as " + other,
-                        "if both are one host with two addresses, define the host once; otherwise run"
-                                + " `rm /etc/machine-id && systemd-machine-id-setup` on one of them, and reboot that host");
+                        Help.of("if both are one host with two addresses, define the host once")
+                                .or("otherwise run ", Help.command(name, "rm /etc/machine-id && systemd-machine-id-setup"))
+                                .and(Help.manual(" on one of them, and reboot that host")));
             }
         }
         var vip = vip(seen.host(), fleet.cluster());

@@ -159,9 +159,9 @@ public record KubeadmRun(String verb, String mark) {
                                 .or(
                                         "or ",
                                         Help.manual("drain the node"),
-                                        ", run `kubectl delete node ",
-                                        seen.host(),
-                                        "`, and on the host ",
+                                        ", run ",
+                                        Help.command(List.of(), "kubectl delete node " + seen.host()),
+                                        ", and on the host ",
                                         master ? "" : "stop and disable keepalived and the load balancer, and ",
                                         "run ",
                                         Help.command(seen.host(), reset),

@@ -10,11 +10,14 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
@@ -176,13 +179,15 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
                 .flatMap(host -> differences(host, nodes, fleet).stream()
                         .flatMap(marks -> marks.newTaints().stream())
                         .filter(taint -> taint.effect().equals("NoExecute"))
-                        .map(taint -> Problem.warning(
+                        .map(taint -> Reported.warning(
+                                fleet,
                                 host.name(),
                                 "the taint " + taint
                                         + " immediately evicts all pods that do not tolerate it, regardless of their PodDisruptionBudgets",
-                                "run `kubectl drain " + host
-                                        + " --ignore-daemonsets` before the apply and `kubectl uncordon " + host
-                                        + "` after it; or use the effect NoSchedule")))
+                                Help.of("run ", Help.command(List.of(), "kubectl drain " + host + " --ignore-daemonsets"))
+                                        .and(Remedy.APPLY.as(" before the apply and "))
+                                        .and(Help.command(List.of(), "kubectl uncordon " + host), " after it")
+                                        .or("or use the effect NoSchedule"))))
                 .toList();
     }
 }

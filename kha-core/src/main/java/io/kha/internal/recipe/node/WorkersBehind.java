@@ -56,8 +56,9 @@ public final class WorkersBehind {
                                             : ""),
                             Help.of("bring it back and up to date before this upgrade")
                                     .or(
-                                            Help.manual("or run `kubectl delete node " + worker
-                                                    + "` and, when it is back, "),
+                                            "or run ",
+                                            Help.command(List.of(), "kubectl delete node " + worker),
+                                            Help.manual(" and, when it is back, "),
                                             rejoin(worker, cluster))));
                 }
             }

@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.removal;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Problem;
@@ -9,6 +8,8 @@ import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.node.Marks;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class NodeMarks {
     /** Uses what {@link NodesDeleted} has read, and reads nothing itself. */
     static List<Problem> warnings(List<Host> deleted, Fleet fleet) {
         return deleted.stream()
-                .flatMap(host -> node(host, fleet).flatMap(node -> warning(node, fleet.cluster())).stream())
+                .flatMap(host -> node(host, fleet).flatMap(node -> warning(node, fleet)).stream())
                 .toList();
     }
 
@@ -42,8 +43,8 @@ final class NodeMarks {
         return Known.orEmpty(() -> ApiLists.object(fleet, ApiLists.node(host)));
     }
 
-    private static Optional<Problem> warning(JsonNode node, Cluster cluster) {
-        var flags = cluster.kubeadm().extraArgs(Kubeadm.Component.KUBELET);
+    private static Optional<Problem> warning(JsonNode node, Fleet fleet) {
+        var flags = fleet.cluster().kubeadm().extraArgs(Kubeadm.Component.KUBELET);
         var labels = node.at("/metadata/labels").properties().stream()
                 .filter(label -> !AUTOMATIC.matcher(label.getKey()).matches())
                 .filter(label -> !label.getKey().equals(NodeRoles.NO_BALANCERS) || !ApiLists.isMaster(node))
@@ -61,18 +62,20 @@ final class NodeMarks {
                 .collect(Collectors.joining(" "));
         var name = ApiLists.name(node);
         var lost = new ArrayList<String>();
-        var commands = new ArrayList<String>();
+        var commands = new ArrayList<Help>();
         new TreeMap<>(Map.of("label", labels, "taint", taints)).forEach((kind, marks) -> {
             if (!marks.isEmpty()) {
                 lost.add("the " + kind + (marks.contains(" ") ? "s " : " ") + marks.replace(" ", ", "));
-                commands.add("`kubectl " + kind + " node " + name + " " + marks + "`");
+                var command = Help.command(List.of(), "kubectl " + kind + " node " + name + " " + marks);
+                commands.add(Help.of(commands.isEmpty() ? "" : " and ", command));
             }
         });
         return lost.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Problem.warning(
+                : Optional.of(Reported.warning(
+                        fleet,
                         name,
                         "the node is deleted with " + String.join(" and ", lost),
-                        "if the host joins again, run " + String.join(" and ", commands)));
+                        Help.manual("if the host joins again, run ").and(commands.toArray())));
     }
 }

@@ -16,10 +16,13 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -33,11 +36,6 @@ import java.util.Optional;
 
 /** Gives kube-proxy and the cluster's DNS their settings. The first master does the work, and all masters note it. */
 public final class AddonsSet extends SettingsStep implements Reviewer {
-    private static final Decision KUBE_PROXY_RUNS = Decision.refused(
-            "serviceProxy",
-            "the cluster runs kube-proxy, and kha does not remove it from a running cluster, because that breaks connections",
-            "remove serviceProxy; or turn on the CNI plugin's kube-proxy replacement as its manual says, run `kubectl -n kube-system delete daemonset kube-proxy`, then plan again");
-
     public AddonsSet() {
         super(
                 StepId.SETTINGS_ADDONS,
@@ -49,7 +47,7 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         return mayTakeKubeProxy(seen.host(), PlannedFleet.advisory(fleet))
-                ? KUBE_PROXY_RUNS
+                ? kubeProxyRuns(fleet)
                 : super.decide(seen, fleet);
     }
 
@@ -84,7 +82,7 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
                                 "serviceProxy",
                                 "the cluster runs without kube-proxy, and kha does not install it in a running cluster",
                                 "keep serviceProxy none; or install the DaemonSet kube-proxy yourself, then plan again")
-                        : KUBE_PROXY_RUNS);
+                        : kubeProxyRuns(fleet));
     }
 
     private static Optional<Decision> silentNode(Fleet fleet) {
@@ -154,5 +152,16 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
         } catch (UnknownRead u) {
             return List.of(Problem.warning("kube-proxy", rewrites + "it, if there are any", remedy));
         }
+    }
+
+    private static Decision kubeProxyRuns(Fleet fleet) {
+        return Reported.refused(
+                fleet,
+                "serviceProxy",
+                "the cluster runs kube-proxy, and kha does not remove it from a running cluster, because that breaks connections",
+                Help.of("remove serviceProxy")
+                        .or(Help.manual("or turn on the CNI plugin's kube-proxy replacement as its manual says, run "))
+                        .and(Help.command(List.of(), "kubectl -n kube-system delete daemonset kube-proxy"))
+                        .and(", then ", Remedy.RETRY));
     }
 }

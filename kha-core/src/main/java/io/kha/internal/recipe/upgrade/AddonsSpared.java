@@ -9,8 +9,10 @@ import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -61,11 +63,12 @@ public final class AddonsSpared extends FixedReadsStep implements MaintenanceSte
                         && addon.configMap().isPresent()
                         && Release.of(fleet.cluster()).upgradeAsksAddonsConfigMap())
                 .findFirst()
-                .map(addon -> Decision.refused(
+                .<Decision>map(addon -> Reported.refused(
+                        fleet,
                         addon.name(),
                         addon.comesBack(fleet.cluster()),
-                        "delete its ConfigMap too, so that kubeadm leaves it out: `kubectl -n kube-system delete configmap "
-                                + addon.name() + "`"))
+                        Help.of("delete its ConfigMap too, so that kubeadm leaves it out: ")
+                                .and(Help.command(List.of(), "kubectl -n kube-system delete configmap " + addon.name()))))
                 .orElseGet(Decision::satisfied);
     }
 

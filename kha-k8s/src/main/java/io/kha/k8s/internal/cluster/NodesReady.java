@@ -11,6 +11,7 @@ import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Words;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -130,7 +131,8 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
                         Help.of(
                                         "use that name in the definition: ",
                                         Remedy.HOST.of(n.name(), host.address()).on(host))
-                                .or("or if the node no longer exists: kubectl delete node ", n.name())));
+                                .or(Help.command(List.of(), "kubectl delete node " + Words.quote(n.name()))
+                                        .as("or if the node no longer exists: kubectl delete node " + n.name()))));
     }
 
     /** The message about a kubelet that is not of the cluster's version. The steps that install programs use the same words. */
