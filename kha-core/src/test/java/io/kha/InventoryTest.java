@@ -210,6 +210,9 @@ class InventoryTest {
         assertEquals(List.of(), made.warnings());
         assertEquals("gpu", made.cluster().pools().get(0).name());
         var generic = read("[servers]~db~[cp]~m1");
+        var guess = generic.convert(DEFAULTS).diagnostics().get(0);
+        assertEquals("kha guessed that the group servers has the masters", guess.headline());
+        assertEquals(List.of("The group's name is generic, and its hosts are: db"), guess.details());
         says(generic.warnings(), "guessed that the group servers has the masters", ".mastersFrom(");
         assertEquals(List.of(), generic.mastersFrom("servers").workersFrom("cp").warnings());
         says(read("m1~[workers:children]~wbe").warnings(), "Ansible refuses children that have no section", "wbe");

@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.model.RootCauses;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Statement;
+import io.kha.internal.step.Brief.Cause;
+import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -65,6 +69,23 @@ class MessagesTest {
         assertEquals("no route", found.diagnostic().headline());
         assertEquals(List.of("so a check failed"), found.diagnostic().details());
         assertEquals("no route", found.brief().detail());
+    }
+
+    @Test
+    void aLongCauseLosesItsDetailsOrTheStartOfItsLog_butNoPartOfItsHeadline() {
+        var headline = "the API is down because too few members of etcd take part in a quorum";
+        var more = "failed to start: ".repeat(10) + "no runc";
+        var found = new Symptom(new Finding(Finding.Severity.ERROR, "etcd/healthy", "", "", "wait"))
+                .stating(Statement.of(headline).detail(": ", more));
+        assertEquals(headline, cause(found));
+        assertEquals(
+                headline + ": ... " + "failed to start: ".repeat(5) + "no runc",
+                cause(found.root(Rank.RUNTIME, new Cause(headline, more), "wait")));
+    }
+
+    private static String cause(Symptom it) {
+        var causes = new RootCauses(List.of(it), List.of(Host.of("10.0.0.1")), List.of(), Map.of());
+        return causes.summary(List.of(it.finding())).orElseThrow().cause();
     }
 
     @Test

@@ -423,7 +423,7 @@ class MainTest {
         var old = kha(1, "apply ./plan.json --yes").says("revision 2 was applied", "nothing was changed or destroyed");
         assertFalse(old.out.contains(" remain"), old.out);
 
-        kha(0, "adopt 10.0.0.11 -f ./found.yaml").says("addons.keep");
+        kha(0, "adopt 10.0.0.11 -f ./found.yaml").says("addons.keep", "the add-ons that it has installed\n");
         Files.writeString(folder.resolve("key"), "a passphrase");
         kha(0, "backup ./backup --encryption-key ./key");
         kha(1, "history --backup ./backup").says("--encryption-key FILE");

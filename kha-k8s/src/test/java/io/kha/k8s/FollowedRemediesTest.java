@@ -282,7 +282,7 @@ class FollowedRemediesTest {
                 }
             }
         }
-        var covered = new TreeSet<String>();
+        var covered = new TreeSet<>(AdvisedReadsTest.ACTIONS);
         rows().forEach(row -> covered.addAll(row.names()));
         INVALID.keySet().forEach(name -> covered.add(name.split(" = ", 2)[0]));
         EXCEPTIONS.keySet().forEach(names -> covered.addAll(List.of(names.split(", ", -1))));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.*;
 import io.kha.DefinitionFiles;
 import io.kha.HttpProxy;
 import io.kha.KhaException;
+import io.kha.Messages;
 import io.kha.Secret;
 import io.kha.internal.inventory.ReleaseSites;
 import io.kha.internal.model.DownloadEnvironment;
@@ -85,6 +86,22 @@ class RoutesTest {
                     "Basic " + Get.basic("me", Secret.of("hidden")),
                     proxy.headers("proxy-authorization").get(0));
             assertFalse(network.toString().contains("hidden"));
+        }
+    }
+
+    @Test
+    void aFailureHasAShortHeadline_andTellsOfBothRoutesOnlyIfTheyDiffer() throws Exception {
+        for (int status : new int[] {404, 403}) {
+            try (var site = Site.http(r -> r.send(404, ""));
+                    var proxy = Site.http(r -> r.send(status, ""))) {
+                var url = site.at("/a");
+                var e = assertThrows(KhaException.class, () -> read(in("http_proxy", "127.0.0.1:" + proxy.port()), url));
+                var lines = Messages.of(e).lines().toList();
+                assertEquals("error[download-refused]: cannot download " + url, lines.get(0));
+                assertEquals("  " + url.getAuthority() + " has no such file (status 404)", lines.get(1));
+                assertEquals(status == 404 ? 3 : 4, lines.size(), lines::toString);
+                assertEquals("  help: check the version and the address", lines.get(lines.size() - 1));
+            }
         }
     }
 

@@ -11,7 +11,6 @@ import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
-import io.kha.internal.util.Words;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -131,7 +130,7 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
                         Help.of(
                                         "use that name in the definition: ",
                                         Remedy.HOST.of(n.name(), host.address()).on(host))
-                                .or(Help.command(List.of(), "kubectl delete node " + Words.quote(n.name()))
+                                .or(Help.command(List.of(), "kubectl delete node " + n.name())
                                         .as("or if the node no longer exists: kubectl delete node " + n.name()))));
     }
 
