@@ -59,7 +59,7 @@ public final class Disagreements {
                             defined)
                     : words(obstacles);
         } catch (InvalidClusterException e) {
-            return words(e.problems());
+            return words(e.diagnostics());
         }
     }
 
