@@ -72,7 +72,7 @@ class AdvisedReadsTest extends WithSnapshots {
         fleet.program(
                 "df",
                 (host, argv, input) -> Program.ok("Filesystem 1024-blocks Used Available Capacity Mounted on\n"
-                        + "/dev/vda1 9000000 8000000 " + (host.exists(path) ? 409600 : 999999) + " 90% /\n"));
+                        + "/dev/vda1 9000000 8000000 " + (host.below(path).isEmpty() ? 999999 : 409600) + " 90% /\n"));
         var newer = cluster.with(c -> c.kubernetes("1.36.2"));
 
         var copy = advised("copy-snapshot", kha.plan(newer).diagnostics());

@@ -5,6 +5,7 @@ import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Failure;
 import io.kha.Host;
+import io.kha.internal.logs.LastErrors;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
@@ -42,7 +43,7 @@ final class FirstFailure {
     @Nullable
     Refusal explained(Cluster cluster, Survey survey) throws InterruptedException {
         var first = failure;
-        var cause = first != null && silentApi ? SilentApi.cause(cluster, facts, survey) : "";
+        var cause = first != null && silentApi ? LastErrors.text(SilentApi.causes(cluster, facts, survey)) : "";
         return first == null || cause.isEmpty()
                 ? first
                 : first.worded(ErrorCode.CONTROL_PLANE_PROBLEM, first.failure().said() + "\n" + clean(cause), "")

@@ -14,7 +14,7 @@ import io.kha.internal.model.RootCauses;
 import io.kha.internal.model.Verdict;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Brief.Cause;
+import io.kha.internal.step.Brief;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Harmless;
 import io.kha.internal.step.NeedsControlPlane;
@@ -145,7 +145,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                     .with(facts.reports.of(out, ErrorCode.UNKNOWN));
         }
         boolean api = host.equals(Fleet.API);
-        var causes = api ? SilentApi.causes(cluster, facts, survey) : List.<Cause>of();
+        var causes = api ? SilentApi.causes(cluster, facts, survey) : List.<Brief.Cause>of();
         var what = facts.whySilent(host);
         for (var cause : causes) {
             what = what.detail("; ", cause.text());
@@ -162,7 +162,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         if (api) {
             var next = help.or(Remedy.DIAGNOSE, " collects the logs");
             return symptom.root(
-                    Rank.COMPONENT, List.of(), causes.isEmpty() ? new Cause(silence, "") : causes.get(0), next, cluster.wording());
+                    Rank.COMPONENT, List.of(), causes.isEmpty() ? new Brief.Cause(silence, "") : causes.get(0), next, cluster.wording());
         }
         var without = help.or("during a long repair, list it in ", Remedy.OUT_FOR_REPAIR.on(host))
                 .or(Remedies.leave(host, cluster), " and ", Remedy.APPLY.run());

@@ -218,7 +218,7 @@ public final class LastErrors {
         return text(causes(host, breakdowns, ended));
     }
 
-    private static String text(List<Cause> causes) {
+    public static String text(List<Cause> causes) {
         return causes.stream().map(it -> it.words() + ":\n  " + it.logged() + "\n").collect(Collectors.joining());
     }
 
