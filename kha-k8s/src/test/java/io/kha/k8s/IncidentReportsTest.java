@@ -99,14 +99,25 @@ class IncidentReportsTest {
     }
 
     @Test
-    void aLostFileComesBeforeItsConsequences() {
+    void aLostFileIsReportedOnce() {
         fleet.host("h4").delete(HandEdit.CONFIG);
         var all = kha.verify(CLUSTER).diagnostics();
+        assertEquals(1, all.size(), all::toString);
+        assertEquals(HandEdit.CONFIG + " is missing or damaged", all.get(0).headline());
+        assertEquals(List.of("[call apply]"), actions(all.get(0)));
+        assertTrue(all.get(0).details().toString().contains("kubelet fails to start"), all::toString);
+    }
+
+    @Test
+    void aBrokenFileComesBeforeItsConsequences() {
+        var toml = "/etc/containerd/config.toml";
+        fleet.host("h4").write("/sys/fs/cgroup/kubepods.slice/cgroup.procs", "");
+        fleet.host("h4").write(toml, "version = 3\nSystemdCgroup = false\n");
+        var all = kha.verify(CLUSTER).diagnostics();
+        assertTrue(all.get(0).headline().startsWith(toml), all::toString);
         assertEquals(
-                List.of(
-                        List.of("[call apply]"),
-                        List.of("[command run [h4] {command=journalctl -eu kubelet}, manual manual [h4]]")),
-                all.stream().limit(2).map(IncidentReportsTest::actions).toList());
+                List.of("[command run [h4] {command=journalctl -eu kubelet}, manual manual [h4]]"),
+                actions(all.get(1)));
         all.stream().skip(2).forEach(it -> assertTrue(actions(it).get(0).startsWith("[command run"), it::toString));
     }
 

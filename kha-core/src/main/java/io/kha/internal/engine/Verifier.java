@@ -100,19 +100,24 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var clean = withoutNewHosts(judged, asked, live).stream()
                 .map(found -> found.redacted(facts.redactor()::clean))
                 .toList();
-        var explained = explain.apply(clean);
-        var causes = new RootCauses(
-                explained,
+        var joined = explain.apply(clean);
+        var explained = causes(joined, asked).withLostFilesOnce(joined);
+        var causes = causes(explained, asked);
+        var shown = causes.causesFirst(explained);
+        var verdict = Optional.of(Verdict.of(live, this::hasJoined, clean, shown));
+        var ids = new CheckIds(checks.stream().map(Check::id).toList(), causes, leaders, verdict, explained);
+        return new Engine.Examined(new Report(ids, shown), live);
+    }
+
+    private RootCauses causes(List<Symptom> symptoms, List<Check> asked) {
+        return new RootCauses(
+                symptoms,
                 cluster.hosts(),
                 Lists.concat(cluster.masters(), cluster.etcdMembers()),
                 asked.stream()
                         .filter(NeedsControlPlane::is)
                         .collect(Collectors.toMap(
                                 Check::id, it -> it.hosts(cluster).contains(Fleet.API), Boolean::logicalAnd)));
-        var shown = causes.causesFirst(explained);
-        var verdict = Optional.of(Verdict.of(live, this::hasJoined, clean, shown));
-        var ids = new CheckIds(checks.stream().map(Check::id).toList(), causes, leaders, verdict, explained);
-        return new Engine.Examined(new Report(ids, shown), live);
     }
 
     /** Leaves out what does not run on a host that has yet to join. The finding that it has no Node stays. */

@@ -60,6 +60,17 @@ public final class RootCauses {
         return List.copyOf(Lists.grouped(folded(findings), this::onAnyHost).values());
     }
 
+    /** Makes what follows from a lost file a detail of that finding, because no other remedy would help. */
+    public List<Symptom> withLostFilesOnce(List<Symptom> symptoms) {
+        var rest = new ArrayList<>(symptoms);
+        for (var lost : symptoms.stream().filter(it -> it.is(Sign.LOST_FILE)).toList()) {
+            var following = rest.stream().filter(it -> explains(lost, it)).toList();
+            rest.removeAll(following);
+            rest.set(rest.indexOf(lost), lost.explaining(following));
+        }
+        return rest;
+    }
+
     /** The findings in their order, except that a cause moves ahead of the first finding that it explains. */
     public List<Finding> causesFirst(List<Symptom> symptoms) {
         var ordered = new ArrayList<>(symptoms);

@@ -6,7 +6,6 @@ import io.kha.internal.step.Symptom.Sign;
 import io.kha.step.Fleet;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Makes a report tell what follows from an etcd without a quorum, or from expired certificates, in the finding of that cause. No other remedy would help with it. */
 final class LostQuorum {
@@ -22,20 +21,13 @@ final class LostQuorum {
     }
 
     private static List<Symptom> joined(List<Symptom> symptoms, Sign cause, Predicate<Symptom> follows) {
-        var following = symptoms.stream()
-                .filter(follows)
-                .map(Symptom::finding)
-                .map(finding -> finding.check() + " (" + (finding.host().isEmpty() ? "" : finding.host() + ": ")
-                        + finding.what() + ")")
-                .collect(Collectors.joining(", "));
-        if (following.isEmpty() || symptoms.stream().noneMatch(symptom -> symptom.is(cause))) {
+        var following = symptoms.stream().filter(follows).toList();
+        if (symptoms.stream().noneMatch(symptom -> symptom.is(cause))) {
             return symptoms;
         }
-        int count = symptoms.stream().filter(follows).mapToInt(Symptom::weight).sum();
-        var more = "this may also explain what these checks found: " + following;
         return symptoms.stream()
                 .filter(follows.negate())
-                .map(symptom -> symptom.is(cause) ? symptom.adding("; ", more).explaining(count) : symptom)
+                .map(symptom -> symptom.is(cause) ? symptom.explaining(following) : symptom)
                 .toList();
     }
 

@@ -15,6 +15,7 @@ import io.kha.step.Fleet;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * A finding with what a report has to know of it, so that nothing depends on its words.
@@ -47,6 +48,8 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
         UNBUILT,
         /** A certificate has expired that an apply replaces. */
         EXPIRED,
+        /** A node lacks a file that an apply writes again. */
+        LOST_FILE,
         /** No member of etcd is known to take part in a quorum. */
         NO_QUORUM,
         /** An etcd without a quorum would be cause enough. */
@@ -177,6 +180,18 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
     /** Counts more consequences. */
     public Symptom explaining(int more) {
         return new Symptom(finding, sign, cause, brief.explaining(more), code, parts);
+    }
+
+    /** Takes in other findings as its consequences. */
+    public Symptom explaining(List<Symptom> following) {
+        var found = following.stream()
+                .map(Symptom::finding)
+                .map(it -> it.check() + " (" + (it.host().isEmpty() ? "" : it.host() + ": ") + it.what() + ")")
+                .collect(Collectors.joining(", "));
+        return following.isEmpty()
+                ? this
+                : adding("; ", "this may also explain what these checks found: " + found)
+                        .explaining(following.stream().mapToInt(Symptom::weight).sum());
     }
 
     /** What this adds to the consequences of its own cause. */

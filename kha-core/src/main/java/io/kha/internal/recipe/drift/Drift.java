@@ -13,6 +13,8 @@ record Drift(String path, Kind kind, String what, Help remedy) {
         EDITED,
         /** A program does not run, or would not start again. */
         BROKEN,
+        /** Broken, because the file is gone. */
+        LOST,
         /** The running program may have other settings than the file. */
         NOT_IN_FORCE
     }

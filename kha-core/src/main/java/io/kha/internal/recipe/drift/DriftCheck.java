@@ -69,8 +69,9 @@ public final class DriftCheck extends NamedCheck implements SymptomCheck {
     }
 
     private Symptom symptom(Fleet fleet, String host, Drift drift) {
-        return drift.kind() == Drift.Kind.BROKEN
-                ? new Symptom(error(fleet, host, drift.sentence(), drift.remedy())).root(Brief.Rank.SETTING)
+        var sign = drift.kind() == Drift.Kind.LOST ? Symptom.Sign.LOST_FILE : Symptom.Sign.NONE;
+        return drift.kind() == Drift.Kind.BROKEN || drift.kind() == Drift.Kind.LOST
+                ? new Symptom(error(fleet, host, drift.sentence(), drift.remedy()), sign).root(Brief.Rank.SETTING)
                 : new Symptom(warning(fleet, host, drift.sentence(), drift.remedy()), Symptom.Sign.DIFFERS);
     }
 }

@@ -140,7 +140,7 @@ final class LostFiles implements Comparison {
         var all = new ArrayList<Drift>();
         if (NodeFile.areKnown(fleet.cluster())) {
             for (var file : on(seen, fleet.cluster())) {
-                var kind = file.isOnlyForKubeadm() ? Drift.Kind.EDITED : Drift.Kind.BROKEN;
+                var kind = file.isOnlyForKubeadm() ? Drift.Kind.EDITED : Drift.Kind.LOST;
                 var remedy = file.kind() == NodeFile.Kind.SHARED
                         ? Remedy.APPLY
                                 .as("apply a plan, which copies it from another master")
@@ -149,7 +149,7 @@ final class LostFiles implements Comparison {
                 all.add(moved(file, seen, fleet).orElse(new Drift(file.path(), kind, "is missing or damaged", remedy)));
             }
             if (ConfigsRewritten.lacksKubeconfig(seen, fleet.cluster())) {
-                all.add(new Drift(Roles.KUBELET.path(), Drift.Kind.BROKEN, "is missing or damaged", APPLY));
+                all.add(new Drift(Roles.KUBELET.path(), Drift.Kind.LOST, "is missing or damaged", APPLY));
             }
             Patches.TARGETS.forEach(pod -> all.addAll(shadows(pod, seen)));
         }

@@ -31,7 +31,7 @@ final class RuntimeConfig implements Comparison {
             return List.of();
         }
         if (ConfigsRewritten.lacksContainerd(seen, cluster)) {
-            return broken("is missing", LostFiles.APPLY);
+            return List.of(new Drift(ContainerdConfig.PATH, Drift.Kind.LOST, "is missing", LostFiles.APPLY));
         }
         if (RuntimeCheck.ofNode(seen).or(() -> RuntimeCheck.pluginFolder(seen)).orElse(null)
                 instanceof Decision.Refused it) {
