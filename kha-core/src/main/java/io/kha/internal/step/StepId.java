@@ -256,6 +256,7 @@ public enum StepId {
     RESTORE_SWAPPED(vital(RESTORE, REPLACES_DATA, NEEDS_ONE_AUTHORITY)),
     RESTORE_UNDONE(vital(RESTORE, NEEDS_ONE_AUTHORITY)),
     ROTATION_JOINED(repairs(ROTATION, ADDS_MASTERS)), ROTATION_KEYS(repairs(ROTATION)
+            .harmless("without its markers, a stage repeats its work on the host", "remove /var/lib/kha/rotation-*")
             .harmless("a host of this cluster that is no node yet gets the keys of its running masters", "write /etc/kubernetes/pki/*")),
     RUNTIME_ACCESS(builds(RUNTIME)), RUNTIME_ACCESS_CHANGED(builds(RUNTIME, SETS_SOURCES, NEEDS_NODE_FILES).givesOnly()),
     RUNTIME_DOCKER_PROXY(maintains(RUNTIME, YIELDS_TO_JOINS)), RUNTIME_IPC(builds(RUNTIME)),

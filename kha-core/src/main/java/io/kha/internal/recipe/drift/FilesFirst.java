@@ -5,9 +5,11 @@ import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.certificates.Unrepaired;
+import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Apiservers;
@@ -41,7 +43,8 @@ public final class FilesFirst {
     public static final Unrepaired FOR_RENEWAL = (host, fleet) -> Lists.concat(
             LOST.files(host, fleet),
             Known.orElse(() -> lostCredentials(host, PlannedFleet.advisory(fleet)), List.<String>of()),
-            lostRuntimeConfig(host, fleet));
+            lostRuntimeConfig(host, fleet),
+            Known.orElse(() -> lostUnit(PlannedFleet.advisory(fleet).seen(host), fleet.cluster()), List.<String>of()));
 
     private FilesFirst() {}
 
@@ -175,6 +178,12 @@ public final class FilesFirst {
                         .orElse(false)
                 ? List.of(ContainerdConfig.PATH)
                 : List.of();
+    }
+
+    /** A unit whose file is gone is neither enabled nor disabled, and cannot be restarted. */
+    private static List<String> lostUnit(Seen seen, Cluster cluster) {
+        boolean sent = KubernetesFiles.sent(cluster) && NodeFile.areKnown(cluster) && Roles.isNode(seen);
+        return sent && seen.unit(Names.KUBELET).enabled().isEmpty() ? List.of(KubernetesFiles.UNIT) : List.of();
     }
 
     /** The files without which a program does not run, except those that come back from the copy of an interrupted kubeadm. */

@@ -176,6 +176,13 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                         .anyMatch(it -> fleet.seen(it).get(search).ok());
     }
 
+    /** kubeadm upgrades etcd first, so the other manifests tell its minor version only if the upgrade keeps that. */
+    private static boolean mayHaveNewerEtcd(Seen seen, Fleet fleet) {
+        var minor = Release.of(running(seen, fleet)).stackedEtcd();
+        return seen.get(Pending.UPGRADE.read()).exists()
+                && !minor.equals(Release.of(fleet.cluster()).stackedEtcd());
+    }
+
     private static Stream<Seen> masters(Fleet fleet) {
         return Apiservers.existing(fleet).stream().map(fleet::seen);
     }
@@ -205,7 +212,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         }
         if (file.kind() == NodeFile.Kind.MANIFEST
                 && (file.name().equals("etcd")
-                        ? seen.get(Pending.UPGRADE.read()).exists()
+                        ? mayHaveNewerEtcd(seen, fleet)
                         : Pending.imageVersions(seen).findAny().isEmpty()
                                 && masters(fleet)
                                         .flatMap(Pending::imageVersions)

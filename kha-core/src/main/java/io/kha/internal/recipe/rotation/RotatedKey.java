@@ -105,6 +105,10 @@ record RotatedKey(Rotation.Key key) {
         return Stream.of(trusted(), aside("old.pem")).map(master::text).noneMatch(own -> own.contains(first));
     }
 
+    boolean isLost(Seen master) {
+        return !master.file(trusted()).exists() || !master.file(signing()).exists();
+    }
+
     boolean isMade(Seen master) {
         return master.file(aside("new.pem")).exists();
     }

@@ -46,13 +46,28 @@ public final class RotationKeysCopied extends NamedStep implements MaintenanceSt
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        if (RotationNote.underWay(fleet).isEmpty() || Roles.isNode(seen)) {
+        var note = RotationNote.underWay(fleet);
+        if (note.isEmpty()) {
             return Decision.satisfied();
+        } else if (Roles.isNode(seen)) {
+            return Decision.of(
+                    "a CA or key is missing, so the rotation stage has to be repeated on this master",
+                    reopen(note.get(), seen));
         }
         return Apiservers.existing(fleet).stream()
                 .findFirst()
                 .map(master -> decide(fleet.seen(master), seen, fleet))
                 .orElseGet(Decision::satisfied);
+    }
+
+    /** The next steps copy a lost file from another master, which an interrupted stage may not have reached. */
+    private static List<Op> reopen(RotationNote note, Seen seen) {
+        if (note.done() || note.keys().stream().noneMatch(key -> new RotatedKey(key).isLost(seen))) {
+            return List.of();
+        }
+        return Stream.of(StepId.STAGE_SIGNING, StepId.STAGE_ETCD, StepId.STAGE_CONTROL_PLANE)
+                .flatMap(step -> NeededOps.removed(seen, RotationStep.MARKERS + step.withoutGroup()).stream())
+                .toList();
     }
 
     private static Decision decide(Seen from, Seen to, Fleet fleet) {

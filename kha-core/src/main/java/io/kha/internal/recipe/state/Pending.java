@@ -122,8 +122,11 @@ public final class Pending {
 
     /** Whether an apiserver of kubeadm has the definition's version, so that a minor upgrade cannot be taken back by an edit. */
     public static boolean hasBegun(Fleet fleet) {
-        return Apiservers.existing(fleet).stream()
-                .flatMap(master -> Matches.of(IMAGE_VERSION, fleet.seen(master).text(Apiservers.MANIFEST.path())))
+        // The only upgraded master may have lost its kubeconfig or the apiserver's manifest.
+        return fleet.answering(fleet.cluster().masters()).stream()
+                .map(fleet::seen)
+                .filter(master -> master.file(Notes.MASTER).exists())
+                .flatMap(master -> imageVersions(master).findFirst().stream())
                 .anyMatch(fleet.cluster().kubernetes().toString()::equals);
     }
 
