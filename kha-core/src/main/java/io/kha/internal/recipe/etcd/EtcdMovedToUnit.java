@@ -61,7 +61,7 @@ public final class EtcdMovedToUnit extends NamedStep implements MaintenanceStep,
         var member = EtcdMember.of(seen.host(), fleet);
         var ops = new ArrayList<Op>();
         if (seen.get(EtcdContainer.READ).running()) {
-            ops.addAll(member.awaitOthers(seen));
+            ops.addAll(member.awaitOthers(seen, fleet));
         }
         ops.addAll(NeededOps.containerRemoved(EtcdContainer.NAME));
         ops.addAll(member.start(seen));

@@ -221,7 +221,17 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
      * healthy, including this one.
      */
     public List<Op> awaitOthers(Seen seen) {
-        var others = others();
+        return awaitOthers(seen, others());
+    }
+
+    /** The same for a step that can come before joins: it does not wait for hosts that have no vote yet. */
+    public List<Op> awaitOthers(Seen seen, Fleet fleet) {
+        var others = new ArrayList<>(others());
+        membership(seen).joining(fleet).forEach(it -> others.remove(url(it.address())));
+        return awaitOthers(seen, others);
+    }
+
+    private List<Op> awaitOthers(Seen seen, List<String> others) {
         if (others.isEmpty()) {
             return List.of();
         }

@@ -3,9 +3,12 @@ package io.kha.internal.recipe.etcdmember;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.recipe.base.EtcdFolder;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdArguments;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
@@ -92,6 +95,29 @@ public record EtcdMembership(
     public boolean votes(String name) {
         return members.entrySet().stream()
                 .anyMatch(it -> it.getValue().equals(name) && !learners.contains(it.getKey()));
+    }
+
+    /** The hosts that have yet to become voters. The marker tells of a join that is newer than this list. */
+    List<Host> joining(Fleet fleet) {
+        return fleet.answering(fleet.cluster().etcdMembers()).stream()
+                .filter(host -> known ? !votes(host.name()) : lacksData(host, fleet))
+                .filter(host -> !fleet.seen(host).file(Notes.ETCD_FORMED).exists())
+                .toList();
+    }
+
+    private static boolean lacksData(Host host, Fleet fleet) {
+        return !fleet.seen(host).get(EtcdFolder.read(fleet.cluster())).exists();
+    }
+
+    /** Postpones a restart while the dead member of a reinstalled host counts for the quorum. */
+    public Optional<Decision> afterRejoins(Fleet fleet) {
+        return fleet.answering(fleet.cluster().etcdMembers()).stream()
+                .filter(host -> votes(host.name()) && lacksData(host, PlannedFleet.advisory(fleet)))
+                .findFirst()
+                .map(host -> Reported.postponed(
+                        fleet,
+                        "an etcd member cannot restart until " + host + " has joined again",
+                        Help.of("then apply ", Remedy.NEW_PLAN)));
     }
 
     /** A peer URL of each member that votes. */

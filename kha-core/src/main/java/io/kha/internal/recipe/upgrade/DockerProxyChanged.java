@@ -54,7 +54,7 @@ public final class DockerProxyChanged extends DrainingStep {
     }
 
     /** The member of etcd that a restart of the host's runtime may stop: containerd spares it only with KillMode=process. */
-    private static Optional<EtcdMember> member(Seen seen, Fleet fleet) {
+    static Optional<EtcdMember> member(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         return (cluster.etcd().containers(cluster.runtime()) || cluster.etcd().isStacked())
                         && cluster.etcdMembers().contains(seen.host())
@@ -78,7 +78,7 @@ public final class DockerProxyChanged extends DrainingStep {
     static List<Op> keepingQuorum(Seen seen, Fleet fleet, List<Op> restart) {
         var ops = new ArrayList<>(restart);
         member(seen, fleet).ifPresent(member -> {
-            ops.addAll(0, member.awaitOthers(seen));
+            ops.addAll(0, member.awaitOthers(seen, fleet));
             ops.add(member.awaitHealthy());
         });
         return ops;

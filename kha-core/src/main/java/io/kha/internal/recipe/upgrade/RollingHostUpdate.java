@@ -48,7 +48,7 @@ public final class RollingHostUpdate extends DrainingStep {
         var votes = cluster.etcdMembers().contains(seen.host());
         var ops = new ArrayList<Op>();
         if (name.isPresent()) {
-            var others = votes ? member.awaitOthers(seen) : List.<Op>of();
+            var others = votes ? member.awaitOthers(seen, fleet) : List.<Op>of();
             ops.addAll(others); // an update of Docker restarts a member too
             ops.addAll(NewHostUpdated.update(seen, cluster));
             ops.addAll(others);

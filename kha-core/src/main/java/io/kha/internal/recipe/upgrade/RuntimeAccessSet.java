@@ -55,7 +55,9 @@ public record RuntimeAccessSet(boolean inUse) implements MaintenanceStep {
         var ops = new ArrayList<>(logins.ops(seen));
         var refusal = access.refusal(seen).or(() -> logins.refusal(seen));
         if (!DockerProxyChanged.drains(seen, cluster) && !access.ops(seen).isEmpty()) {
-            refusal = refusal.or(() -> DockerProxyChanged.quorumObstacle(seen, fleet));
+            refusal = refusal.or(() -> DockerProxyChanged.quorumObstacle(seen, fleet))
+                    .or(() -> DockerProxyChanged.member(seen, fleet)
+                            .flatMap(member -> member.membership(seen).afterRejoins(fleet)));
             ops.addAll(DockerProxyChanged.keepingQuorum(seen, fleet, access.ops(seen)));
         }
         return refusal.orElseGet(() -> Decision.of(access.reason(), ops));
