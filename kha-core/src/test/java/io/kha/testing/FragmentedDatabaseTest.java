@@ -1,8 +1,10 @@
 package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.internal.simulation.etcd.EtcdCluster;
@@ -72,8 +74,18 @@ class FragmentedDatabaseTest {
         assertTrue(lab.plan().steps().stream().map(PlannedStep::id).noneMatch("etcd/shrunk"::equals));
         etcd.alarms.clear();
         lab.fleet.host("ip-10-0-0-3").stop("kha-etcd.service");
-        assertEquals(List.of(), apply(lab.plan()));
+        assertInstanceOf(Outcome.Cancelled.class, lab.apply());
         assertEquals(3, apply(lab.plan()).size());
+    }
+
+    @Test
+    void theFileOfAStoppedMemberShowsThatWorkIsLeft() {
+        sizes(100, 100, 100, 400);
+        lab.fleet.host("ip-10-0-0-3").stop("kha-etcd.service");
+        assertInstanceOf(Outcome.Cancelled.class, lab.apply());
+        assertEquals(List.of(2), apply(lab.plan()));
+        lab.fleet.host("ip-10-0-0-3").stop("kha-etcd.service");
+        assertEquals(List.of(), lab.plan().postponed());
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.kha.Etcd;
 import io.kha.Finding;
 import io.kha.Fix;
 import io.kha.Host;
+import io.kha.HttpProxy;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Plan;
@@ -54,6 +55,8 @@ class DamagedHostsTest {
             c -> InitLayout.set(c.kubernetes("1.35.6").masters(hosts(1, 2, 3)).workers(hosts(4))));
     private static final Cluster WITH_FLAG =
             CLUSTER.with(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("heartbeat-interval", "150"))));
+    private static final Cluster WITH_PROXY =
+            CLUSTER.with(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128"))));
 
     private final SimulatedFleet fleet = Built.fleet(CLUSTER, HOSTS);
     private Kha kha = Built.kha(fleet);
@@ -137,6 +140,42 @@ class DamagedHostsTest {
             says(plan.errors(), "is read-only");
             lacks(plan.errors(), "outForRepair");
         }
+    }
+
+    @Test
+    void aDefragmentationIsPostponedUntilTheMembersHaveChanged() {
+        Internals.fillEtcd(fleet, 400L << 20, 100L << 20, false);
+        says(kha.plan(CLUSTER.with(c -> c.masters(hosts(5, 1, 2, 3)))).postponed(), "(waiting: etcd)");
+        fleet.crash(fleet.host("h1"));
+        says(kha.plan(CLUSTER.with(c -> c.outForRepair("h1"))).postponed(), "defragmenting etcd needs all members");
+        takesTwoApplies(CLUSTER.with(c -> c.masters(hosts(2, 3)).leaving(hosts(1))), "etcd is not defragmented");
+    }
+
+    @Test
+    void aRuntimeRestartDoesNotWaitForANewMaster() {
+        var grown = WITH_PROXY.with(c -> c.masters(hosts(1, 2, 3, 5)));
+        kha.apply(kha.plan(grown)).orThrow();
+        says(fleet.log("h1"), "the other etcd members are healthy");
+        assertTrue(kha.plan(grown).isUpToDate());
+    }
+
+    @Test
+    void aRuntimeRestartIsPostponedUntilAReinstalledMasterHasJoined() {
+        var host = fleet.host("h2");
+        fleet.crash(host);
+        List.of("/etc/kubernetes", "/var/lib/etcd", "/var/lib/kha", "/var/lib/kubelet")
+                .forEach(host::delete);
+        fleet.boot(host);
+        fleet.advance(Duration.ofMinutes(2));
+        takesTwoApplies(WITH_PROXY, "until h2 has joined again");
+    }
+
+    private void takesTwoApplies(Cluster cluster, String cause) {
+        var plan = kha.plan(cluster);
+        says(plan.postponed(), cause);
+        assertInstanceOf(Outcome.Cancelled.class, kha.apply(plan));
+        kha.apply(kha.plan(cluster)).orThrow();
+        assertTrue(kha.plan(cluster).isUpToDate());
     }
 
     @Test

@@ -172,7 +172,7 @@ public enum StepId {
     ETCD_RENEWED(repairs(CERTIFICATES, RENEWS).givesOnly().coded(ErrorCode.ETCD_QUORUM)), ETCD_TELLS(vital(ETCD)),
     ETCD_UNDIVIDED(builds(ETCD).inRestore(AFTER_SWAP)), ETCD_UNIT(maintains(ETCD).inRestore(NEEDED)),
     ETCD_WHOLE(builds(ETCD).inRestore(NEVER).coded(ErrorCode.UNFINISHED_WORK)), ETCD_WRITABLE(vital(ETCD)),
-    ETCD_SHRUNK(builds(ETCD).inRestore(DATA_UNKNOWN)),
+    ETCD_SHRUNK(builds(ETCD).givesOnly().inRestore(DATA_UNKNOWN)),
     EXISTING_ETCD_DATA("existing-etcd/data", vital(ETCD)), EXISTING_ETCD_FILES("existing-etcd/files", vital(ETCD)
             .harmless("the definition names these paths for etcd's credentials, and a running master gets new ones only after etcd has accepted them", "write *", "remove *")),
     FLANNEL_READY(builds(NETWORK)),

@@ -30,16 +30,11 @@ public final class EtcdDefragmented extends NamedStep implements MaintenanceStep
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var host = seen.host();
-        if (!FullEtcd.isAlarmed(host, fleet)) {
+        if (!FullEtcd.needsRoom(host, fleet)) {
             return Decision.satisfied();
         }
         var cluster = fleet.cluster();
         var quota = FullEtcd.quota(seen, cluster);
-        var most = quota - quota / 10; // with less room, the alarm would be back at once
-        var status = FullEtcd.status(host, fleet);
-        if (!status.member().isEmpty() && status.size() <= most) {
-            return Decision.satisfied();
-        }
         var healthy = Etcdctl.of(cluster, fleet.inventory()).awaitHealthy(FullEtcd.members(fleet));
         // In one form, because a saved plan holds for every caller.
         var setting = Remedy.ETCD_FLAG
@@ -54,7 +49,7 @@ public final class EtcdDefragmented extends NamedStep implements MaintenanceStep
                         "drop the earlier revisions of all keys, and defragment the database",
                         cluster.etcd().dataDir(),
                         String.valueOf(quota),
-                        String.valueOf(most),
+                        String.valueOf(FullEtcd.limit(quota)),
                         setting),
                 healthy);
     }

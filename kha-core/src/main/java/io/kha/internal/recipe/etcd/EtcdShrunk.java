@@ -4,7 +4,9 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.Disruptive;
+import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
@@ -12,8 +14,13 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.FreeSpace;
+import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -29,10 +36,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Defragments the members whose database is mostly unused: one at a time, the leader last (etcd#15477). The first member's host does it
- * for all, so that the order can follow a leader that has changed since the plan. It is never urgent, so it does nothing where it would be
+ * for all, so that the order can follow a leader that has changed since the plan. It is never urgent, so it is postponed where it would be
  * a risk, and holds up no plan that repairs the cluster.
  */
 public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disruptive {
@@ -43,8 +51,8 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
         super(StepId.ETCD_SHRUNK, "unused space in the etcd database is reclaimed");
     }
 
-    private static boolean gains(EtcdStatus status) {
-        return status.used() > 0 && status.size() - status.used() >= Math.max(LEAST_GAIN, status.used());
+    private static boolean gains(long size, long used) {
+        return used > 0 && size - used >= Math.max(LEAST_GAIN, used);
     }
 
     @Override
@@ -55,17 +63,73 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var members = fleet.cluster().etcdMembers();
-        if (!seen.host().equals(members.get(0)) || !fleet.answering(members).equals(members)) {
+        var answering = fleet.answering(members);
+        if (answering.indexOf(seen.host()) != 0) {
             return Decision.satisfied();
         }
-        var told = Settled.unlessPending(() -> members.stream()
-                        .map(host -> FullEtcd.status(host, fleet))
-                        .toList())
-                .orElse(List.of());
-        return told.stream().anyMatch(EtcdShrunk::gains)
-                        && told.stream().noneMatch(status -> status.member().isEmpty())
-                ? shrink(seen, fleet)
-                : Decision.satisfied();
+        var now = PlannedFleet.advisory(fleet);
+        var due = answering.stream()
+                .filter(host -> gains(size(host, now), used(host, now)))
+                .toList();
+        if (due.isEmpty()) {
+            return Decision.satisfied();
+        }
+        var away = Repairs.away(members, fleet);
+        // Once the work is approved, it waits for a member that is briefly unhealthy.
+        boolean approved = fleet instanceof PlannedFleet it && it.isApplying() && !it.leavesOut(id(), seen.host());
+        if (away.isEmpty()
+                && members.stream()
+                        .allMatch(host -> FullEtcd.status(host, now).corrupt().isEmpty())
+                && (approved
+                        || Settled.unlessPending(() -> allHealthy(seen, fleet)).orElse(false))) {
+            return shrink(seen, fleet);
+        }
+        if (due.stream().allMatch(host -> FullEtcd.needsRoom(host, fleet))) {
+            return Decision.satisfied(); // EtcdDefragmented does it in this plan
+        }
+        return away.isEmpty()
+                ? Reported.postponed(
+                        fleet,
+                        "etcd is not defragmented until all members have joined and are healthy",
+                        Help.of("then apply ", Remedy.NEW_PLAN))
+                : Repairs.postponement("defragmenting etcd needs all members", away, fleet);
+    }
+
+    /** A member that is down has about as much data as the others. */
+    private static long used(Host member, Fleet fleet) {
+        return Stream.concat(Stream.of(member), fleet.answering(fleet.cluster().etcdMembers()).stream())
+                .mapToLong(host -> FullEtcd.status(host, fleet).used())
+                .filter(used -> used > 0)
+                .findFirst()
+                .orElse(0);
+    }
+
+    /** For a member that is down, the size of its file. A read of the file would hash gigabytes. */
+    private static long size(Host member, Fleet fleet) {
+        var seen = fleet.seen(member);
+        var status = FullEtcd.status(member, fleet);
+        var folder = EtcdFolder.read(fleet.cluster());
+        if (!status.member().isEmpty()
+                || used(member, fleet) == 0
+                || !seen.get(folder).exists()) {
+            return status.size();
+        }
+        return Known.asked(() -> seen.get(Read.passing("stat", "-c", "%s", folder.path() + "/snap/db")))
+                .map(answer -> answer.out().strip())
+                .filter(out -> out.matches("\\d{1,18}"))
+                .map(Long::parseLong)
+                .orElse(0L);
+    }
+
+    private static boolean allHealthy(Seen seen, Fleet fleet) {
+        return fleet.cluster().etcdMembers().stream()
+                        .noneMatch(host -> FullEtcd.status(host, fleet).member().isEmpty())
+                && seen.get(Read.passing(health(seen, fleet).toArray(String[]::new)))
+                        .ok();
+    }
+
+    private static List<String> health(Seen seen, Fleet fleet) {
+        return EtcdHealth.of(EtcdMember.of(seen.host(), fleet).local("endpoint", "health", "--cluster"));
     }
 
     private static Read.Command status(Host member, Etcdctl etcdctl) {
@@ -78,18 +142,13 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
     private static Decision shrink(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var etcdctl = Etcdctl.of(cluster, fleet.inventory());
-        var healthy = EtcdHealth.of(EtcdMember.of(seen.host(), fleet).local("endpoint", "health", "--cluster"));
         var told = new LinkedHashMap<Host, EtcdStatus>();
         for (var member : cluster.etcdMembers()) {
             told.put(member, EtcdStatus.of(seen.get(status(member, etcdctl))));
         }
-        if (!seen.get(Read.passing(healthy.toArray(String[]::new))).ok()
-                || told.values().stream().anyMatch(status -> !status.corrupt().isEmpty())) {
-            return Decision.satisfied();
-        }
         var space = new FreeSpace(cluster.etcd().dataDir());
         var due = told.entrySet().stream()
-                .filter(each -> gains(each.getValue()))
+                .filter(each -> gains(each.getValue().size(), each.getValue().used()))
                 // etcd writes a copy of the data, and may end if that fails.
                 .filter(each -> space.mib(fleet.seen(each.getKey()))
                         >= FreeSpace.neededMib(each.getValue().used()))
@@ -101,7 +160,7 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
         }
         var wait = new Op.Await(
                 "all etcd members are healthy",
-                Awaiting.ETCD.by(healthy),
+                Awaiting.ETCD.by(health(seen, fleet)),
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(1));
         var ops = new ArrayList<Op>(List.of(wait));

@@ -69,6 +69,18 @@ public final class FullEtcd {
                         .stream().anyMatch(asked -> !status(asked, fleet).full().isEmpty());
     }
 
+    /** Whether the host's member has to shrink before the alarm can be cleared. */
+    static boolean needsRoom(Host host, Fleet fleet) {
+        return isAlarmed(host, fleet)
+                && (status(host, fleet).member().isEmpty()
+                        || status(host, fleet).size() > limit(quota(fleet.seen(host), fleet.cluster())));
+    }
+
+    /** With a larger database, the alarm would be back at once. */
+    static long limit(long quota) {
+        return quota - quota / 10;
+    }
+
     /** Whether any member has the alarm NOSPACE. */
     public static boolean isFull(Fleet fleet) {
         return members(fleet).stream().anyMatch(host -> isAlarmed(host, fleet));

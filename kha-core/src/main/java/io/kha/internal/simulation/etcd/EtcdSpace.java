@@ -1,11 +1,13 @@
 package io.kha.internal.simulation.etcd;
 
 import io.kha.internal.simulation.faults.OpFailure;
+import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.simulation.host.Processes;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
+import java.util.Optional;
 
 /** The size of an etcd's database and its quota, and kha's scripts for them. Called with the fleet's lock held. */
 public final class EtcdSpace {
@@ -37,6 +39,24 @@ public final class EtcdSpace {
                     .forEach(each -> cluster.alarms.put(each.member().id, "NOSPACE"));
         }
         return Program.ok(alarms.toString());
+    }
+
+    /** {@code stat -c %s FILE}. A member's database has its simulated size, also while the member is down. */
+    public static CommandAnswer stat(SimulatedHost host, List<String> argv, byte[] input) {
+        if (argv.size() != 4 || !argv.get(2).equals("%s")) {
+            return Defaults.unknown(argv);
+        }
+        var path = argv.get(3);
+        if (!host.file(path).isFile()) {
+            return Program.failed(1, "stat: cannot statx '" + path + "': No such file or directory");
+        }
+        var size = Optional.of(host.text(path).strip())
+                .filter(ids -> ids.matches("\\p{XDigit}{1,16} \\p{XDigit}{1,16}"))
+                .flatMap(ids -> EtcdClusters.in(host.fleet())
+                        .of(ids)
+                        .map(it -> it.members.get(Long.parseUnsignedLong(ids.substring(ids.indexOf(' ') + 1), 16))))
+                .map(member -> member.bytes);
+        return Program.ok(size.orElse(host.file(path).size()) + "\n");
     }
 
     private static long quota(SimulatedHost host) {

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.endpoint.VipTaken;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.etcd.EtcdDaemon;
 import io.kha.internal.simulation.etcd.EtcdReleases;
+import io.kha.internal.simulation.etcd.EtcdSpace;
 import io.kha.internal.simulation.etcd.EtcdTxn;
 import io.kha.internal.simulation.etcd.EtcdctlProgram;
 import io.kha.internal.simulation.etcd.FlannelDaemon;
@@ -56,6 +57,7 @@ public final class ClusterPrograms {
                 "keepalived",
                 (host, launch) -> host.file(Vips.config(launch)).isFile() ? Daemon.State.ACTIVE : Daemon.State.FAILED);
         fleet.programWhenInstalled("etcdctl", etcdctl);
+        fleet.program("stat", EtcdSpace::stat);
         fleet.programWhenInstalled("kubeadm", ClusterPrograms::kubeadm);
         UnitPrograms.register(fleet);
         fleet.programWhenInstalled("docker", (host, argv, input) -> docker(fleet, host, argv, input, etcdctl));
