@@ -6,6 +6,7 @@ import io.kha.PlannedStep;
 import io.kha.internal.shell.Words;
 import io.kha.internal.step.CommandNote;
 import io.kha.internal.step.GateCall;
+import io.kha.internal.step.Rewrite;
 import io.kha.internal.step.SecondTry;
 import io.kha.transport.Op;
 import java.util.ArrayList;
@@ -61,8 +62,8 @@ final class PlanBounds {
 
     /** Whether the plan shows an operation. The description may differ, because another version of kha may have written it. */
     private static boolean covers(PlannedOp shown, PlannedOp done) {
-        var worded = TOLD.contains(done.kind())
-                ? new PlannedOp(done.kind(), shown.what(), done.with(), done.size(), done.sha256(), done.later())
+        var worded = TOLD.contains(done.kind()) && Rewrite.comparable(shown).equals(Rewrite.comparable(done))
+                ? new PlannedOp(done.kind(), shown.what(), shown.with(), done.size(), done.sha256(), done.later())
                 : done;
         return shown.covers(worded);
     }

@@ -5,11 +5,11 @@ import io.kha.Failure;
 import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.Plan;
-import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.step.Refusal;
+import io.kha.internal.step.Rewrite;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
@@ -165,7 +165,7 @@ final class SavedPlanCheck {
     private static List<Map<String, String>> commands(PlannedStep step) {
         return step.ops().stream()
                 .filter(op -> op.kind().equals("run"))
-                .map(PlannedOp::with)
+                .map(Rewrite::comparable)
                 .toList();
     }
 

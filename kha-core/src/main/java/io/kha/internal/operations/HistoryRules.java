@@ -18,6 +18,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Refusal;
+import io.kha.internal.step.Rewrite;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.Shown;
@@ -135,13 +136,13 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
             return Optional.empty();
         }
         var needed = now.steps().stream()
-                .flatMap(step -> step.ops().stream().map(op -> List.of(step.id(), op.with())))
+                .flatMap(step -> step.ops().stream().map(op -> List.of(step.id(), Rewrite.comparable(op))))
                 .collect(Collectors.toSet());
         return plan.steps().stream()
                 .filter(step -> !now.absent().contains(step.host()))
                 .filter(step -> StepLosses.executed(step).stream()
                         .filter(op -> hasDigest ? SENDS.contains(op.kind()) : !WAITS.contains(op.kind()))
-                        .anyMatch(op -> !needed.contains(List.of(step.id(), op.with()))))
+                        .anyMatch(op -> !needed.contains(List.of(step.id(), Rewrite.comparable(op)))))
                 .findFirst()
                 .map(step -> Refusal.of(
                         ErrorCode.STALE_PLAN,

@@ -35,6 +35,13 @@ public enum Rewrite {
         return properties;
     }
 
+    /** An operation's properties without these, which only repeat its argv, and which plans before format 5 lack. */
+    public static Map<String, String> comparable(PlannedOp op) {
+        var with = new HashMap<>(op.with());
+        with.keySet().removeIf(key -> key.equals("script") || key.startsWith("argument"));
+        return with;
+    }
+
     public static Optional<Rewrite> of(PlannedOp op) {
         return Optional.ofNullable(op.with().get("script")).flatMap(Rewrite::named);
     }

@@ -441,6 +441,27 @@ class SavedPlanTest {
         assertThrows(KhaException.class, () -> Plan.read(bench.cluster, incomplete));
     }
 
+    @ParameterizedTest
+    @CsvSource({"one, keep, ''", "two, keep, has changed since", "one, other, shows other changes"})
+    void format4LacksTheArgumentsOfScripts(String answer, String argument, String refusal) throws Exception {
+        bench.fleet.program("bash", (host, argv, input) -> {
+            host.write("/opt/a", "x");
+            return Program.ok("");
+        });
+        var script = on("m1", step("script", List.of(ASK, Read.text("/opt/a")), (seen, fleet) -> {
+            seen.get(ASK);
+            return seen.text("/opt/a").isEmpty()
+                    ? Decision.change("due", run(Map.of(), "bash", "-s", "set-kubelet", "keep"))
+                    : Decision.satisfied();
+        }));
+        var tree = ((ObjectNode) JSON.readTree(saved(script))).put("format", 4);
+        ((ObjectNode) tree.at("/steps/0/ops/0/with")).retain("argv", "unit");
+        answers.set(0, answer);
+        var outcome = apply(tree.toString().replace("keep", argument), e -> {}, script);
+        assertEquals(refusal.isEmpty(), outcome instanceof Outcome.Applied, outcome::toString);
+        assertTrue(outcome.toString().contains(refusal), outcome::toString);
+    }
+
     /** A plan with something in every part. */
     private String full() {
         var read = Plan.read(bench.cluster, saved(CURIOUS, on("m2", file("/opt/b", "y"))));
