@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.engine.CancelledException;
+import io.kha.internal.engine.Heartbeat;
 import io.kha.internal.engine.Owners;
 import io.kha.internal.engine.SystemSource;
 import io.kha.internal.inventory.InventoryReader;
@@ -108,7 +109,7 @@ final class Calls {
 
     <T> T run(String call, String cluster, Kind kind, Work<T> work) {
         var own = Cancellation.create();
-        return run(call, cluster, kind, own, notBegun(own), work);
+        return run(call, cluster, kind, own, event -> {}, notBegun(own), work);
     }
 
     static <T> Supplier<T> notBegun(Cancellation own) {
@@ -121,9 +122,17 @@ final class Calls {
      * Runs a call.
      *
      * @param own a token of this call alone, which {@link #close()} cancels
+     * @param progress also hears that the call waits for its turn
      * @param notBegun gives the result if the call is cancelled while it waits
      */
-    <T> T run(String call, String cluster, Kind kind, Cancellation own, Supplier<T> notBegun, Work<T> work) {
+    <T> T run(
+            String call,
+            String cluster,
+            Kind kind,
+            Cancellation own,
+            Consumer<? super Event> progress,
+            Supplier<T> notBegun,
+            Work<T> work) {
         requireIdle();
         running.put(Thread.currentThread(), own);
         try {
@@ -131,15 +140,16 @@ final class Calls {
                 throw ErrorCode.INVALID_CALL.exception("this Kha is closed", "create a new one");
             }
             var run = id + "-" + count.incrementAndGet();
-            return traced(call, cluster, run, () -> inTurn(cluster, run, kind, own, notBegun, work));
+            Consumer<Event> tell = it -> listener.offer(RunEvent.of(cluster, run, source.now(), Duration.ZERO, it));
+            var queued = Heartbeat.queued(kind == Kind.PLANNING ? tell.andThen(progress) : event -> {});
+            return traced(call, tell, () -> inTurn(cluster, run, kind, own, queued, notBegun, work));
         } finally {
             running.remove(Thread.currentThread());
         }
     }
 
-    private <T> T traced(String call, String cluster, String run, Supplier<T> work) {
+    private <T> T traced(String call, Consumer<Event> tell, Supplier<T> work) {
         var start = source.now();
-        Consumer<Event> tell = event -> listener.offer(RunEvent.of(cluster, run, source.now(), Duration.ZERO, event));
         tell.accept(new Event.CallStarted(call));
         T result;
         try {
@@ -178,9 +188,16 @@ final class Calls {
         return result instanceof KhaException e ? e.code() : result instanceof Throwable ? ErrorCode.UNKNOWN : null;
     }
 
-    private <T> T inTurn(String cluster, String run, Kind kind, Cancellation own, Supplier<T> notBegun, Work<T> work) {
+    private <T> T inTurn(
+            String cluster,
+            String run,
+            Kind kind,
+            Cancellation own,
+            Runnable queued,
+            Supplier<T> notBegun,
+            Work<T> work) {
         try {
-            var resources = turn(kind, own);
+            var resources = turn(kind, own, queued);
             if (resources == null) {
                 return notBegun.get();
             }
@@ -203,12 +220,13 @@ final class Calls {
     }
 
     /** Null if the call is cancelled meanwhile. A reading call prefers the main resources too, whose connections are usually open. */
-    private @Nullable Resources turn(Kind kind, Cancellation own) throws InterruptedException {
+    private @Nullable Resources turn(Kind kind, Cancellation own, Runnable queued) throws InterruptedException {
         var awaited = kind.onlyReads() ? spare : main;
         while (!main.turn.tryAcquire(0, TimeUnit.SECONDS)) {
             if (own.isCancelled()) {
                 return null;
             }
+            queued.run();
             if (awaited.turn.tryAcquire(100, TimeUnit.MILLISECONDS)) {
                 return awaited;
             }

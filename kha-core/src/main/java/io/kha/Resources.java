@@ -248,6 +248,7 @@ final class Resources implements AutoCloseable {
 
     Plan plan(Cluster cluster, Recipe recipe, Consumer<? super Event> progress, String... absent)
             throws InterruptedException {
+        engine.reportWaits(cluster.name(), listener.andThen(event -> progress.accept(event.event())), () -> {});
         var resolved = addressed(cluster);
         var names = HostNames.of(resolved, absent);
         return inventories.plan(resolved, progress, files -> ordinary(resolved, recipe, files, names));

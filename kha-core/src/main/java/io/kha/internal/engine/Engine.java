@@ -15,6 +15,7 @@ import io.kha.RunEvent;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.engine.OwnerCheck.Foreign;
 import io.kha.internal.handover.Handover;
+import io.kha.internal.progress.Waiting;
 import io.kha.internal.step.HealthPart;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Diagnostics;
@@ -104,7 +105,8 @@ public final class Engine implements AutoCloseable {
      * @return the listener for the call's other events, which tell what is running
      */
     public Consumer<RunEvent> reportWaits(String cluster, Consumer<RunEvent> listener, Runnable everySecond) {
-        var heartbeat = new Heartbeat(it -> listener.accept(RunEvent.of(cluster, id, source.now(), Duration.ZERO, it)));
+        var heartbeat = new Heartbeat(
+                it -> listener.accept(RunEvent.of(cluster, id, source.now(), Duration.ZERO, it)), Waiting.EVERY);
         connections.tasks().whileWaiting(running -> {
             everySecond.run();
             heartbeat.tick(running);

@@ -8,20 +8,30 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Says at regular times what a call waits for. Goes by real time, and works on the deciding thread. */
-final class Heartbeat {
+public final class Heartbeat {
     private record Running(Event.Began event, long since) {}
 
     private final Consumer<Event> listener;
+    private final Duration interval;
     private final Map<String, Running> operations = new HashMap<>();
     private long last = System.nanoTime();
 
-    Heartbeat(Consumer<Event> listener) {
+    Heartbeat(Consumer<Event> listener, Duration interval) {
         this.listener = listener;
+        this.interval = interval;
+    }
+
+    /** The tick of a queued call. Its interval is shorter, because the call's own begins anew with its turn. */
+    public static Runnable queued(Consumer<Event> listener) {
+        var heartbeat = new Heartbeat(listener, Duration.ofSeconds(12));
+        var turn = List.of(new Task(LocalWork.THIS_MACHINE, false, "an earlier call of this Kha to end"));
+        return () -> heartbeat.tick(turn);
     }
 
     void heard(RunEvent told) {
@@ -35,7 +45,7 @@ final class Heartbeat {
 
     void tick(Collection<Task> tasks) {
         long now = System.nanoTime();
-        if (now - last < Waiting.EVERY.toNanos()) {
+        if (now - last < interval.toNanos()) {
             return;
         }
         last = now;

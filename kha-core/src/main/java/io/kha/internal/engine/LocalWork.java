@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * be called on the deciding thread, which thus stays free to report the wait.
  */
 public final class LocalWork {
-    private static final Host THIS_MACHINE = Host.of("", "");
+    static final Host THIS_MACHINE = Host.of("", "");
 
     private final Tasks tasks;
     private final BlockingQueue<Runnable> posted = new LinkedBlockingQueue<>();

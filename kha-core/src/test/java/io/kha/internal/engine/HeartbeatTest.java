@@ -15,7 +15,6 @@ import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Plan;
 import io.kha.Progress;
-import io.kha.RunEvent;
 import io.kha.internal.download.DownloadCache;
 import io.kha.internal.download.Network;
 import io.kha.internal.download.Watcher;
@@ -39,10 +38,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,11 +62,29 @@ class HeartbeatTest {
                 .forEach((where, line) -> cases.put(line, new FutureTask<>(() -> outputWhenStalledAt(where))));
         cases.put("still waiting for this machine to", new FutureTask<>(() -> waitOfStalled("files")));
         cases.put("still waiting for the DNS lookup of m1.test", new FutureTask<>(() -> waitOfStalled("dns")));
+        cases.put("still waiting for an earlier call", new FutureTask<>(HeartbeatTest::waitOfQueuedApply));
         cases.values().forEach(task -> new Thread(task).start());
         for (var each : cases.entrySet()) {
             var output = each.getValue().get();
             assertTrue(output.contains(each.getKey()), output);
         }
+    }
+
+    private static String waitOfQueuedApply() throws Exception {
+        var bench = new Bench();
+        var heard = new CompletableFuture<Event>();
+        try (var kha = bench.kha(on("m1", file("/opt/a", "x")))) {
+            var plan = kha.plan(bench.cluster);
+            var queued = new FutureTask<>(() -> kha.apply(plan, heard::complete));
+            kha.apply(plan, event -> {
+                if (!heard.isDone()) {
+                    new Thread(queued).start();
+                    assertDoesNotThrow(() -> heard.get(30, TimeUnit.SECONDS));
+                }
+            });
+            queued.get().orThrow();
+        }
+        return heard.get().toString();
     }
 
     /** Neither the lookup nor the preparation of the files knows of the listener, whose exception ends them. */
@@ -75,9 +95,10 @@ class HeartbeatTest {
                 .masters(Host.of("m1", "m1.test"))
                 .downloads(it -> it)
                 .build();
+        var planned = new AtomicBoolean();
         var stalling = new ForwardingTransport(new Bench().fleet) {
             private void stall(String at) {
-                if (at.equals(where)) {
+                if (planned.get() && at.equals(where)) {
                     assertThrows(InterruptedException.class, () -> Thread.sleep(30_000), "silent for 30 s");
                 }
             }
@@ -85,7 +106,7 @@ class HeartbeatTest {
             @Override
             public List<String> resolve(String name) {
                 stall("dns");
-                return List.of("10.0.0.11");
+                return List.of("10.0.0.1");
             }
 
             @Override
@@ -95,16 +116,18 @@ class HeartbeatTest {
             }
         };
         var caller = Thread.currentThread();
-        Consumer<RunEvent> listener = told -> {
+        Consumer<Event> listener = event -> {
             assertSame(caller, Thread.currentThread());
-            if (told.event() instanceof Waiting it) {
+            if (event instanceof Waiting it) {
                 throw new IllegalStateException(it.toString());
             }
         };
         var recipe = Recipe.of(List.of(everywhere(file("/opt/a", "x"))));
-        try (var kha = Kha.over(stalling, o -> o.recipe(recipe).listener(listener))) {
-            return assertThrows(IllegalStateException.class, () -> kha.plan(cluster))
-                    .toString();
+        try (var kha = Kha.over(stalling, o -> o.recipe(recipe))) {
+            var plan = kha.plan(cluster);
+            planned.set(true);
+            Supplier<?> call = () -> where.equals("dns") ? kha.plan(cluster, listener) : kha.apply(plan, listener);
+            return assertThrows(IllegalStateException.class, call::get).toString();
         }
     }
 
