@@ -23,7 +23,6 @@ import io.kha.testing.Point;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -143,10 +142,11 @@ class CombinedFaultsTest {
         site.lose(host("m2"));
         var advice = advice(plan(site).diagnostics());
         assertTrue(advice.contains("backup-survivor"), advice::toString);
-        assertEquals(
-                Collections.frequency(advice, "restore"),
-                Collections.frequency(advice, "move-hosts leaving"),
-                "hosts can leave only with the restore");
+        plan(site).diagnostics().stream()
+                .flatMap(problem -> CrossingAdvice.in(problem).stream())
+                .map(way -> way.stream().map(CrossingAdvice::name).toList())
+                .filter(way -> way.contains("move-hosts leaving"))
+                .forEach(way -> assertTrue(way.containsAll(List.of("backup-survivor", "restore")), way::toString));
         site.repair(named("m2"));
         assertTrue(advice(plan(site).diagnostics()).contains("remove-hosts outForRepair"));
     }

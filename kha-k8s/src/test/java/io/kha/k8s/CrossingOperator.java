@@ -43,6 +43,9 @@ final class CrossingOperator {
     /** Whether the last command was an apply that reported success. */
     private boolean applied;
 
+    /** The workers that this apply left out although they answered. */
+    private List<String> unfit = List.of();
+
     /** Advice to follow, and then a command. Without advice, it is the operator's own idea and may be refused. */
     private record Task(List<CrossingAdvice> advice, CrossingCommand command) {}
 
@@ -98,6 +101,7 @@ final class CrossingOperator {
             succeeded(command);
             return true;
         }
+        repeated &= PlanOrigin.of(plan).leftOut().containsAll(unfit); // one that is fit again has its work to do
         assertFalse(repeated, () -> "the apply reported success, but left " + plan.steps() + plan.postponed());
         apply(plan, command, kha);
         return false;
@@ -135,9 +139,8 @@ final class CrossingOperator {
             follow(outcome.diagnostics(), command);
         } else if (outcome instanceof Outcome.Applied) {
             succeeded(command);
-            // A worker that the operator has left out may be fit afterwards, and then has its work to do.
-            applied = command.equals(CrossingCommand.APPLY)
-                    && PlanOrigin.of(plan).leftOut().isEmpty();
+            applied = command.equals(CrossingCommand.APPLY);
+            unfit = PlanOrigin.of(plan).leftOut();
         } else if (tasks.stream().allMatch(it -> it.advice().isEmpty())) {
             follow(diagnostics(plan, plan.postponed()), command);
         }

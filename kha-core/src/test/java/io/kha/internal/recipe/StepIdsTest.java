@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Rotation;
-import io.kha.internal.step.Rewrite;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Matches;
@@ -81,12 +80,12 @@ class StepIdsTest {
         var cases = Pattern.compile("case ([A-Z]+_[A-Z_]+)");
         var standard = StandardRecipe.placements(null).stream()
                 .map(it -> StepId.of(it.step().id()).orElseThrow().name())
-                .filter(name -> !name.equals(Rewrite.ETCD_FLAGS.name())) // also the name of a script
                 .toList();
         var found = new TreeSet<String>();
         sources().forEach((file, text) -> {
-            if (list.matcher(text).find()
-                    || (text.contains("StepId") && Matches.of(cases, text).anyMatch(standard::contains))) {
+            var named = Matches.of(cases, text) // one script has the name of a step
+                    .filter(name -> !(file.endsWith("LostEdits.java") && name.equals("ETCD_FLAGS")));
+            if (list.matcher(text).find() || (text.contains("StepId") && named.anyMatch(standard::contains))) {
                 found.add(file.getFileName().toString());
             }
         });
