@@ -152,6 +152,16 @@ class CombinedFaultsTest {
     }
 
     @Test
+    void noMasterIsToLeaveWhileNoneCanBeRead() {
+        var site = CrossingSite.running(Layout.INIT);
+        named("m1 m2").forEach(site::switchOff);
+        site.parts(host("m3")).refusesLogin = true;
+        assertFalse(advice(plan(site).diagnostics()).contains("move-hosts leaving"));
+        site.switchOff(host("m3"));
+        assertFalse(advice(plan(site).diagnostics()).contains("move-hosts leaving"));
+    }
+
+    @Test
     void anyMemberMayListTheMembers() {
         var site = CrossingSite.running(Layout.INIT);
         site.fleet.host("m1").delete(HandEdit.manifest("etcd"));

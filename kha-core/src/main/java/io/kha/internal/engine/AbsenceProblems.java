@@ -57,7 +57,7 @@ final class AbsenceProblems {
                 .toList();
         var instead = facts.refuses(host)
                 ? AGAIN
-                : job.silentAdvice(host, lost, cluster, Remedies.canLeave(host, cluster, facts));
+                : job.silentAdvice(host, lost, fleet, Remedies.canLeave(host, cluster, facts));
         var error = facts.helped(
                 facts.reports.add(why.error(host.name())),
                 job.keptOff(host, fleet).orElse(facts.remedy(host).and(instead)),

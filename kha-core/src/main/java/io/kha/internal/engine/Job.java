@@ -51,7 +51,7 @@ public interface Job {
      * @param lostMembers the members of etcd that do not answer
      * @param canLeave whether enough masters and members answer to go on without it, and to remove it
      */
-    Help silentAdvice(Host host, List<Host> lostMembers, Cluster cluster, boolean canLeave);
+    Help silentAdvice(Host host, List<Host> lostMembers, Fleet fleet, boolean canLeave);
 
     /** The whole remedy for a host that does not answer, if it must not come back as it is. */
     Optional<Help> keptOff(Host host, Fleet fleet);

@@ -116,9 +116,11 @@ public record ClusterJob(
     }
 
     @Override
-    public Help silentAdvice(Host host, List<Host> lostMembers, Cluster cluster, boolean canLeave) {
+    public Help silentAdvice(Host host, List<Host> lostMembers, Fleet fleet, boolean canLeave) {
+        var cluster = fleet.cluster();
         if (name.get(0).equals(APPLY)
                 && cluster.etcd().isStacked()
+                && !fleet.answering(cluster.masters()).isEmpty()
                 && lostMembers.contains(host)
                 && 2 * lostMembers.size() > cluster.masters().size()) {
             // No apply could lock enough masters. If these had joined, the quorum's error takes this advice back.
