@@ -20,6 +20,7 @@ import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -155,18 +156,23 @@ public final class KubeadmInit extends NamedStep {
                 || founder(fleet).isPresent()) {
             return Optional.empty();
         }
-        // A renewal in the same plan rewrites the file, but keeps its server.
-        var admin =
-                PlannedFleet.advisory(fleet).seen(seen.host()).get(Roles.ADMIN).secret();
-        var server = SERVER.matcher(admin == null ? "" : admin.revealText());
         var wanted = fleet.cluster().endpoint().hostPort();
-        return server.find() && !server.group(1).equals(wanted) && !SettingNotes.isNoted(SettingGroup.ENDPOINT, seen)
-                ? Optional.of(KubeadmRun.settingsRefusal(
-                        seen,
-                        fleet,
-                        List.of("endpoint (" + server.group(1) + " -> " + wanted + ")"),
-                        Roles.ADMIN.path()))
-                : Optional.empty();
+        return otherEndpoint(seen, fleet)
+                .filter(any -> !SettingNotes.isNoted(SettingGroup.ENDPOINT, seen))
+                .map(used -> Release.of(fleet.cluster()).isMaintained() && !ControlPlane.allAnswer(fleet)
+                        ? Repairs.refusal("a move of the endpoint needs all nodes", ControlPlane.away(fleet), fleet)
+                        : KubeadmRun.settingsRefusal(
+                                seen, fleet, List.of("endpoint (" + used + " -> " + wanted + ")"), Roles.ADMIN.path()));
+    }
+
+    /** The server in a node's kubeconfig, unless it is the definition's endpoint. */
+    public static Optional<String> otherEndpoint(Seen node, Fleet fleet) {
+        var file = Roles.isMaster(node) ? Roles.ADMIN : Read.secret(Roles.KUBELET.path());
+        // A renewal in the same plan rewrites the file, but keeps its server.
+        var kubeconfig = PlannedFleet.advisory(fleet).seen(node.host()).get(file).secret();
+        return Matches.of(SERVER, kubeconfig == null ? "" : kubeconfig.revealText())
+                .findFirst()
+                .filter(server -> !server.equals(fleet.cluster().endpoint().hostPort()));
     }
 
     /** The master that has the document with which the cluster was made. */

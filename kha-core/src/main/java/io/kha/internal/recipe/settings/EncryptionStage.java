@@ -166,6 +166,7 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
         }
         if (cluster.binaries().isEmpty()
                 && Roles.isNode(seen)
+                && ControlPlane.allAnswer(fleet) // an absent master may have the settings
                 && SettingNotes.inForce(SettingGroup.APISERVER, seen, fleet).isEmpty()
                 && Settled.unlessPending(
                                 () -> EncryptionFile.inUse(seen, cluster).isEmpty())

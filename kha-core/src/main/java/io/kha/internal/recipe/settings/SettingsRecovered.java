@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.settings;
 
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.kubeadm.KubeadmInit;
 import io.kha.internal.recipe.kubeadm.KubeadmRun;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
@@ -24,6 +25,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -55,28 +57,27 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
         if (!Roles.isNode(seen)
                 || !ControlPlane.allAnswer(fleet)
                 || ControlPlane.existing(fleet).isEmpty()
-                || KubeadmInit.founder(fleet).isPresent()
-                || Pending.upgrade(fleet)
-                || !fleet.answers(Fleet.API)) {
+                || KubeadmInit.founder(fleet).isPresent()) {
             return Decision.satisfied();
         }
-        var text = String.join(
-                "\n---\n",
-                ApiLists.clusterConfiguration(fleet),
-                ApiLists.value(fleet, ApiLists.configMap(Release.of(cluster).kubeletConfigMap()), "kubelet"),
-                ApiLists.value(fleet, ApiLists.configMap("kube-proxy"), "config.conf"));
+        var text = "";
+        if (!Pending.upgrade(fleet) && fleet.answers(Fleet.API)) {
+            // A restore finishes a move of the endpoint, and has no API yet.
+            text = new MissedSettings(SettingGroup.ENDPOINT, fleet).showMove()
+                    ? Known.asked(() -> configMaps(fleet)).orElse("")
+                    : configMaps(fleet);
+        }
         var lasting = cluster.masters().contains(seen.host())
                 ? KubeadmSettings.changed(text, cluster, seen.host())
                 : List.<String>of();
         if (!lasting.isEmpty()) {
             return KubeadmRun.settingsRefusal(seen, fleet, lasting, "the ConfigMap kubeadm-config");
         }
-        return SettingLines.in(text, cluster)
-                .filter(stored -> !stored.lines(SettingGroup.ENDPOINT).isEmpty())
-                .map(stored -> Decision.of(
-                        "the master that bootstrapped the cluster is gone, and kubeadm's ConfigMaps differ from the definition",
-                        notes(stored, seen, fleet)))
-                .orElse(Decision.satisfied());
+        var stored = SettingLines.in(text, cluster)
+                .filter(lines -> !lines.lines(SettingGroup.ENDPOINT).isEmpty());
+        return Decision.of(
+                "the master that bootstrapped the cluster is gone, and the settings in effect differ from the definition",
+                notes(stored, seen, fleet));
     }
 
     /** The same plan may bring the API back; the next plan then compares. */
@@ -87,26 +88,41 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
                 : MaintenanceStep.super.bound(seen, fleet, unknown);
     }
 
-    private static List<Op> notes(SettingLines stored, Seen seen, Fleet fleet) {
+    private static String configMaps(Fleet fleet) {
+        return String.join(
+                "\n---\n",
+                ApiLists.clusterConfiguration(fleet),
+                ApiLists.value(fleet, ApiLists.configMap(Release.of(fleet.cluster()).kubeletConfigMap()), "kubelet"),
+                ApiLists.value(fleet, ApiLists.configMap("kube-proxy"), "config.conf"));
+    }
+
+    private static List<Op> notes(Optional<SettingLines> stored, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var definition = SettingNotes.wanted(fleet);
         var ops = new ArrayList<Op>();
         for (var group : SettingNotes.groups(seen.host(), cluster)) {
+            if (group == SettingGroup.KUBELET_FLAGS || SettingNotes.isNoted(group, seen)) {
+                continue;
+            }
             var wanted = definition.lines(group);
             var named = wanted.stream().map(SettingLines::name).toList();
             // These two ConfigMaps have every default, so only fields that the definition names can be compared.
             var filled = group == SettingGroup.KUBELET || group == SettingGroup.KUBE_PROXY;
-            var lines = stored.lines(group).stream()
+            var missed = new MissedSettings(group, fleet);
+            var lines = stored.orElse(definition).lines(group).stream()
                     .filter(line -> named.contains(SettingLines.name(line))
                             || (!ADDED.contains(line) && (!filled || line.startsWith("imageRepository="))))
+                    .filter(line -> stored.isEmpty() || !wanted.contains(line) || !missed.contains(line))
+                    .map(line -> missed.withEndpointOf(seen, line))
                     .collect(Collectors.toSet());
             if (group == SettingGroup.KUBELET
+                    && stored.isPresent()
                     && lines.equals(wanted)
                     && Apiservers.existing(fleet).stream()
                             .anyMatch(master -> SettingNotes.isNoted(group, fleet.seen(master)))) {
                 lines = Set.of(MISSED);
             }
-            if (group != SettingGroup.KUBELET_FLAGS && !SettingNotes.isNoted(group, seen) && !lines.equals(wanted)) {
+            if (!lines.equals(wanted)) {
                 ops.addAll(SettingNotes.write(group, lines, seen));
             }
         }
