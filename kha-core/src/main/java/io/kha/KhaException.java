@@ -72,7 +72,8 @@ public class KhaException extends RuntimeException implements JsonDocument {
 
     /** The same with a cause, and a message that has the same facts in another form. */
     public static KhaException about(Diagnostic it, String message, @Nullable Throwable cause) {
-        return new KhaException(List.of(it), "", message, cause);
+        var diagnostics = List.of(it);
+        return new KhaException(diagnostics, "", message, cause);
     }
 
     static String listed(String summary, List<Problem> problems) {

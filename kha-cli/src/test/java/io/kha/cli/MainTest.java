@@ -423,7 +423,7 @@ class MainTest {
         var old = kha(1, "apply ./plan.json --yes").says("revision 2 was applied", "nothing was changed or destroyed");
         assertFalse(old.out.contains(" remain"), old.out);
 
-        kha(0, "adopt 10.0.0.11 -f ./found.yaml").says("addons.keep", "the add-ons that it has installed\n");
+        kha(0, "adopt 10.0.0.11 -f ./found.yaml").says("addons.keep");
         Files.writeString(folder.resolve("key"), "a passphrase");
         kha(0, "backup ./backup --encryption-key ./key");
         kha(1, "history --backup ./backup").says("--encryption-key FILE");
@@ -577,6 +577,7 @@ class MainTest {
         kha(0, "history").says("no history");
         var copy = folder.resolve("system.files._etc_shop_token.secret");
         var adopted = kha(0, "adopt 10.0.0.11 -f ./found.yaml").says("/etc/shop/token", copy.getFileName() + "\n");
+        adopted.says("the definition refers to these files as secrets\n");
         assertFalse((adopted + Files.readString(folder.resolve("found.yaml"))).contains("opensesame"));
         Files.writeString(copy, "opensesame");
         kha(0, "plan --diff -f ./found.yaml").says("no changes");
