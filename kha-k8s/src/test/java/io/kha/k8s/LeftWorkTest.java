@@ -15,6 +15,7 @@ import io.kha.ErrorCode;
 import io.kha.Etcd;
 import io.kha.Hardening;
 import io.kha.Host;
+import io.kha.Images;
 import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Manifests;
@@ -259,6 +260,58 @@ class LeftWorkTest {
         assertFalse(fleet.log().toString().contains("typo"));
         assertFalse(fleet.host("m4").text("/etc/kubernetes/manifests/etcd.yaml").contains("feature-gates"));
         says(kha.plan(cluster).errors(), "feature-gates");
+    }
+
+    private Cluster audit(String level) {
+        return define(c -> c.kubeadm(
+                k -> k.auditPolicy("{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: " + level + "}]}")));
+    }
+
+    @Test
+    void noHostJoinsWithSettingsWhoseFilesOrImagesItCannotGet() {
+        var ca = "/etc/ssl/certs/login.pem";
+        define(c -> c.system(s -> s.file(ca, ConfigFile.text("a")))
+                .kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("oidc-ca-file", ca)))
+                .images(i -> i.mirror("registry.k8s.io", "https://mirror.example")));
+        kha.apply(kha.plan(audit("Metadata"))).orThrow();
+        var backup = backUp();
+        loseQuorum();
+        audit("Request");
+        var settings = "settings/control-plane";
+        assertFalse(ids(kha.restore(cluster, backup)).contains(settings));
+        var moved = cluster.with(c -> c.images(Images.pulled().repository("new.example/k8s")));
+        says(ids(kha.restore(moved, backup)), settings);
+        var dropped = cluster.with(c -> c.system(InitLayout.WRITTEN.system()).kubeadm(Kubeadm.defaults()));
+        says(ids(kha.restore(dropped, backup)), settings);
+
+        var survivor = Backup.at(folder.resolve("survivor"));
+        kha.backup(cluster, survivor, "m3");
+        kha.apply(kha.restore(cluster, survivor)).orThrow();
+        var joined = fleet.host("m4");
+        says(joined.text(joined.text(APISERVER).replaceFirst("(?s).*--audit-policy-file=([\\w/.-]+).*", "$1")), "Request");
+    }
+
+    @Test
+    void aNewHostGetsThePackageOfItsNewDefaultRuntime() {
+        var backup = backUp();
+        loseQuorum();
+        define(c -> c.system(s -> s.packages("crun")
+                .containerd(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")).defaultRuntime("crun"))));
+        assertEquals(
+                List.of("m4", "m5"),
+                kha.restore(cluster, backup).orThrow().steps().stream()
+                        .filter(step -> step.id().equals("system/packages"))
+                        .map(PlannedStep::host)
+                        .toList());
+    }
+
+    @Test
+    void aRestoreLeavesAPendingRepairToTheNextApply() {
+        var backup = backUp();
+        var plan = kha.restore(define(c -> c.outForRepair("w1")), backup);
+        says(plan.problems(), "a restore cannot drain");
+        kha.apply(plan).orThrow();
+        says(ids(kha.plan(cluster)), "repair/drained");
     }
 
     @Test

@@ -81,12 +81,13 @@ record RepairReview(Draft plan, Fleet fleet) {
 
     private List<Problem> drains() {
         var beginning = Known.asked(() -> Repairs.beginning(fleet));
-        if (beginning.isEmpty()) {
-            var what =
-                    "the Kubernetes API does not answer, so this plan cannot drain the hosts that are out for repair";
+        boolean restores = Trait.ENDS_RESTORE.isIn(plan.recipe());
+        if (beginning.isEmpty() || (restores && !Repairs.toDrain(fleet).isEmpty())) {
+            var what = (beginning.isEmpty() ? "the Kubernetes API does not answer, so this plan" : "a restore")
+                    + " cannot drain the hosts that are out for repair";
             var help = Help.of("before you switch a host off, apply ", Remedy.NEW_PLAN);
             // A restore drains nothing, and a new cluster has no pods.
-            boolean due = !Trait.ENDS_RESTORE.isIn(plan.recipe()) && !StepId.KUBEADM_INIT.isAmong(plan.steps());
+            boolean due = !restores && !StepId.KUBEADM_INIT.isAmong(plan.steps());
             return List.of(due ? plan.skipped(what, help) : Reported.warning(fleet, WHERE, what, help));
         }
         var drained = Repairs.toDrain(fleet);

@@ -4,6 +4,7 @@ import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
@@ -18,6 +19,7 @@ import io.kha.internal.recipe.upgrade.PoliciesKept;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Statement;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.Agenda;
@@ -43,6 +45,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Leaves pending edits out of a restore, as the steps declare by {@link InRestore}, and says what remains for the next apply. Edits depend
@@ -53,6 +56,10 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
     /** An item of a list that serves only workloads or people. */
     private static final Pattern EXTRA = Pattern.compile(
             "(?:pools\\.[^.]+\\.)?(?:system\\.|kubeadm\\.)?((?:packages|services|modules|sysctl|kubectlUsers)\\..+?)(?:\\.service)?");
+
+    /** The settings that may depend on such an item, as a default runtime does on its package. */
+    private static final String USES_EXTRAS = "images|(pools\\.[^.]+\\.|kubeadm\\.(extraArgs\\.)?)?"
+            + "(kubelet(Args)?|system\\.(containerd|files|proxy))";
 
     public static List<Problem> review(Draft plan) {
         return Restore.by(plan.recipe())
@@ -84,12 +91,10 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                 .toList();
         var nodes = kept.stream().filter(Roles::isNode).toList();
         var edits = History.of(fleet).pendingEdits(fleet);
-        Predicate<String> edited =
-                key -> edits.stream().anyMatch(edit -> edit.subject().matches(key + "(\\..*)?"));
         boolean mayLeave = restore.swaps() || (restore.backup().isPresent() && !edits.isEmpty());
         // kubeadm stores etcd's flags with the other settings.
         boolean settings = mayLeave
-                && (edited.test("(etcd|hardening|kubeadm)")
+                && (changes(edits, "etcd|hardening|kubeadm")
                         || Known.asked(() -> nodes.stream().anyMatch(this::isEdited))
                                 .orElse(false));
         // A saved plan that took the edits still does when it is resumed, though the hosts that it set up are not new.
@@ -97,7 +102,7 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
         boolean leaves = mayLeave
                 && !taken
                 && (settings || !edits.isEmpty())
-                && Known.asked(() -> !needsEdits(kept, edited, settings)).orElse(false);
+                && Known.asked(() -> !needsEdits(kept, edits, settings)).orElse(false);
         var unchanged = new HashSet<Host>();
         if (leaves) {
             unchanged.add(Fleet.API);
@@ -105,10 +110,20 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                     .filter(seen -> Known.orElse(() -> startsAsItIs(seen), false))
                     .forEach(seen -> unchanged.add(seen.host()));
             unchanged.forEach(host -> plan.requests().left().add(Agenda.unchanged(host)));
-            leaveExtras(edits, unchanged);
+            if (!changes(edits, USES_EXTRAS) && !drops(edits, "(pools\\.[^.]+\\.)?system")) {
+                leaveExtras(edits, unchanged);
+            }
         }
         var running = Lists.with(kept.stream().map(Seen::host).toList(), Fleet.API);
         return warning(leaveSteps(unchanged, Set.copyOf(running), mayLeave, leaves && settings), leaves);
+    }
+
+    private static boolean changes(List<Highlight> edits, String keys) {
+        return edits.stream().anyMatch(edit -> edit.subject().matches("(" + keys + ")(\\..*)?"));
+    }
+
+    private static boolean drops(List<Highlight> edits, String keys) {
+        return changes(edits.stream().filter(edit -> edit.after().isEmpty()).toList(), keys);
     }
 
     /** Returns the words for the work that is known to be due. */
@@ -219,12 +234,12 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
     }
 
     /** Whether the cluster would not come back, or not read all its data, with the settings that it has. */
-    private boolean needsEdits(List<Seen> kept, Predicate<String> edited, boolean settings) {
+    private boolean needsEdits(List<Seen> kept, List<Highlight> edits, boolean settings) {
         var cluster = fleet.cluster();
         var masters = kept.stream().filter(Roles::isMaster).toList();
         boolean joins = masters.size() < cluster.masters().size();
         boolean units = cluster.binaries().isPresent();
-        boolean moves = edited.test("(endpoint|etcd\\.(?!extraArgs)\\w+)")
+        boolean moves = changes(edits, "endpoint|etcd\\.(?!extraArgs)\\w+")
                 || kept.stream().filter(Roles::isNode).anyMatch(node -> hasEdit(node, InRestore.NEEDED))
                 || (units && !kept.stream().map(Seen::host).toList().containsAll(cluster.etcdMembers()));
         // A master joins with the restored flags, which may lack encryption. A user's own file may have got the
@@ -232,9 +247,26 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
         boolean encrypts = masters.stream()
                 .flatMap(master -> new RunningSettings(master, cluster).encryptionFile().stream())
                 .anyMatch(file -> joins || !file.equals(EncryptionConfig.PATH));
-        // Only a backup brings the files that those flags name.
-        boolean lacks = joins && restore.backup().isEmpty();
-        boolean grows = !cluster.etcd().isStacked() && edited.test("etcd\\.extraArgs\\.quota-backend-bytes");
-        return masters.isEmpty() || moves || grows || ((settings || units) && (encrypts || lacks));
+        // New hosts need the files and images that the restored settings name.
+        var since = Lists.concat(edits, restore.history().orElse(History.NONE).pendingEdits(fleet));
+        boolean lacks = joins
+                && (restore.backup().isEmpty()
+                        || (!units && (drops(since, "system\\.files") || usesUnsavedFile(masters))));
+        boolean pulls = kept.size() < fleet.answering(cluster.hosts()).size()
+                && changes(since, "images\\.repository|network")
+                && drops(since, "images\\.(login|mirror|archives)|system\\.proxy");
+        boolean grows = !cluster.etcd().isStacked() && changes(edits, "etcd\\.extraArgs\\.quota-backend-bytes");
+        return masters.isEmpty() || moves || grows || pulls || ((settings || units) && (encrypts || lacks));
+    }
+
+    /** These files are named after their content, so a backup that was made after an edit lacks the former ones. */
+    private boolean usesUnsavedFile(List<Seen> masters) {
+        var defined = ControlPlaneFiles.all(fleet.cluster());
+        return masters.stream()
+                .flatMap(master -> Stream.of("kube-apiserver", "kube-controller-manager", "kube-scheduler")
+                        .map(program -> StaticPod.of(master, program)))
+                .flatMap(pod -> pod.flags().values().stream().map(pod::onHost))
+                .filter(path -> ControlPlaneFiles.isOne(path) && !defined.containsKey(path))
+                .anyMatch(path -> !restore.contents().keys().containsKey(path));
     }
 }
