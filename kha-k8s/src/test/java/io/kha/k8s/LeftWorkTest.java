@@ -424,6 +424,16 @@ class LeftWorkTest {
     }
 
     @Test
+    void anUndoThatLosesItsQuorumNamesOneWayOut() {
+        kha.apply(kha.restore(cluster, backUp())).orThrow();
+        failAt("restore-watchers", kha.undoRestore(cluster));
+        Stream.of("m2", "m3").forEach(name -> fleet.crash(fleet.host(name)));
+        var errors = kha.undoRestore(cluster).errors().toString();
+        says(errors, "move m2, m3 to");
+        assertFalse(errors.contains("clean hosts"), errors);
+    }
+
+    @Test
     void aRenewalThatSkipsAMasterIsPostponed_onceItsCertificatesAreDue() {
         fleet.host("m3").delete("/etc/kubernetes/scheduler.conf");
         fleet.host("w1").delete("/var/lib/kubelet/config.yaml");

@@ -91,14 +91,14 @@ final class AbsenceProblems {
                 .filter(it -> it.code().equals(ErrorCode.NODE_PROBLEM) && it.severity() == Problem.Severity.ERROR)
                 .flatMap(it -> it.remedies().stream())
                 .anyMatch(fix -> fix.actions().stream().allMatch(Remedy.FORGET::is));
-        return lost || unbuilt
-                ? all.stream().map(AbsenceProblems::withoutRemoval).toList()
-                : all;
+        return lost || unbuilt ? all.stream().map(it -> withoutRemoval(it, lost)).toList() : all;
     }
 
-    private static Diagnostic withoutRemoval(Diagnostic it) {
+    private Diagnostic withoutRemoval(Diagnostic it, boolean lost) {
+        boolean member = cluster.etcdMembers().stream().map(Host::name).anyMatch(it.where()::equals);
         var kept = it.remedies().stream()
                 .filter(fix -> !has(fix, Remedy.LEAVING) || has(fix, Remedy.RESTORE))
+                .filter(fix -> !(lost && member && has(fix, Remedy.FORGET)))
                 .toList();
         return kept.isEmpty() || kept.equals(it.remedies())
                 ? it
