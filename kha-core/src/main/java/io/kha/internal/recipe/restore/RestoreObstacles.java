@@ -12,6 +12,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -157,7 +158,10 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
             boolean rebuilds =
                     !ownership.of(master).mayBeUnrelatedTo(restore.contents().identity())
                             && !OutsideAuthority.outside(fleet.cluster());
-            RestoredKeys.differing(restore, (rebuilds ? fleet : now).seen(master), fleet.cluster())
+            RestoredKeys.differing(restore, (rebuilds ? fleet : now).seen(master), fleet.cluster()).stream()
+                    // The plan withholds the digests of these files, so those that it writes seem to differ.
+                    .filter(path -> !path.startsWith(ControlPlaneFiles.FOLDER)
+                            || now.seen(master).file(path).exists())
                     .forEach(path -> differing
                             .computeIfAbsent(path, any -> new ArrayList<>())
                             .add(master));
