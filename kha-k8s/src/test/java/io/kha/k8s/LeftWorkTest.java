@@ -10,6 +10,7 @@ import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
+import io.kha.ContainerRuntime;
 import io.kha.Endpoint;
 import io.kha.ErrorCode;
 import io.kha.Etcd;
@@ -286,6 +287,7 @@ class LeftWorkTest {
 
         var survivor = Backup.at(folder.resolve("survivor"));
         kha.backup(cluster, survivor, "m3");
+        define(c -> c.images(i -> i.login("new.example", "ci", KEY))); // restarts containerd without a quorum
         kha.apply(kha.restore(cluster, survivor)).orThrow();
         var joined = fleet.host("m4");
         says(joined.text(joined.text(APISERVER).replaceFirst("(?s).*--audit-policy-file=([\\w/.-]+).*", "$1")), "Request");
@@ -347,6 +349,21 @@ class LeftWorkTest {
             other.apply(Plan.read(cluster, other.restore(cluster, backup).toJson()))
                     .orThrow();
             assertEquals(List.of(), ids(other.plan(units)));
+        }
+    }
+
+    @Test
+    void etcdLeavesDockerWithoutAQuorum() {
+        define(c -> c.kubernetes("1.20.2").runtime(ContainerRuntime.docker()).etcd(Etcd.external()));
+        var hosts = Built.fleet(cluster);
+        try (var other = Built.kha(hosts)) {
+            var backup = Backup.at(folder.resolve("backup"));
+            other.backup(cluster, backup);
+            Stream.of("m1", "m2").forEach(name -> hosts.crash(hosts.host(name)));
+            var plan = other.restore(define(c -> c.masters(hosts("m3")).etcd(Etcd.external().unit())), backup);
+            other.apply(plan).orThrow();
+            assertTrue(hosts.host("m3").unit("kha-etcd.service").isActive());
+            assertFalse(hosts.host("m3").containers().keySet().toString().contains("etcd"));
         }
     }
 

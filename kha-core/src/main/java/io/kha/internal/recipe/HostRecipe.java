@@ -59,7 +59,7 @@ final class HostRecipe {
         steps.on(Where::runtimes, new RuntimeReady());
         steps.oneAtATime(ContainerdSet::hosts, new ContainerdRestarted());
         steps.oneAtATime(MirrorsUsed::hosts, new MirrorsUsed());
-        steps.on(Where::runtimes, new RuntimeAccessSet(false));
-        steps.oneAtATime(Where::runtimes, new RuntimeAccessSet(true));
+        steps.on(Where::runtimes, new RuntimeAccessSet(false, true));
+        steps.oneAtATime(Where::runtimes, new RuntimeAccessSet(true, true));
     }
 }

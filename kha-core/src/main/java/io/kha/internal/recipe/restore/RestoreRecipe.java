@@ -21,6 +21,7 @@ import io.kha.internal.recipe.identity.HostIdentity;
 import io.kha.internal.recipe.node.NodesMarked;
 import io.kha.internal.recipe.restore.Restore.Stage;
 import io.kha.internal.recipe.upgrade.PoliciesKept;
+import io.kha.internal.recipe.upgrade.RuntimeAccessSet;
 import io.kha.internal.step.Declaration;
 import io.kha.internal.step.InRestore;
 import io.kha.internal.step.NamedStep;
@@ -106,6 +107,7 @@ public final class RestoreRecipe {
                         new HostClaim(restore.backup().isPresent()),
                         new HostIdentity(origin()),
                         new HostFilesPlaced(false),
+                        new RuntimeAccessSet(true, false),
                         new FilesRewritten(true),
                         new NodesMarked(true),
                         new TimerSet(false),
@@ -124,6 +126,8 @@ public final class RestoreRecipe {
         var allowed = new RestoreAllowed(origin(), restore.rebuilds());
         before(StepId.ETCD_DATA, p -> List.of(on(Where.when(cluster -> replaces, Cluster::hosts), allowed)));
         if (restore.rebuilds()) {
+            // The move would wait for a quorum. Each member is stopped anyway, and starts again as a unit.
+            change(StepId.ETCD_UNIT.id(), RestoreRecipe::nowhere);
             var occasion = new BeforeRestore(restore);
             before(
                     StepId.SNAPSHOT_UPGRADE,

@@ -249,7 +249,8 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
             ops.addAll(PodAddresses.release(restore, seen, fleet));
         }
         if (cluster.etcdMembers().contains(seen.host()) && !cluster.etcd().isStacked()) {
-            if (cluster.etcd().containers(cluster.runtime())) {
+            if (cluster.etcd().containers(cluster.runtime())
+                    || EtcdContainer.isToBecomeUnit(seen, cluster, fleet.inventory())) {
                 ops.addAll(
                         seen.get(EtcdContainer.READ).exists()
                                 ? NeededOps.containerRemoved(EtcdContainer.NAME)

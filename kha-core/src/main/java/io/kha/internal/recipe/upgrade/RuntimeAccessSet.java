@@ -12,6 +12,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,9 @@ import java.util.List;
  * Gives the container runtime the definition's proxy and logins, or takes them away.
  *
  * @param inUse whether the step is for nodes and etcd members, which go one at a time, or for new hosts
+ * @param keepsQuorum false in a restore, which starts etcd after this step
  */
-public record RuntimeAccessSet(boolean inUse) implements MaintenanceStep {
+public record RuntimeAccessSet(boolean inUse, boolean keepsQuorum) implements MaintenanceStep {
     @Override
     public String id() {
         return inUse ? StepId.RUNTIME_ACCESS_CHANGED.id() : StepId.RUNTIME_ACCESS.id();
@@ -54,12 +56,14 @@ public record RuntimeAccessSet(boolean inUse) implements MaintenanceStep {
         var logins = new DockerLogins(cluster);
         var ops = new ArrayList<>(logins.ops(seen));
         var refusal = access.refusal(seen).or(() -> logins.refusal(seen));
-        if (!DockerProxyChanged.drains(seen, cluster) && !access.ops(seen).isEmpty()) {
+        var restart = DockerProxyChanged.drains(seen, cluster) ? List.<Op>of() : access.ops(seen);
+        if (keepsQuorum && !restart.isEmpty()) {
             refusal = refusal.or(() -> DockerProxyChanged.quorumObstacle(seen, fleet))
                     .or(() -> DockerProxyChanged.member(seen, fleet)
                             .flatMap(member -> member.membership(seen).afterRejoins(fleet)));
-            ops.addAll(DockerProxyChanged.keepingQuorum(seen, fleet, access.ops(seen)));
+            restart = DockerProxyChanged.keepingQuorum(seen, fleet, restart);
         }
+        ops.addAll(restart);
         return refusal.orElseGet(() -> Decision.of(access.reason(), ops));
     }
 }
