@@ -23,6 +23,7 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -285,6 +286,7 @@ class LeftWorkTest {
         var dropped = cluster.with(c -> c.system(InitLayout.WRITTEN.system()).kubeadm(Kubeadm.defaults()));
         says(ids(kha.restore(dropped, backup)), settings);
 
+        fleet.host("m3").delete("/var/lib/kha/settings/apiserver"); // as if only the lost founder knew the settings
         var survivor = Backup.at(folder.resolve("survivor"));
         kha.backup(cluster, survivor, "m3");
         define(c -> c.images(i -> i.login("new.example", "ci", KEY))); // restarts containerd without a quorum
@@ -354,7 +356,7 @@ class LeftWorkTest {
 
     @Test
     void etcdLeavesDockerWithoutAQuorum() {
-        define(c -> c.kubernetes("1.20.2").runtime(ContainerRuntime.docker()).etcd(Etcd.external()));
+        define(c -> c.kubernetes("1.20.2").programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))).runtime(ContainerRuntime.docker()).etcd(Etcd.external()));
         var hosts = Built.fleet(cluster);
         try (var other = Built.kha(hosts)) {
             var backup = Backup.at(folder.resolve("backup"));

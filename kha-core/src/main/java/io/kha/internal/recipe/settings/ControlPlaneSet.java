@@ -24,6 +24,7 @@ import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.FilesInTurn;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
+import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.HostFileReaders;
@@ -132,6 +133,11 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
         if (HostFileReaders.paths(fleet.cluster(), seen.host(), program).stream()
                 .anyMatch(FilesInTurn.changed(seen.host(), fleet)::containsKey)) {
             return Optional.of("a file that it reads has changed");
+        }
+        if (manifest.contains(AuditLog.POLICIES)
+                && AuditLog.policyPath(fleet.cluster()).stream().noneMatch(manifest::contains)
+                && SettingNotes.inForce(group, seen, fleet).isEmpty()) {
+            return Optional.of("--audit-policy-file");
         }
         var others = ControlPlaneFiles.folder(fleet.cluster(), program)
                 .map(folder -> !manifest.isEmpty() && !manifest.contains(folder))
