@@ -1,6 +1,8 @@
 package io.kha;
 
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Diagnostics;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -100,7 +102,16 @@ public sealed interface Outcome extends JsonDocument {
             return remaining
                     .coded(ErrorCode.WINDOW_CLOSED)
                     .findFirst()
-                    .or(() -> remaining.coded(ErrorCode.POSTPONED).findFirst().filter(any -> remaining.isEmpty()));
+                    .or(() -> remaining
+                            .coded(ErrorCode.POSTPONED)
+                            .min(Comparator.comparing(Cancelled::needsOnlyApply))
+                            .filter(any -> remaining.isEmpty()));
+        }
+
+        /** Another apply does not help while there is a cause that the user has to remove. */
+        private static boolean needsOnlyApply(Diagnostic cause) {
+            return cause.remedies().stream()
+                    .anyMatch(fix -> fix.actions().stream().allMatch(Remedy.NEW_PLAN::is));
         }
 
         @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.Problem;
 import io.kha.internal.simulation.etcd.EtcdCluster;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import java.util.List;
@@ -63,6 +64,9 @@ class FragmentedDatabaseTest {
         assertEquals(
                 "etcd's database is fragmented: ip-10-0-0-2 uses 300 of 600 MiB",
                 lab.plan().steps().get(0).reason());
+        assertEquals(
+                List.of("ip-10-0-0-3 has too little disk space to defragment etcd"),
+                lab.plan().postponed().stream().map(Problem::what).toList());
         lab.fleet.host("ip-10-0-0-3").freeDisk();
         assertEquals(List.of(1, 2), apply(lab.plan()));
     }

@@ -20,6 +20,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Report;
 import io.kha.Rotation;
+import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
@@ -170,10 +171,56 @@ class DamagedHostsTest {
         takesTwoApplies(WITH_PROXY, "until h2 has joined again");
     }
 
+    @Test
+    void aRuntimeRestartIsPostponedUntilExpiredMembersAreBack() {
+        fleet.advance(Duration.ofDays(370));
+        answer("h1", "etcd-health", new CommandAnswer(1, "", "x509: certificate has expired"));
+        var plan = kha.plan(WITH_PROXY);
+        says(plan.postponed(), "the etcd member on h1 is down");
+        says(plan.steps(), "kubeadm/expired");
+    }
+
+    @Test
+    void aRuntimeRestartIsPostponedUntilAKubeletHasStartedItsMember() {
+        fleet.host("h2").stop("kubelet.service");
+        takesTwoApplies(WITH_PROXY, "the etcd member on h2 is down");
+    }
+
+    @Test
+    void etcdFlagsArePostponedUntilALearnerHasJoinedOrLeft() {
+        var grown = CLUSTER.with(c -> c.masters(hosts(1, 2, 3, 5)));
+        var cut = new Effects(fleet, at -> EtcdClusters.in(fleet).running().stream()
+                .filter(it -> it.host().name().equals("h5"))
+                .forEach(it -> {
+                    it.member().learner = true;
+                    fleet.crash(it.host());
+                }));
+        try (var first = Kha.over(cut, o -> o.executor(Runnable::run))) {
+            assertInstanceOf(Outcome.Failed.class, first.apply(first.plan(grown)));
+        }
+        fleet.boot(fleet.host("h5"));
+        says(kha.plan(grown.with(c -> c.etcd(WITH_FLAG.etcd()))).postponed(), "etcd has a learner");
+        takesTwoApplies(WITH_FLAG.with(c -> c.leaving(hosts(5))), "etcd has a learner");
+    }
+
+    @Test
+    void etcdFlagsAreStoredOnceTheApiIsBack() {
+        fleet.advance(Duration.ofDays(370));
+        takesTwoApplies(WITH_FLAG, "kubeadm-config");
+    }
+
+    @Test
+    void theOutcomeNamesTheDiskThatHoldsUpADefragmentation() {
+        Internals.fillEtcd(fleet, 400L << 20, 100L << 20, false);
+        Disks.stall(fleet.host("h3"));
+        says(kha.apply(kha.plan(CLUSTER)), "the disk is stalled on h3");
+    }
+
     private void takesTwoApplies(Cluster cluster, String cause) {
         var plan = kha.plan(cluster);
+        var outcome = kha.apply(plan);
+        assertInstanceOf(Outcome.Cancelled.class, outcome, outcome::toString);
         says(plan.postponed(), cause);
-        assertInstanceOf(Outcome.Cancelled.class, kha.apply(plan));
         kha.apply(kha.plan(cluster)).orThrow();
         assertTrue(kha.plan(cluster).isUpToDate());
     }

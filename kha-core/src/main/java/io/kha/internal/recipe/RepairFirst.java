@@ -4,11 +4,15 @@ import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.Version;
+import io.kha.internal.logs.Awaiting;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Outage;
+import io.kha.internal.recipe.etcd.FullEtcd;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
@@ -18,6 +22,8 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.Agenda;
+import io.kha.internal.step.Declaration;
+import io.kha.internal.step.InRestore;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
@@ -28,6 +34,7 @@ import io.kha.internal.util.Matches;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
+import io.kha.transport.Op;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +65,44 @@ record RepairFirst(Draft plan, Fleet fleet) {
         return Stream.of(it.olderThanStored(), it.openGate(), it.formerFile())
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /** Postpones the restarts that would wait for an etcd member which only a later step starts, promotes or removes. */
+    static List<Problem> membersBeforeRestarts(Draft plan) {
+        if (Trait.ENDS_RESTORE.isIn(plan.recipe())) {
+            return List.of();
+        }
+        var fleet = PlannedFleet.advisory(plan.fleet());
+        var again = Help.of("then apply ", Remedy.NEW_PLAN);
+        for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
+            var member = EtcdMember.of(host, fleet);
+            var seen = fleet.seen(host);
+            if (repairsAfterRuntime(plan, host)
+                    && Known.orElse(() -> seen.file(Notes.ETCD_FORMED).exists() && !member.healthy(seen), false)) {
+                var what = "the container runtime cannot restart while the etcd member on " + host + " is down";
+                plan.postpone(StepId.RUNTIME_ACCESS_CHANGED.id(), what, again);
+            }
+            // A full etcd may need its new quota before any host can join.
+            if (StepId.STACKED_FLAGS.isAmong(plan.steps())
+                    && Trait.CHANGES_MEMBERS.isAmong(plan.steps())
+                    && Known.orElse(
+                            () -> !member.membership(seen).learners().isEmpty() && !FullEtcd.isFull(fleet), false)) {
+                plan.postpone(StepId.STACKED_FLAGS.id(), "no member can restart while etcd has a learner", again);
+            }
+        }
+        return List.of();
+    }
+
+    /** Whether a step that starts the cluster changes this host after a restart of a runtime has waited for etcd. */
+    private static boolean repairsAfterRuntime(Draft plan, Host host) {
+        Predicate<Op> awaitsEtcd =
+                op -> Awaiting.of(op).programs(plan.fleet().cluster()).contains("etcd");
+        return plan.steps().stream()
+                .dropWhile(step -> !StepId.RUNTIME_ACCESS_CHANGED.is(step)
+                        || plan.ops().apply(step).stream().noneMatch(awaitsEtcd))
+                .filter(step -> step.host().equals(host.name()))
+                .filter(step -> Declaration.of(step.id()).restore() == InRestore.NEEDED)
+                .anyMatch(step -> plan.ops().apply(step).stream().anyMatch(Op::changes));
     }
 
     /** While settings are postponed, a master joins with the former ones, but gets only the definition's files. */

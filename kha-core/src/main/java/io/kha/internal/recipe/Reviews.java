@@ -50,6 +50,7 @@ public final class Reviews {
             new Review(Topic.REPAIR, RepairFirst::review),
             new Review(Topic.ROOT_CAUSE, ErrorCode.HOST_UNFIT, DamagedHosts::review),
             new Review(Topic.REPAIR, FilesFirst::review),
+            new Review(Topic.REPAIR, RepairFirst::membersBeforeRestarts),
             new Review(Topic.REPAIR, LeftWork::review),
             new Review(Topic.REPAIR, ErrorCode.DRIFT, AddonsReview::keepChangesByHand),
             new Review(Topic.FILES_OF_FLAGS, ErrorCode.DRIFT, DriftReview::shadowed),

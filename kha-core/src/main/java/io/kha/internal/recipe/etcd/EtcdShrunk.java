@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcd;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Problem;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.EtcdFolder;
@@ -21,7 +22,9 @@ import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -43,7 +46,7 @@ import java.util.stream.Stream;
  * for all, so that the order can follow a leader that has changed since the plan. It is never urgent, so it is postponed where it would be
  * a risk, and holds up no plan that repairs the cluster.
  */
-public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disruptive {
+public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disruptive, Reviewer {
     /** Less is not worth the time in which the member answers nothing. */
     private static final long LEAST_GAIN = 100L << 20;
 
@@ -93,6 +96,33 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
                         "etcd is not defragmented until all members have joined and are healthy",
                         Help.of("then apply ", Remedy.NEW_PLAN))
                 : Repairs.postponement("defragmenting etcd needs all members", away, fleet);
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.REPAIR, plan -> plan.fleet().answering(plan.fleet().cluster().etcdMembers()).stream()
+                .filter(host -> !Trait.ENDS_RESTORE.isIn(plan.recipe()))
+                .flatMap(host -> Known.asked(() -> lackOfRoom(host, plan)).orElseGet(Stream::empty))
+                .toList());
+    }
+
+    private static Stream<Problem> lackOfRoom(Host member, Draft plan) {
+        var now = PlannedFleet.advisory(plan.fleet());
+        var status = FullEtcd.status(member, now);
+        if (!gains(status.size(), status.used()) || FullEtcd.needsRoom(member, now) || hasRoom(member, status, now)) {
+            return Stream.empty();
+        }
+        var free = Help.manual("free space until " + now.cluster().etcd().dataDir() + " has "
+                + FreeSpace.neededMib(status.used()) + " MiB available");
+        return Stream.of(plan.skipped(
+                member + " has too little disk space to defragment etcd",
+                free.on(member).and(", then apply ", Remedy.NEW_PLAN)));
+    }
+
+    /** etcd writes a copy of the data, and may end if that fails. */
+    private static boolean hasRoom(Host member, EtcdStatus status, Fleet fleet) {
+        var space = new FreeSpace(fleet.cluster().etcd().dataDir());
+        return space.mib(fleet.seen(member)) >= FreeSpace.neededMib(status.used());
     }
 
     /** A member that is down has about as much data as the others. */
@@ -146,12 +176,9 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
         for (var member : cluster.etcdMembers()) {
             told.put(member, EtcdStatus.of(seen.get(status(member, etcdctl))));
         }
-        var space = new FreeSpace(cluster.etcd().dataDir());
         var due = told.entrySet().stream()
                 .filter(each -> gains(each.getValue().size(), each.getValue().used()))
-                // etcd writes a copy of the data, and may end if that fails.
-                .filter(each -> space.mib(fleet.seen(each.getKey()))
-                        >= FreeSpace.neededMib(each.getValue().used()))
+                .filter(each -> hasRoom(each.getKey(), each.getValue(), fleet))
                 .sorted(Comparator.comparing(
                         each -> each.getValue().leader().equals(each.getValue().member())))
                 .toList();

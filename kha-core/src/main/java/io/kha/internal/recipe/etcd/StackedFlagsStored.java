@@ -5,9 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -34,10 +38,11 @@ public final class StackedFlagsStored extends FixedReadsStep implements Maintena
     public Decision decide(Seen seen, Fleet fleet) {
         var wanted = fleet.cluster().etcd().extraArgs();
         var dropped = StackedFlags.dropped(fleet);
-        if ((wanted.isEmpty() && dropped.isEmpty())
-                || !fleet.answers(Fleet.API)
-                || FullEtcd.members(fleet).isEmpty()) {
+        if ((wanted.isEmpty() && dropped.isEmpty()) || FullEtcd.members(fleet).isEmpty()) {
             return Decision.satisfied();
+        }
+        if (!fleet.answers(Fleet.API)) {
+            return withoutApi(fleet);
         }
         var stored = Documents.object(seen, CONFIG);
         var changed =
@@ -59,11 +64,23 @@ public final class StackedFlagsStored extends FixedReadsStep implements Maintena
                         Map.of(CONFIG, new ApiAnswer(200, after.toString()))));
     }
 
-    /** The same plan may bring the API back; the next plan then compares. */
+    /** The same plan may bring the API back. Until then, only the members' manifests show that the flags are new. */
+    private static Decision withoutApi(Fleet fleet) {
+        var now = PlannedFleet.advisory(fleet);
+        boolean due = !PlannedFleet.leavesEdits(fleet, Fleet.API)
+                && FullEtcd.members(fleet).stream()
+                        .anyMatch(host ->
+                                !StackedFlags.changes(now.seen(host), now).isEmpty());
+        return due
+                ? Reported.postponed(
+                        fleet,
+                        "etcd's new flags cannot be stored in kubeadm-config until the API answers",
+                        Help.of("then apply ", Remedy.NEW_PLAN))
+                : Decision.satisfied();
+    }
+
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return unknown.host().equals(Fleet.API)
-                ? Decision.satisfied()
-                : MaintenanceStep.super.bound(seen, fleet, unknown);
+        return unknown.host().equals(Fleet.API) ? withoutApi(fleet) : MaintenanceStep.super.bound(seen, fleet, unknown);
     }
 }
