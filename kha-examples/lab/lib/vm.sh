@@ -45,9 +45,9 @@ vm_make() {
 
 # vm_run NODE: until it is switched off, or succeeds when it restarts. What the guest has not written is lost with qemu, so the machine need not flush the file.
 vm_run() {
-    local machine=(-accel 'tcg,thread=multi,tb-size=1024' -cpu qemu64)
+    local machine=(-accel 'tcg,thread=multi,tb-size=1024' -cpu 'qemu64,-cx16') # with qemu 7.2, cmpxchg16b can corrupt the flags, and the guest panics
     [ ! -w /dev/kvm ] || machine=(-accel kvm -cpu host)
-    inside qemu-system-x86_64 -nodefaults -display none -no-reboot -machine q35 "${machine[@]}" -smp 2 -m 3072 -serial stdio \
+    inside qemu-system-x86_64 -nodefaults -display none -no-reboot -machine q35 "${machine[@]}" -smp 2 -m 6144 -serial stdio \
         -kernel "$(layer vm)/vmlinuz" -initrd "$(layer vm)/initrd.img" \
         -append 'root=/dev/vda1 ro console=ttyS0 quiet net.ifnames=0 mitigations=off no_timer_check tsc=reliable init_on_alloc=0'" $(cat "$(node_folder "$1")/kernel-options")" \
         -drive "file=$(disk_file "$1"),format=raw,if=virtio,cache=unsafe" -device virtio-rng-pci \
