@@ -103,6 +103,7 @@ final class CrossingDamage {
     /** Simulated hosts have no shell, and a command that only shows something repairs nothing. */
     static boolean canRun(String command) {
         return command.matches("(mount|systemctl (re)?start)( [\\w/.,-]+)+")
+                || command.matches("rm -f /etc/kubernetes/pki/[\\w/-]*ca\\.crt")
                 || command.matches("(systemctl stop|docker rm -f) [\\w.-]+; rm -rf [\\w/]+");
     }
 
@@ -111,7 +112,7 @@ final class CrossingDamage {
         var simulated = site.fleet.host(host.name());
         for (var each : command.split("; ", -1)) {
             var words = List.of(each.split(" "));
-            if (each.startsWith("rm -rf ")) {
+            if (each.startsWith("rm -")) {
                 assertEquals(0, site.backup.length, "only a first build has no data to lose by " + command);
                 simulated.delete(words.get(2));
             } else if (each.startsWith("systemctl stop ")) {

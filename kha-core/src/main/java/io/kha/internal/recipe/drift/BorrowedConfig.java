@@ -2,6 +2,7 @@ package io.kha.internal.recipe.drift;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.recipe.base.ApiLists;
@@ -15,6 +16,8 @@ import io.kha.internal.render.SettingLines;
 import io.kha.internal.util.JsonTrees;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -23,20 +26,41 @@ import java.util.stream.Collectors;
 /** Makes another node's kubelet configuration fit a node that has lost its own: manual edits and newer settings are left out. */
 record BorrowedConfig(Seen seen, Fleet fleet) {
 
-    String from(String config) {
+    String from(Optional<String> other) {
         var cluster = fleet.cluster();
+        var config = other.orElseGet(this::minimal);
         var text = withOwnFields(config).replaceAll("(?m)^resolvConf: \"?/run/systemd/.*\n", "");
         return RuntimeReady.reportsDriver(seen, cluster)
                 ? text.replaceAll("(?m)^(cgroupDriver: ).*", "$1" + RuntimeReady.cgroupDriver(seen, cluster))
                 : text;
     }
 
+    /** Without another node's file, the kubelet's defaults stand in for kubeadm's. */
+    private String minimal() {
+        var cluster = fleet.cluster();
+        var kubelet = LostFiles.kubelet(seen, cluster);
+        var document = JsonTrees.JSON
+                .createObjectNode()
+                .put("apiVersion", "kubelet.config.k8s.io/v1beta1")
+                .put("kind", "KubeletConfiguration")
+                .put("cgroupDriver", "systemd");
+        if (kubelet.writesInstanceConfig()) {
+            document.put("containerRuntimeEndpoint", cluster.runtime().criSocket(kubelet.version()));
+        }
+        document.setAll(own());
+        return text(document.properties());
+    }
+
+    private ObjectNode own() {
+        return fields(SettingNotes.inForce(SettingGroup.KUBELET, seen, fleet)
+                .filter(lines -> !lines.contains(SettingsRecovered.MISSED))
+                .orElseGet(() -> SettingNotes.wanted(SettingGroup.KUBELET, seen.host(), fleet)));
+    }
+
     private String withOwnFields(String config) {
         var document = Documents.first(config);
         var defined = SettingNotes.wanted(SettingGroup.KUBELET, seen.host(), fleet);
-        var own = fields(SettingNotes.inForce(SettingGroup.KUBELET, seen, fleet)
-                .filter(lines -> !lines.contains(SettingsRecovered.MISSED))
-                .orElse(defined));
+        var own = own();
         var file = NodeFiles.fieldSettings(document);
         var foreign = Baseline.differences(file, NodeFiles.fieldSettings(own).values()).stream()
                 .filter(name -> !file.isUnnoted(name))
@@ -50,7 +74,11 @@ record BorrowedConfig(Seen seen, Fleet fleet) {
         var fields = new TreeMap<String, JsonNode>();
         document.properties().forEach(field -> fields.put(field.getKey(), field.getValue()));
         foreign.forEach(field -> fields.put(field, own.path(field)));
-        return fields.entrySet().stream()
+        return text(fields.entrySet());
+    }
+
+    private static String text(Set<Map.Entry<String, JsonNode>> fields) {
+        return fields.stream()
                 .filter(field -> !field.getValue().isMissingNode())
                 .map(field -> field.getKey() + ": " + Edit.line(field.getValue()) + "\n")
                 .collect(Collectors.joining());
@@ -66,7 +94,7 @@ record BorrowedConfig(Seen seen, Fleet fleet) {
     }
 
     /** The fields in a node's notes, over those in which kubeadm departs from the kubelet's defaults. */
-    private JsonNode fields(Set<String> lines) {
+    private ObjectNode fields(Set<String> lines) {
         var cluster = fleet.cluster();
         var fields = JsonTrees.JSON
                 .createObjectNode()

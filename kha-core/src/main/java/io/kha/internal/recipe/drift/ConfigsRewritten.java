@@ -70,7 +70,7 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
     /** A host's own containerd may run on its defaults, but not beside a kubelet that uses systemd's cgroups. */
     static boolean lacksContainerd(Seen seen, Cluster cluster) {
         return cluster.runtime().engine() == Engine.CONTAINERD
-                && (Roles.isNode(seen) || lacksKubeconfig(seen, cluster))
+                && (Roles.isNode(seen) || NodeFile.isUnmarked(seen) || lacksKubeconfig(seen, cluster))
                 && !seen.get(Read.text(TOML)).exists()
                 && !Pending.moveToContainerd(seen, cluster)
                 && (!seen.text(Notes.CONTAINERD).isEmpty()
@@ -122,7 +122,15 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
         }
         var paths = Lists.only(Op.WriteFile.class, ops).stream()
                 .map(Op.WriteFile::path)
-                .filter(path -> path.startsWith("/etc/"));
-        return Decision.of("missing: " + Lists.few(paths.toList()), ops);
+                .filter(path -> path.startsWith("/etc/"))
+                .toList();
+        // The steps that finish a repair skip unmarked hosts. They run after kubeadm/init, but before the joins.
+        if (NodeFile.isUnmarked(now)
+                && now.get(new Read.Run(Names.JOIN_RUN)).succeeded()
+                && !(ops.isEmpty() && LostFiles.on(now, cluster).isEmpty())) {
+            ops.add(NeededOps.written(NodeFile.marker(seen, cluster), "0644", Content.of("")));
+            return Decision.of("the host has joined, and has lost files since", ops);
+        }
+        return Decision.of("missing: " + Lists.few(paths), ops);
     }
 }

@@ -7,7 +7,6 @@ import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.HostScript;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
@@ -96,7 +95,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var lost = Roles.isNode(seen) ? lost(seen, fleet) : List.<NodeFile>of();
+        var lost = Roles.isNode(seen) || Roles.hasControlPlane(seen) ? lost(seen, fleet) : List.<NodeFile>of();
         if (lost.isEmpty()) {
             return Decision.satisfied();
         }
@@ -255,12 +254,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                             + FixedSettings.PREFIX,
                     copy);
         }
-        return file.path().equals(NodeFile.CONFIG) && otherConfig(fleet).isEmpty()
-                ? refused.apply(
-                        "no other node has it",
-                        "on one node, copy the key `kubelet` of the ConfigMap kubelet-config in kube-system into this file, and plan again; without an API, run `kubeadm init phase kubelet-start --config "
-                                + Names.INIT_DOCUMENT + "` on the first master")
-                : Optional.empty();
+        return Optional.empty();
     }
 
     private static Optional<String> otherConfig(Fleet fleet) {
@@ -285,7 +279,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                                 path,
                                 mode,
                                 Content.of(new BorrowedConfig(seen, PlannedFleet.advisory(fleet))
-                                        .from(otherConfig(fleet).orElseThrow()))));
+                                        .from(otherConfig(fleet)))));
             case NodeFile.FLAGS -> List.of(NeededOps.written(path, mode, Content.of(flags(seen, cluster))));
             case NodeFile.CA -> List.of(NeededOps.written(path, mode, CaFiles.CLUSTER.trusted(fleet)));
             case NodeFile.CLIENT ->

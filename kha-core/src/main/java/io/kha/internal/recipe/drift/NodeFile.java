@@ -2,14 +2,19 @@ package io.kha.internal.recipe.drift;
 
 import io.kha.Cluster;
 import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.components.KubeletCertificates;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.PkiFiles;
 import io.kha.step.Seen;
+import io.kha.transport.Read;
+import io.kha.transport.RunState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -48,7 +53,7 @@ record NodeFile(String path, Kind kind, String name) {
         var all = new ArrayList<NodeFile>();
         boolean master = cluster.masters().contains(seen.host());
         if (!areKnown(cluster)
-                || !seen.file(master ? Notes.MASTER : Notes.WORKER).exists()) {
+                || !(seen.file(marker(seen, cluster)).exists() || isUnmarked(seen))) {
             return all;
         }
         if (master) {
@@ -74,6 +79,23 @@ record NodeFile(String path, Kind kind, String name) {
         Stream.of(CONFIG, FLAGS, StaticPods.INSTANCE_CONFIG, CLIENT)
                 .forEach(path -> all.add(new NodeFile(path, Kind.KUBELET, "")));
         return all;
+    }
+
+    static String marker(Seen seen, Cluster cluster) {
+        return cluster.masters().contains(seen.host()) ? Notes.MASTER : Notes.WORKER;
+    }
+
+    /** Whether kha was stopped between kubeadm's success and its own marker. A reset stops the kubelet. */
+    static boolean isUnmarked(Seen seen) {
+        var runs = Stream.of(Names.INIT_RUN, Names.JOIN_RUN)
+                .map(run -> seen.get(new Read.Run(run)))
+                .filter(run -> run.status() != RunState.Status.ABSENT);
+        return Known.orElse(
+                () -> Roles.withoutMarks(seen).isEmpty()
+                        && runs.map(RunState::succeeded).reduce(Boolean::logicalAnd).orElse(false)
+                        && seen.unit(Names.KUBELET).active().startsWith("activ")
+                        && LostFiles.listed(seen, "whole").contains(CLIENT),
+                false);
     }
 
     private static void pairs(List<NodeFile> all, Kind kind, String names) {

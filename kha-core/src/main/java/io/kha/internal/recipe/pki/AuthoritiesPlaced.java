@@ -1,15 +1,19 @@
 package io.kha.internal.recipe.pki;
 
 import io.kha.Host;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -23,6 +27,7 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Puts the CAs on every master before anything starts, so that each master can init, join or be replaced. The key is written first, so
@@ -83,7 +88,9 @@ public final class AuthoritiesPlaced extends NamedStep {
                         fleet,
                         seen.host().name(),
                         "no master that answers has " + ca.key(),
-                        Help.of("restore the key on one master").orAfter(", ", "or give the CA: ", Remedy.CLUSTER_CA));
+                        Help.of("restore the key on one master")
+                                .orAfter(", ", "or give the CA: ", Remedy.CLUSTER_CA)
+                                .or(dropUnused(ca, PlannedFleet.advisory(fleet))));
             }
             var lost = lost(fleet, ca);
             if (lost.isPresent()) {
@@ -96,6 +103,19 @@ public final class AuthoritiesPlaced extends NamedStep {
             ops.addAll(place(seen, fleet, ca));
         }
         return Decision.of("the CA files are missing or differ from the other masters", ops);
+    }
+
+    /** Early in a first build, only one master has the CA, and nothing trusts it yet. */
+    private static Help dropUnused(CaFiles ca, Fleet fleet) {
+        var cluster = fleet.cluster();
+        Predicate<Seen> inUse = seen -> seen.get(Roles.KUBELET).exists();
+        boolean unused = Known.orElse(
+                () -> Where.nodes(cluster).stream().map(fleet::seen).noneMatch(inUse)
+                        && ControlPlane.existingEtcd(fleet).isEmpty(),
+                false);
+        var remove = Help.command(cluster.masters(), "rm -f " + ca.certificate());
+        return Help.of("if the first build never finished, kha makes a new CA after you run on each master ", remove)
+                .when(unused);
     }
 
     /** Bundles differ in any stage, but keys only while the signer changes. A master that has missed that must not hand out its key. */
