@@ -259,15 +259,6 @@ class CombinedFaultsTest {
     }
 
     @Test
-    void aStackedBuildSurvivesItsFirstMaster() {
-        var site = CrossingSite.bare(Layout.INIT);
-        interrupt(site, point -> point.host().equals("m2") && writes(point, Notes.MASTER));
-        site.lose(host("m1"));
-        assertTrue(advice(plan(site).diagnostics()).contains("backup-survivor"));
-        recover(site);
-    }
-
-    @Test
     void aLostThirdExternalMemberNeedsASuccessor() {
         var site = CrossingSite.running(Layout.EXTERNAL);
         site.lose(host("m1"));
@@ -296,11 +287,11 @@ class CombinedFaultsTest {
         return site;
     }
 
-    private static void recover(CrossingSite site) {
+    static void recover(CrossingSite site) {
         new CrossingOperator(site, CrossingCommand.APPLY, Integer.MAX_VALUE, new StringBuilder()).recover();
     }
 
-    private static Plan plan(CrossingSite site) {
+    static Plan plan(CrossingSite site) {
         return plan(site, CrossingCommand.APPLY);
     }
 
@@ -310,7 +301,7 @@ class CombinedFaultsTest {
         }
     }
 
-    private static List<String> advice(List<Diagnostic> problems) {
+    static List<String> advice(List<Diagnostic> problems) {
         return problems.stream()
                 .flatMap(problem -> CrossingAdvice.in(problem).stream())
                 .flatMap(List::stream)

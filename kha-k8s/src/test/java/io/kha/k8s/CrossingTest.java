@@ -168,7 +168,7 @@ class CrossingTest {
         return stops;
     }
 
-    private static CrossingSite killed(CrossingSite site) {
+    static CrossingSite killed(CrossingSite site) {
         var copy = site.copy();
         var parts = FleetParts.of(copy.fleet);
         parts.observe(Observer.NONE);
