@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcd;
 import io.kha.Host;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.model.ReadyWorkloads;
+import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
@@ -15,6 +16,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -117,7 +119,12 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
     private static boolean lacksFiles(Host member, Fleet fleet) {
         var now = PlannedFleet.advisory(fleet).seen(member);
         var runtime = Read.text(ContainerdConfig.PATH);
-        return Stream.of(StackedEtcd.MANIFEST, Roles.KUBELET, Read.text(NodeFiles.KUBELET_PATH))
+        var files = Stream.of(StackedEtcd.MANIFEST, Roles.KUBELET, Read.text(NodeFiles.KUBELET_PATH));
+        var credentials = Stream.of("ca.crt", "server.crt", "server.key", "peer.crt", "peer.key")
+                .map(name -> Read.file(PkiFiles.FOLDER + "etcd/" + name))
+                .toList();
+        LiveObjects.ask(credentials, now);
+        return Stream.concat(files, credentials.stream())
                         .anyMatch(file -> !now.get(file).exists())
                 || (!now.get(runtime).exists()
                         && fleet.seen(member).get(runtime).exists());
