@@ -66,6 +66,7 @@ class InterruptedBuildTest {
     void theOnlyMemberIsRepairedBeforeOthersJoin() {
         var site = after(MARKED);
         site.fleet.host("m1").delete("/etc/kubernetes/pki/etcd/server.key");
+        CrossingTruth.requireTrueReport(site, new StringBuilder());
         var plan = plan(site);
         assertEquals(List.of(), plan.errors());
         assertTrue(StepId.NODE_REWRITTEN.isAmong(plan.steps()), plan::summary);

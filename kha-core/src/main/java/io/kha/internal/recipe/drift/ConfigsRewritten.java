@@ -5,7 +5,6 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.certificates.NodeBack;
-import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.recipe.runtime.ContainerdFile;
 import io.kha.internal.recipe.runtime.RuntimeCheck;
 import io.kha.internal.recipe.runtime.RuntimeReady;
@@ -42,11 +41,7 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
     @Override
     public List<Read<?>> reads(Scope scope) {
         var forReview = new KubeletOverrides().reads(scope);
-        var reads = Lists.<Read<?>>with(
-                Lists.concat(Roles.reads(), forReview),
-                NodeFilesWhole.FILES,
-                new Read.Unit(Names.KUBELET),
-                Read.text(NodeFile.CONFIG));
+        var reads = Lists.<Read<?>>with(Lists.concat(NodeFile.READS, forReview), Read.text(NodeFile.CONFIG));
         return scope.cluster().runtime().engine() == Engine.CONTAINERD
                 ? Lists.with(
                         reads,

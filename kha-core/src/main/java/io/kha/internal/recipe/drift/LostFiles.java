@@ -34,8 +34,7 @@ import java.util.stream.Stream;
 /** Finds the {@link NodeFile}s that are missing or empty, and manifests that exist twice. */
 final class LostFiles implements Comparison {
     static final Help APPLY = Remedy.APPLY.as("apply a plan, which writes it again");
-    static final List<Read<?>> READS =
-            Lists.with(Roles.reads(), NodeFilesWhole.FILES, Pending.UPGRADE.read(), Credentials.FIELDS);
+    static final List<Read<?>> READS = Lists.with(NodeFile.READS, Pending.UPGRADE.read(), Credentials.FIELDS);
 
     @Override
     public List<Read<?>> reads(Scope scope) {

@@ -7,11 +7,13 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.components.KubeletCertificates;
 import io.kha.internal.recipe.components.StaticPods;
+import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import io.kha.transport.RunState;
@@ -29,6 +31,14 @@ record NodeFile(String path, Kind kind, String name) {
     static final String FLAGS = NodeFiles.FLAGS_PATH;
     static final String CLIENT = KubeletCertificates.PKI + "kubelet-client-current.pem";
     static final String CA = PkiFiles.CLUSTER_CA + PkiFiles.CERTIFICATE;
+
+    /** The reads for {@link #of}. */
+    static final List<Read<?>> READS = Lists.with(
+            Roles.reads(),
+            NodeFilesWhole.FILES,
+            new Read.Unit(Names.KUBELET),
+            new Read.Run(Names.INIT_RUN),
+            new Read.Run(Names.JOIN_RUN));
 
     enum Kind {
         /** A master's CAs and keys, which the steps of the PKI copy from other masters. */

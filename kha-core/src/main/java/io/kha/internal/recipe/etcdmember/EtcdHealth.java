@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
  */
 public final class EtcdHealth {
     private static final String DESCRIPTION = "desc = ";
+    private static final Pattern NO_CREDENTIALS = Pattern.compile("open \\S+\\.(crt|key): no such file");
     private static final Pattern CORRUPT = Pattern.compile(" is unhealthy: .*Active Alarm\\(s\\):.* CORRUPT");
 
     /**
@@ -66,9 +67,10 @@ public final class EtcdHealth {
         return reads;
     }
 
-    /** Whether the script {@code etcd-pod} has found no process to ask. */
-    static boolean hasNoPod(CommandAnswer health) {
-        return health.err().contains("the static pod of etcd does not run");
+    /** Whether the script {@code etcd-pod} has found no process to ask, or etcdctl no credentials to ask it with. */
+    static boolean wasNotAsked(CommandAnswer health) {
+        return health.err().contains("the static pod of etcd does not run")
+                || NO_CREDENTIALS.matcher(health.err()).find();
     }
 
     /** Whether etcd reports members with different data. */

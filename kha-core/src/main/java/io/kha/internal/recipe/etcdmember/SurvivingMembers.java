@@ -101,7 +101,7 @@ public final class SurvivingMembers {
         boolean stopped = survivors.stream().anyMatch(host -> {
             var member = EtcdMember.of(host, fleet);
             return cluster.etcd().isStacked()
-                    ? EtcdHealth.hasNoPod(fleet.seen(host).get(member.healthRead()))
+                    ? EtcdHealth.wasNotAsked(fleet.seen(host).get(member.healthRead()))
                     : !member.runs(fleet.seen(host));
         });
         return lead(fleet) > cluster.leaving().size() && (stopped || survivors.size() > 2);

@@ -144,7 +144,7 @@ public final class HostClaim extends NamedStep {
         return seen.file(member.data()).exists()
                 && !seen.file(Notes.ETCD_FORMED).exists()
                 && !(fleet.cluster().etcd().isStacked()
-                        ? claimed && seen.get(StackedEtcd.MANIFEST).exists()
+                        ? claimed && (seen.get(StackedEtcd.MANIFEST).exists() || Roles.hasControlPlane(seen))
                         : member.belongsToCluster(seen, claimed));
     }
 }
