@@ -259,6 +259,25 @@ class CombinedFaultsTest {
     }
 
     @Test
+    void anUnmarkedMasterLearnsOfAReplacedMember() {
+        var site = CrossingSite.running(Layout.EXTERNAL);
+        site.fleet.host("m2").delete(Notes.MASTER);
+        site.lose(host("m3"));
+        site.addMaster();
+        site.leave(named("m3"));
+        site.run(CrossingCommand.APPLY);
+        assertTrue(plan(site).isUpToDate());
+    }
+
+    @Test
+    void aBuildFromBinariesThatLosesMostUnmarkedMembersStartsOver() {
+        var site = CrossingSite.bare(Layout.BINARIES);
+        interrupt(site, point -> writes(point, Notes.ETCD_FORMED));
+        named("m2 m3").forEach(site::lose);
+        recover(site);
+    }
+
+    @Test
     void aLostThirdExternalMemberNeedsASuccessor() {
         var site = CrossingSite.running(Layout.EXTERNAL);
         site.lose(host("m1"));

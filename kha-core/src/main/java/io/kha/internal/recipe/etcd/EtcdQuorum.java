@@ -56,8 +56,11 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep, Revi
             return Decision.satisfied();
         }
         var survivors = SurvivingMembers.of(fleet);
+        // With kubeadm, kubeadm/init refuses a first build that has lost most members before any was marked.
+        boolean stuck = cluster.binaries().isPresent()
+                && 2 * silent.size() > cluster.etcdMembers().size();
         if (survivors.indexOf(seen.host()) != 0
-                || !(seen.file(Notes.ETCD_FORMED).exists() || ControlPlane.hasJoinedMember(fleet))
+                || !(seen.file(Notes.ETCD_FORMED).exists() || ControlPlane.hasJoinedMember(fleet) || stuck)
                 || survivors.stream()
                         .anyMatch(host -> EtcdMember.of(host, fleet).mayServe(fleet.seen(host)))) {
             return Decision.satisfied();

@@ -49,7 +49,8 @@ public final class EtcdServersListed extends NamedStep implements MaintenanceSte
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        List<Read<?>> reads = Lists.with(Roles.reads(), Apiservers.MANIFEST, UNFINISHED.read());
+        List<Read<?>> reads =
+                Lists.with(Roles.reads(), Apiservers.MANIFEST, UNFINISHED.read(), new Read.Run(Names.JOIN_RUN));
         return scope.cluster().etcd().existing().isPresent()
                 ? Lists.with(reads, ready(scope.host(), scope.cluster()))
                 : reads;
@@ -60,7 +61,7 @@ public final class EtcdServersListed extends NamedStep implements MaintenanceSte
         var cluster = fleet.cluster();
         var has = EtcdServersCheck.servers(seen);
         if (has.isEmpty()
-                || !Roles.isMaster(seen)
+                || !Roles.hasControlPlane(seen)
                 || cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey("etcd-servers")) {
             return Decision.satisfied();
         }
