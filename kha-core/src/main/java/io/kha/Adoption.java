@@ -36,8 +36,10 @@ final class Adoption {
                     .orElse(e);
         }
         var better = last.map(revision -> Statement.of("this definition is read from the hosts")
-                .detail(", ", "because the recorded definition of revision "
-                        + revision.number() + " needs " + needs(revision))
+                .detail(
+                        ", ",
+                        "because the recorded definition of revision " + revision.number() + " needs "
+                                + needs(revision))
                 .warning("history", "take the definition from the cluster's history, and provide what it needs"));
         var warnings = Lists.concat(better.stream().toList(), found.warnings());
         return new Cluster(

@@ -295,7 +295,8 @@ public final class ClusterStatus implements JsonDocument {
         public Builder unfinished(String kind, List<String> hosts, String what, String remedy, List<Fix> remedies) {
             var work = new UnfinishedWork(
                     shown(kind), hosts.stream().map(this::hostName).toList(), shown(what), shown(remedy));
-            var masked = remedies.stream().map(it -> it.redacted(redactor::masked)).toList();
+            var masked =
+                    remedies.stream().map(it -> it.redacted(redactor::masked)).toList();
             unfinished.add(work);
             diagnostics.add(Diagnostic.of(ErrorCode.UNFINISHED_WORK, Problem.warning(work.kind(), work.what(), ""))
                     .withHosts(work.hosts())

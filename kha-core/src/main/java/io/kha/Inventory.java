@@ -118,7 +118,8 @@ public final class Inventory {
                 }));
         var all = Lists.concat(warnings, kubespray.warnings(), roles.content().notTaken(Kubespray.VARIABLES, wording));
         return new Conversion(
-                new Cluster(cluster.draft, cluster.warnings(), Map.of(), cluster.wording(), cluster.sources.importing(all)),
+                new Cluster(
+                        cluster.draft, cluster.warnings(), Map.of(), cluster.wording(), cluster.sources.importing(all)),
                 roles.summary() + kubespray.summary(),
                 Diagnostics.problems(all));
     }

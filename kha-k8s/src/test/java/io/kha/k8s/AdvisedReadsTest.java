@@ -59,7 +59,8 @@ class AdvisedReadsTest extends WithSnapshots {
         var kubeconfig = kha.access(cluster).kubeconfig().revealText();
         var data = kubeconfig.replaceFirst("(?s).*certificate-authority-data\\W+([\\w+/=]+).*", "$1");
         var cas = new String(Base64.getDecoder().decode(data), StandardCharsets.UTF_8);
-        assertEquals(2, cas.lines().filter(it -> it.contains("BEGIN CERTIFICATE")).count());
+        assertEquals(
+                2, cas.lines().filter(it -> it.contains("BEGIN CERTIFICATE")).count());
     }
 
     @Test

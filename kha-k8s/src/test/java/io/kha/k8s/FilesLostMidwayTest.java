@@ -48,7 +48,9 @@ class FilesLostMidwayTest {
     private CrossingCommand stopBefore(CrossingOperation operation, String host, String op) {
         operation.prepare(site);
         site.fleet.failAlways(
-                at -> at.host().equals(host) && at.op() != null && at.op().describe().contains(op),
+                at -> at.host().equals(host)
+                        && at.op() != null
+                        && at.op().describe().contains(op),
                 Fault.exit(1, "interrupted"));
         try (var kha = Built.kha(site.fleet)) {
             var plan = operation.command().plan().apply(kha, site);

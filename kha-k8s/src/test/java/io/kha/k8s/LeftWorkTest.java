@@ -292,7 +292,9 @@ class LeftWorkTest {
         define(c -> c.images(i -> i.login("new.example", "ci", KEY))); // restarts containerd without a quorum
         kha.apply(kha.restore(cluster, survivor)).orThrow();
         var joined = fleet.host("m4");
-        says(joined.text(joined.text(APISERVER).replaceFirst("(?s).*--audit-policy-file=([\\w/.-]+).*", "$1")), "Request");
+        says(
+                joined.text(joined.text(APISERVER).replaceFirst("(?s).*--audit-policy-file=([\\w/.-]+).*", "$1")),
+                "Request");
     }
 
     @Test
@@ -356,13 +358,17 @@ class LeftWorkTest {
 
     @Test
     void etcdLeavesDockerWithoutAQuorum() {
-        define(c -> c.kubernetes("1.20.2").programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))).runtime(ContainerRuntime.docker()).etcd(Etcd.external()));
+        define(c -> c.kubernetes("1.20.2")
+                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))
+                .runtime(ContainerRuntime.docker())
+                .etcd(Etcd.external()));
         var hosts = Built.fleet(cluster);
         try (var other = Built.kha(hosts)) {
             var backup = Backup.at(folder.resolve("backup"));
             other.backup(cluster, backup);
             Stream.of("m1", "m2").forEach(name -> hosts.crash(hosts.host(name)));
-            var plan = other.restore(define(c -> c.masters(hosts("m3")).etcd(Etcd.external().unit())), backup);
+            var plan = other.restore(
+                    define(c -> c.masters(hosts("m3")).etcd(Etcd.external().unit())), backup);
             other.apply(plan).orThrow();
             assertTrue(hosts.host("m3").unit("kha-etcd.service").isActive());
             assertFalse(hosts.host("m3").containers().keySet().toString().contains("etcd"));

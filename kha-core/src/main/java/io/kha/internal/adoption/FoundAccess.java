@@ -42,8 +42,7 @@ public final class FoundAccess {
                 ? LoginFiles.inDocker(text(master, DOCKER))
                 : LoginFiles.inContainerd(text(master, CONTAINERD));
         if (proxy.isEmpty() && master.get(PROXY).exists()) {
-            warnings.accept(Statement.of(PROXY.path()
-                            + " differs from what kha writes")
+            warnings.accept(Statement.of(PROXY.path() + " differs from what kha writes")
                     .detail(", ", "so the definition has no proxy and an apply removes the file")
                     .warning(master.host().name(), "add system.proxy to the definition"));
         }
@@ -53,7 +52,9 @@ public final class FoundAccess {
         if (!passwords.isEmpty()) {
             warnings.accept(Statement.of("the definition refers to the passwords of these users as secrets")
                     .detail(": ", String.join(", ", passwords))
-                    .warning(master.host().name(), "for a definition in YAML, write each password into the file that the definition names"));
+                    .warning(
+                            master.host().name(),
+                            "for a definition in YAML, write each password into the file that the definition names"));
         }
         return found.with(c -> {
             proxy.ifPresent(known -> c.system(s -> s.proxy(known)));

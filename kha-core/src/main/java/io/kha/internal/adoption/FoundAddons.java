@@ -93,7 +93,9 @@ public final class FoundAddons {
                     Statement.of("kha cannot read back the add-ons that it has installed")
                             .detail(", ", "so the definition neither changes nor removes them")
                             .detail(": ", String.join(", ", names))
-                            .warning("addons.keep", "to change one of these add-ons, define it under the same name and remove it from keep (an add-on that is only removed from keep is uninstalled)"));
+                            .warning(
+                                    "addons.keep",
+                                    "to change one of these add-ons, define it under the same name and remove it from keep (an add-on that is only removed from keep is uninstalled)"));
         }
         return cluster.with(c ->
                 c.addons(cluster.addons().keep(names.toArray(String[]::new))).dns(d -> dns(api)));

@@ -33,8 +33,8 @@ record FoundFamilies(List<String> pods, List<String> services, List<JsonNode> no
             return List.of();
         }
         if (pods.size() != 2 || services.size() != 2 || !families(pods).equals(families(services))) {
-            return List.of(Statement.of("the pod network is " + Shown.plain(String.join(",", pods)) + " and the service network is "
-                            + Shown.plain(String.join(",", services)))
+            return List.of(Statement.of("the pod network is " + Shown.plain(String.join(",", pods))
+                            + " and the service network is " + Shown.plain(String.join(",", services)))
                     .detail(", ", "but kha needs both to have the same IP families in the same order")
                     .error("kubeadm-config", "keep managing this cluster with kubeadm"));
         }
@@ -43,7 +43,9 @@ record FoundFamilies(List<String> pods, List<String> services, List<JsonNode> no
                 .filter(node -> !families(FoundCluster.addresses(node)).equals(families(pods)))
                 .map(node -> Statement.of("the node has the addresses " + FoundCluster.addresses(node))
                         .detail(", ", "but needs one of each IP family, in the order of the networks")
-                        .error(FoundCluster.host(node).name(), "give its kubelet the flag node-ip=" + order + " with the host's addresses"))
+                        .error(
+                                FoundCluster.host(node).name(),
+                                "give its kubelet the flag node-ip=" + order + " with the host's addresses"))
                 .toList();
     }
 

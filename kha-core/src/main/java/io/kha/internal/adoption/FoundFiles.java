@@ -107,9 +107,12 @@ public final class FoundFiles {
         // Twice, because a flag such as audit-policy-file makes kha leave out others.
         var cluster = withMissingFlags(withMissingFlags(bare));
         if (!secret.isEmpty()) {
-            warnings.accept(Statement.of("the definition refers to these files as secrets")
-                    .detail(": ", String.join(", ", secret))
-                    .warning(master.host().name(), "for a definition in YAML, copy them from this host to the files that the definition names"));
+            warnings.accept(
+                    Statement.of("the definition refers to these files as secrets")
+                            .detail(": ", String.join(", ", secret))
+                            .warning(
+                                    master.host().name(),
+                                    "for a definition in YAML, copy them from this host to the files that the definition names"));
         }
         return cluster;
     }

@@ -79,10 +79,14 @@ public final class FoundPools {
         } catch (InvalidClusterException e) {
             e.problems().stream()
                     .filter(problem -> problem.severity() == Problem.Severity.ERROR)
-                    .forEach(problem -> warn.accept(Statement.of("the nodes' labels and taints are not in the definition")
-                            .detail(", ", "because the node pools for them would be invalid")
-                            .detail(": ", problem.what())
-                            .warning("pools", "define the pools yourself (until then, the nodes keep their labels and taints)")));
+                    .forEach(
+                            problem -> warn.accept(
+                                    Statement.of("the nodes' labels and taints are not in the definition")
+                                            .detail(", ", "because the node pools for them would be invalid")
+                                            .detail(": ", problem.what())
+                                            .warning(
+                                                    "pools",
+                                                    "define the pools yourself (until then, the nodes keep their labels and taints)")));
             return plain;
         }
     }

@@ -101,7 +101,8 @@ public final class Losses {
                 "after the adoption, put what should stay into kubeadm.patches, and apply that first");
         warn(
                 "workers",
-                Statement.of("a machine-controller creates and replaces these nodes, so they are not in the definition"),
+                Statement.of(
+                        "a machine-controller creates and replaces these nodes, so they are not in the definition"),
                 found.machines(),
                 "upgrade them by their MachineDeployments, after the control plane");
         if (found.kubelet().path("serverTLSBootstrap").asBoolean()) {
@@ -109,7 +110,9 @@ public final class Losses {
                     Statement.of("the kubelets request their serving certificates (serverTLSBootstrap)")
                             .detail(", ", "and kha does not approve these CSRs")
                             .detail(". ", "Without a certificate, `kubectl logs` and `kubectl exec` fail")
-                            .warning("kubelet-config", "run an approver in the cluster, or use `kubectl certificate approve` after each join and before a certificate expires"));
+                            .warning(
+                                    "kubelet-config",
+                                    "run an approver in the cluster, or use `kubectl certificate approve` after each join and before a certificate expires"));
         }
     }
 
@@ -160,8 +163,7 @@ public final class Losses {
                 .forEach(each -> each.keySet().removeAll(node.poolFields().keySet()));
         warn(
                 name,
-                Statement.of(file.path()
-                        + " differs from the ConfigMap kubelet-config")
+                Statement.of(file.path() + " differs from the ConfigMap kubelet-config")
                         .detail(", ", "and the next upgrade or change of settings reverts the difference"),
                 Documents.differences(Given.tree(name, fields), Given.tree(name, kept)),
                 "put what all nodes should have into the ConfigMap, then adopt again");
@@ -171,8 +173,7 @@ public final class Losses {
         for (var program : found.programs()) {
             warn(
                     master.host().name(),
-                    Statement.of("the manifest of " + program
-                            + " differs from the ConfigMap kubeadm-config")
+                    Statement.of("the manifest of " + program + " differs from the ConfigMap kubeadm-config")
                             .detail(", ", "and the next upgrade or change of settings reverts the difference"),
                     StaticPod.of(master, program).edits(found),
                     "put what should stay into the ConfigMap, then adopt again");

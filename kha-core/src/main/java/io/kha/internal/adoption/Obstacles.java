@@ -18,13 +18,18 @@ public final class Obstacles {
     /** Those that the API shows. */
     public static List<Diagnostic> of(FoundCluster found) {
         if (!found.settings().isObject()) {
-            return List.of(Statement.of("the ConfigMap is missing or has no ClusterConfiguration")
-                    .error(CONFIG, "run `kubeadm init phase upload-config all --config FILE` (kha adopts only kubeadm clusters)"));
+            return List.of(
+                    Statement.of("the ConfigMap is missing or has no ClusterConfiguration")
+                            .error(
+                                    CONFIG,
+                                    "run `kubeadm init phase upload-config all --config FILE` (kha adopts only kubeadm clusters)"));
         }
         var all = new ArrayList<Diagnostic>();
         if (found.network("podSubnet").isEmpty()) {
             all.add(Statement.of("networking.podSubnet is not set")
-                    .error(CONFIG, "set it to the pod CIDR, and give controllerManager the flag allocate-node-cidrs=false"));
+                    .error(
+                            CONFIG,
+                            "set it to the pod CIDR, and give controllerManager the flag allocate-node-cidrs=false"));
         }
         all.addAll(FoundFamilies.of(found).obstacles());
         if (found.runtimes().size() > 1 || !List.of("containerd", "docker").containsAll(found.runtimes())) {
@@ -61,19 +66,24 @@ public final class Obstacles {
             if (!folder.equals(PkiFiles.USUAL)
                     && !PkiFiles.leadsTo(master.seen().get(NodeFiles.USUAL_FOLDER), folder)) {
                 all.add(Statement.of("the certificates are in " + folder)
-                        .detail(", ", "and " + PkiFiles.USUAL
-                                + " is not a symlink to that directory")
-                        .error(host.name(), "on every node, move away whatever is at the symlink's path, and run `ln -s " + folder + " "
-                                + PkiFiles.USUAL + "`"));
+                        .detail(", ", "and " + PkiFiles.USUAL + " is not a symlink to that directory")
+                        .error(
+                                host.name(),
+                                "on every node, move away whatever is at the symlink's path, and run `ln -s " + folder
+                                        + " " + PkiFiles.USUAL + "`"));
             }
             var servers = List.of(master.apiserver("etcd-servers").split(","));
             if (!found.etcdEndpoints().isEmpty() && !Set.copyOf(servers).equals(Set.copyOf(found.etcdEndpoints()))) {
-                all.add(Statement.of("the apiserver's etcd endpoints differ from the endpoints in " + CONFIG)
-                        .error(host.name(), "make etcd.external.endpoints in the ConfigMap and --etcd-servers in the manifest the same"));
+                all.add(
+                        Statement.of("the apiserver's etcd endpoints differ from the endpoints in " + CONFIG)
+                                .error(
+                                        host.name(),
+                                        "make etcd.external.endpoints in the ConfigMap and --etcd-servers in the manifest the same"));
             }
             var advertised = master.apiserver("advertise-address");
             if (!Ip.canonical(advertised).equals(host.address())) {
-                all.add(Statement.of("the node has the address " + host.address() + ", but its apiserver has " + advertised)
+                all.add(Statement.of(
+                                "the node has the address " + host.address() + ", but its apiserver has " + advertised)
                         .error(host.name(), "give its kubelet the flag node-ip=" + advertised));
             }
             if (StaticPod.of(master.seen(), "kube-apiserver").edits(found).contains("--encryption-provider-config")) {

@@ -56,17 +56,14 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
                         name,
                         read.members(List.of(name)).stream().map(hosts::get).toList()));
         if (hosts.isEmpty() && problems.stream().noneMatch(problem -> problem.severity() == Problem.Severity.ERROR)) {
-            problems.add(Statement.of("the inventory has no host")
-                    .error(where, "name the file that lists the hosts"));
+            problems.add(Statement.of("the inventory has no host").error(where, "name the file that lists the hosts"));
         }
         var unreadable = new TreeMap<String, Set<String>>();
         hosts().forEach(each -> each.unreadable().forEach(name -> unreadable
                 .computeIfAbsent(name, any -> new TreeSet<>())
                 .add(each.host().name())));
-        unreadable.forEach((name, names) -> problems.add(Statement.of(name
-                        + " is not imported")
-                .detail(". ", "Its value is a template, is encrypted, or has an unexpected format for "
-                        + shown(names))
+        unreadable.forEach((name, names) -> problems.add(Statement.of(name + " is not imported")
+                .detail(". ", "Its value is a template, is encrypted, or has an unexpected format for " + shown(names))
                 .warning(where, "write a literal value in the inventory; or add the setting to the definition")));
         var empty = groups.keySet().stream()
                 .filter(name -> groups.getOrDefault(name, List.of()).isEmpty()
@@ -88,9 +85,11 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
                 .stream()
                 .map(ofLogin -> Statement.of("kha does not import these variables")
                         .detail(": ", shown(ofLogin.getValue()))
-                        .warning(where, ofLogin.getKey()
-                                ? Remedy.PASSWORDS_AND_JUMPS.in(wording) + ", if you need them"
-                                : "add the settings that the cluster needs to its definition"))
+                        .warning(
+                                where,
+                                ofLogin.getKey()
+                                        ? Remedy.PASSWORDS_AND_JUMPS.in(wording) + ", if you need them"
+                                        : "add the settings that the cluster needs to its definition"))
                 .toList();
     }
 

@@ -107,8 +107,7 @@ final class InventoryFiles {
 
     private void error(Object where, String what, String remedy) {
         limits.errors.add(1);
-        problems.add(Statement.of(what)
-                .error(where.toString(), remedy));
+        problems.add(Statement.of(what).error(where.toString(), remedy));
     }
 
     private Optional<String> text(boolean listsHosts) {
@@ -133,7 +132,9 @@ final class InventoryFiles {
         }
         if (text.startsWith("$ANSIBLE_VAULT")) {
             problems.add(Statement.of("the file is encrypted, so its variables are not imported")
-                    .warning(file.toString(), "give kha a decrypted copy if the file sets host addresses or SSH settings"));
+                    .warning(
+                            file.toString(),
+                            "give kha a decrypted copy if the file sets host addresses or SSH settings"));
             return Optional.empty();
         }
         return Optional.of(text);
@@ -253,8 +254,7 @@ final class InventoryFiles {
         }
         if (!undefined.isEmpty()) {
             problems.add(Statement.of("Ansible refuses children that have no section")
-                    .detail(". ", "kha treats these child groups as empty: "
-                            + InventoryContent.shown(undefined))
+                    .detail(". ", "kha treats these child groups as empty: " + InventoryContent.shown(undefined))
                     .warning(file.toString(), "check how their names are spelled"));
         }
     }

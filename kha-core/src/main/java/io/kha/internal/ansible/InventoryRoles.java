@@ -101,12 +101,16 @@ public record InventoryRoles(InventoryContent content, Map<Role, List<String>> n
             for (var group : groups(role)) {
                 if (members(group).isEmpty()) {
                     problems.add(Statement.of("no host is in a group " + Shown.quoted(group))
-                            .error(content.where(), "choose the " + role + " from one of these groups: " + shown(filledGroups())));
+                            .error(
+                                    content.where(),
+                                    "choose the " + role + " from one of these groups: " + shown(filledGroups())));
                 } else if (!named.containsKey(role) && role.isGeneric(group)) {
                     problems.add(Statement.of("kha guessed that the group " + group + " has the " + role)
                             .detail(". ", "The group's name is generic, and its hosts are: " + names(members(group)))
-                            .warning(content.where(), "check that these are the right hosts; or name the groups: "
-                                    + Remedy.INVENTORY_GROUPS.in(wording)));
+                            .warning(
+                                    content.where(),
+                                    "check that these are the right hosts; or name the groups: "
+                                            + Remedy.INVENTORY_GROUPS.in(wording)));
                 }
             }
         }
@@ -116,7 +120,10 @@ public record InventoryRoles(InventoryContent content, Map<Role, List<String>> n
         if (!without.isEmpty()) {
             problems.add(Statement.of("these hosts are in no group of masters, workers or etcd")
                     .detail(": ", names(without))
-                    .warning(content.where(), "if they belong to the cluster, name their groups: " + Remedy.INVENTORY_GROUPS.in(wording)));
+                    .warning(
+                            content.where(),
+                            "if they belong to the cluster, name their groups: "
+                                    + Remedy.INVENTORY_GROUPS.in(wording)));
         }
         return problems;
     }

@@ -111,7 +111,8 @@ public final class Kubespray {
         var cluster = with.apply(taken);
         NetworkChart.named(cluster.network())
                 .filter(chart -> taken.containsKey(PLUGIN) && !taken.containsKey(chart + "_version"))
-                .ifPresent(chart -> warnings.add(Statement.of("kha chose release " + chart.example() + " of " + chart + ", with its default settings")
+                .ifPresent(chart -> warnings.add(Statement.of(
+                                "kha chose release " + chart.example() + " of " + chart + ", with its default settings")
                         .warning(where, "check that it supports Kubernetes " + cluster.kubernetes())));
         return cluster;
     }

@@ -58,18 +58,18 @@ record LocalHelm(LocalProgram helm) {
             if (!Files.exists(access.resolve("cache/" + RepositoryFiles.NAME + "-index.yaml"))) { // Helm 3 ends with 0
                 var why = listed.text().replaceFirst("(?s).*?\\):\\s+(.*?)\\n.*", "$1");
                 throw Failed.lasting(
-                        "cannot read the repository " + chart.repository(),
-                        Shown.plain(why),
-                        "check its address, and the chart's login and ca")
+                                "cannot read the repository " + chart.repository(),
+                                Shown.plain(why),
+                                "check its address, and the chart's login and ca")
                         .ofGoProgram(listed.text());
             }
         }
         var said = helm.run(arguments, network.environment());
         try (var files = Files.list(folder)) {
             return files.filter(file -> said.ok()).findFirst().orElseThrow(() -> Failed.lasting(
-                    "cannot download the chart " + Entry.name(chart),
-                    said.text(),
-                    "check its name, version and login, and whether this machine needs a proxy")
+                            "cannot download the chart " + Entry.name(chart),
+                            said.text(),
+                            "check its name, version and login, and whether this machine needs a proxy")
                     .ofGoProgram(said.text()));
         }
     }

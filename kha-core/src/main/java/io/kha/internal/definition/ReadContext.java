@@ -73,8 +73,8 @@ final class ReadContext {
             Purpose purpose,
             @Nullable Confinement confinement) {
         this.confinement = confinement;
-        this.sources =
-                new Sources(new HashMap<>(), new HashMap<>(), new ArrayList<>(), new HashMap<>(), List.of(), confinement != null);
+        this.sources = new Sources(
+                new HashMap<>(), new HashMap<>(), new ArrayList<>(), new HashMap<>(), List.of(), confinement != null);
         this.wording = wording;
         this.purpose = purpose;
         this.secrets = secrets;

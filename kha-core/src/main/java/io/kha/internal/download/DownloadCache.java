@@ -214,7 +214,8 @@ public final class DownloadCache {
                     address + " gives a web page instead of the file",
                     "check the address, and whether a" + " proxy or a login page answers in its place");
         }
-        var expected = wanted.checksums().map(list -> Addresses.shown(list) + " says ").orElse("the pinned one is ");
+        var expected =
+                wanted.checksums().map(list -> Addresses.shown(list) + " says ").orElse("the pinned one is ");
         return Statement.of(address + " has the SHA-256 " + found)
                 .detail(", ", "but " + expected + sha256)
                 .detail(", ", "so kha has discarded the file")

@@ -103,8 +103,7 @@ final class Get implements AutoCloseable {
         }
         if (Addresses.isTls(address) && !Addresses.isTls(target)) {
             throw Failed.lasting(
-                    server() + " redirects from https to " + Addresses.shown(target)
-                    + ", which kha does not follow",
+                    server() + " redirects from https to " + Addresses.shown(target) + ", which kha does not follow",
                     "have the server redirect to https");
         }
         return target;
@@ -264,16 +263,15 @@ final class Get implements AutoCloseable {
                     "the certificate of " + peer + " is not trusted",
                     reason(root),
                     "check the address, or add its CA to "
-                    + (network.machine().isPresent()
-                            ? "the system's trust store or to the file that SSL_CERT_FILE names"
-                            : "Java's trust store with `keytool -importcert -cacerts` (an installed kha has its own keytool in runtime/bin). To trust the system's CAs, call "
-                                    + TELL));
+                            + (network.machine().isPresent()
+                                    ? "the system's trust store or to the file that SSL_CERT_FILE names"
+                                    : "Java's trust store with `keytool -importcert -cacerts` (an installed kha has its own keytool in runtime/bin). To trust the system's CAs, call "
+                                            + TELL));
         }
         return Failed.passing(
                 peer + " cannot be reached",
                 e instanceof UnknownHostException ? "its name is not found" : reason(e),
-                "check the network"
-                + proxyRemedy());
+                "check the network" + proxyRemedy());
     }
 
     private String proxyRemedy() {

@@ -28,13 +28,10 @@ final class Manifest {
             json = JSON.readTree(bytes);
         } catch (IOException e) {
             throw Failed.lasting(
-                    "the server's answer is not an image manifest",
-                    "check that the address belongs to a registry");
+                    "the server's answer is not an image manifest", "check that the address belongs to a registry");
         }
         if (json.path("schemaVersion").asInt() != 2) {
-            throw Failed.lasting(
-                    "the image manifest does not use schema 2, which runtimes need",
-                    "use a newer image");
+            throw Failed.lasting("the image manifest does not use schema 2, which runtimes need", "use a newer image");
         }
     }
 
@@ -114,8 +111,7 @@ final class Manifest {
             var digest = descriptor.path("digest").asText();
             if (!digest.matches("sha256:[0-9a-f]{64}")) {
                 throw Failed.lasting(
-                        "the image manifest has " + Shown.quoted(digest)
-                        + " in the place of a SHA-256",
+                        "the image manifest has " + Shown.quoted(digest) + " in the place of a SHA-256",
                         "check that this is the name of an image");
             }
             all.add(digest);

@@ -199,25 +199,23 @@ final class Skopeo {
                     "the registry refuses access",
                     said,
                     "check the image's name, and "
-                    + (network.loginFor(server).isPresent() ? "the credentials" : "whether it needs credentials"));
+                            + (network.loginFor(server).isPresent()
+                                    ? "the credentials"
+                                    : "whether it needs credentials"));
         }
         if (has(text, "manifest unknown", "name unknown", "not found")) {
             return Failed.lasting("the registry has no such image", said, "check the name, and the tag or digest");
         }
         if (has(text, "x509:")) {
             return Failed.lasting(
-                    "the registry's certificate is not trusted",
-                    said,
-                    "add its CA to this machine's trust store");
+                    "the registry's certificate is not trusted", said, "add its CA to this machine's trust store");
         }
         if (has(text, "unknown flag")) {
             return Failed.lasting("skopeo is too old", said, "install skopeo 1.6 or later");
         }
         if (has(text, "digest did not match", "does not match", "digest mismatch")) {
             return Failed.lasting(
-                    "the data from the registry has a wrong digest",
-                    said,
-                    "have the image pushed there again");
+                    "the data from the registry has a wrong digest", said, "have the image pushed there again");
         }
         return Failed.passing("the pull fails", said, "check the network, and whether this machine needs a proxy");
     }

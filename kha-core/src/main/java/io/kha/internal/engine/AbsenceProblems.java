@@ -91,7 +91,9 @@ final class AbsenceProblems {
                 .filter(it -> it.code().equals(ErrorCode.NODE_PROBLEM) && it.severity() == Problem.Severity.ERROR)
                 .flatMap(it -> it.remedies().stream())
                 .anyMatch(fix -> fix.actions().stream().allMatch(Remedy.FORGET::is));
-        return lost || unbuilt ? all.stream().map(it -> withoutRemoval(it, lost)).toList() : all;
+        return lost || unbuilt
+                ? all.stream().map(it -> withoutRemoval(it, lost)).toList()
+                : all;
     }
 
     private Diagnostic withoutRemoval(Diagnostic it, boolean lost) {

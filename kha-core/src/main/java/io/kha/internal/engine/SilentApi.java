@@ -27,7 +27,8 @@ final class SilentApi {
                 var errors = new LastErrors(master.name(), programs, answer.out());
                 if (errors.hasCause()) {
                     return errors.causes().stream()
-                            .map(it -> new Brief.Cause(it.words(), facts.redactor().clean(it.logged())))
+                            .map(it ->
+                                    new Brief.Cause(it.words(), facts.redactor().clean(it.logged())))
                             .toList();
                 }
             }

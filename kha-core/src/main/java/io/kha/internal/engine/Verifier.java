@@ -167,7 +167,11 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         if (api) {
             var next = help.or(Remedy.DIAGNOSE, " collects the logs");
             return symptom.root(
-                    Rank.COMPONENT, List.of(), causes.isEmpty() ? new Brief.Cause(silence, "") : causes.get(0), next, cluster.wording());
+                    Rank.COMPONENT,
+                    List.of(),
+                    causes.isEmpty() ? new Brief.Cause(silence, "") : causes.get(0),
+                    next,
+                    cluster.wording());
         }
         var without = help.or("during a long repair, list it in ", Remedy.OUT_FOR_REPAIR.on(host))
                 .or(Remedies.leave(host, cluster), " and ", Remedy.APPLY.run());

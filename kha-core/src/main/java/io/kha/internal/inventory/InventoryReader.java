@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the files that hosts need on this machine, and their digests. */
 public final class InventoryReader implements AutoCloseable {
     private static final List<String> OPTIONAL = List.of("etcd", "etcdctl", "etcdutl", "crictl");
-    private static final String NO_IMAGES =
-            " is not a Docker-style image archive: manifest.json is missing";
+    private static final String NO_IMAGES = " is not a Docker-style image archive: manifest.json is missing";
 
     private final LocalFiles cache;
     private final boolean shared;
@@ -65,7 +64,9 @@ public final class InventoryReader implements AutoCloseable {
             var archives = new ArrayList<Inventory.Archive>();
             var imagesFor = new TreeMap<String, String>();
             for (var path : archives(cluster)) {
-                var archive = cache.images(path).orElseThrow(() -> ErrorCode.INVALID_FILE.exception(path + NO_IMAGES, "create the archive with `docker save`"));
+                var archive = cache.images(path)
+                        .orElseThrow(() -> ErrorCode.INVALID_FILE.exception(
+                                path + NO_IMAGES, "create the archive with `docker save`"));
                 archives.add(new Inventory.Archive(cache.content(path), archive.names()));
                 var file = cache.content(path).path();
                 MixedInventory.machine(archive).ifPresent(machine -> archivesFor.put("@archive " + file, machine));

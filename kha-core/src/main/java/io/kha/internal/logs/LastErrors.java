@@ -219,7 +219,9 @@ public final class LastErrors {
     }
 
     public static String text(List<Cause> causes) {
-        return causes.stream().map(it -> it.words() + ":\n  " + it.logged() + "\n").collect(Collectors.joining());
+        return causes.stream()
+                .map(it -> it.words() + ":\n  " + it.logged() + "\n")
+                .collect(Collectors.joining());
     }
 
     public List<Cause> causes() {

@@ -119,7 +119,9 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         var claim = first.seen(master()).text(Ownership.CLAIM.path()).strip();
         if (!claim.isEmpty()) {
             losses.add(Statement.of("kha already manages this cluster")
-                    .detail(". ", "Adoption cannot read back the order of the masters, nginx's settings, a network other than the bridge, or the source of the binaries")
+                    .detail(
+                            ". ",
+                            "Adoption cannot read back the order of the masters, nginx's settings, a network other than the bridge, or the source of the binaries")
                     .warning(claim, "use the cluster's original definition if you have it"));
         }
         var cluster = FoundDefinition.of(
@@ -159,9 +161,10 @@ public record AdoptionRun(Engine engine, Cluster entry) {
             warnings.accept(
                     Statement.of("the definition has no snapshot timer")
                             .detail(", ", "because it treats etcd as an existing one that kha does not manage")
-                            .detail(". ", "The members have "
-                                    + timer.get())
-                            .warning("maintenance.snapshots", "add the snapshot timer when you let kha manage etcd, because otherwise an apply deletes the snapshots"));
+                            .detail(". ", "The members have " + timer.get())
+                            .warning(
+                                    "maintenance.snapshots",
+                                    "add the snapshot timer when you let kha manage etcd, because otherwise an apply deletes the snapshots"));
             return cluster;
         }
         return timer.map(found -> cluster.with(c -> c.maintenance(m -> m.snapshots(found))))

@@ -21,7 +21,8 @@ public final class Outages {
 
     public static List<Problem> warnings(Draft plan) {
         return felt(plan).stream()
-                .map(outage -> Reported.problem(plan.fleet(), outage.warning(plan.fleet().cluster())))
+                .map(outage -> Reported.problem(
+                        plan.fleet(), outage.warning(plan.fleet().cluster())))
                 .toList();
     }
 

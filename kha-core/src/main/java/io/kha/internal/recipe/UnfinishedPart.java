@@ -129,7 +129,8 @@ final class UnfinishedPart implements StatusPart {
         History.of(fleet)
                 .newest()
                 .filter(last -> !last.ended())
-                .ifPresent(last -> found.add("apply", List.of(), Highlights.named(last) + " has not finished", VersionsCheck.remedy(fleet)));
+                .ifPresent(last -> found.add(
+                        "apply", List.of(), Highlights.named(last) + " has not finished", VersionsCheck.remedy(fleet)));
     }
 
     /** The definition may have been reverted, and no control plane may have the new version yet. */

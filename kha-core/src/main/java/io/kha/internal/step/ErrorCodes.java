@@ -105,7 +105,9 @@ public final class ErrorCodes {
     private static Diagnostic forSilent(Diagnostic host, Help help, Wording wording) {
         var back = host.code().retryable() ? Remedy.REACH : Remedy.FIX_LOGIN;
         boolean fits = host.code().retryable() || host.code().equals(ErrorCode.AUTHENTICATION_FAILED);
-        boolean has = help.fixes(wording).stream().flatMap(it -> it.actions().stream()).anyMatch(back::is);
+        boolean has = help.fixes(wording).stream()
+                .flatMap(it -> it.actions().stream())
+                .anyMatch(back::is);
         var first = host.remedies().isEmpty() ? back.on(host.where()).when(fits && !has) : Help.of(host);
         return first.or(help).to(host, wording).withHosts(List.of(host.where()));
     }

@@ -95,7 +95,8 @@ class RoutesTest {
             try (var site = Site.http(r -> r.send(404, ""));
                     var proxy = Site.http(r -> r.send(status, ""))) {
                 var url = site.at("/a");
-                var e = assertThrows(KhaException.class, () -> read(in("http_proxy", "127.0.0.1:" + proxy.port()), url));
+                var e = assertThrows(
+                        KhaException.class, () -> read(in("http_proxy", "127.0.0.1:" + proxy.port()), url));
                 var lines = Messages.of(e).lines().toList();
                 assertEquals("error[download-refused]: cannot download " + url, lines.get(0));
                 assertEquals("  " + url.getAuthority() + " has no such file (status 404)", lines.get(1));

@@ -186,7 +186,8 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                             .orAfter(
                                     ". ",
                                     "To save one before you delete its directory, use ",
-                                    Help.of(Remedy.COPY_SNAPSHOT, Help.manual("")).on(able)));
+                                    Help.of(Remedy.COPY_SNAPSHOT, Help.manual(""))
+                                            .on(able)));
         }
         return keeper.equals(Optional.of(seen.host()))
                 ? Decision.change(

@@ -86,8 +86,9 @@ public final class ExpiredCertificates {
                 first.severity(),
                 first.check(),
                 hosts.size() == 1 ? first.host() : "",
-                expired.size() + " certificates have expired on " + named + " (" + Remedy.CERTIFICATES.mention().text(cluster.wording())
-                        + " lists them); for example, on " + first.host() + " " + first.what(),
+                expired.size() + " certificates have expired on " + named + " ("
+                        + Remedy.CERTIFICATES.mention().text(cluster.wording()) + " lists them); for example, on "
+                        + first.host() + " " + first.what(),
                 first.remedy());
     }
 }

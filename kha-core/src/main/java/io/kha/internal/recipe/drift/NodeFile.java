@@ -62,8 +62,7 @@ record NodeFile(String path, Kind kind, String name) {
     static List<NodeFile> of(Seen seen, Cluster cluster) {
         var all = new ArrayList<NodeFile>();
         boolean master = cluster.masters().contains(seen.host());
-        if (!areKnown(cluster)
-                || !(seen.file(marker(seen, cluster)).exists() || isUnmarked(seen))) {
+        if (!areKnown(cluster) || !(seen.file(marker(seen, cluster)).exists() || isUnmarked(seen))) {
             return all;
         }
         if (master) {
@@ -102,7 +101,9 @@ record NodeFile(String path, Kind kind, String name) {
                 .filter(run -> run.status() != RunState.Status.ABSENT);
         return Known.orElse(
                 () -> Roles.withoutMarks(seen).isEmpty()
-                        && runs.map(RunState::succeeded).reduce(Boolean::logicalAnd).orElse(false)
+                        && runs.map(RunState::succeeded)
+                                .reduce(Boolean::logicalAnd)
+                                .orElse(false)
                         && seen.unit(Names.KUBELET).active().startsWith("activ")
                         && LostFiles.listed(seen, "whole").contains(CLIENT),
                 false);

@@ -100,10 +100,13 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
 
     @Override
     public Review review() {
-        return new Review(Topic.REPAIR, plan -> plan.fleet().answering(plan.fleet().cluster().etcdMembers()).stream()
-                .filter(host -> !Trait.ENDS_RESTORE.isIn(plan.recipe()))
-                .flatMap(host -> Known.asked(() -> lackOfRoom(host, plan)).orElseGet(Stream::empty))
-                .toList());
+        return new Review(
+                Topic.REPAIR,
+                plan -> plan.fleet().answering(plan.fleet().cluster().etcdMembers()).stream()
+                        .filter(host -> !Trait.ENDS_RESTORE.isIn(plan.recipe()))
+                        .flatMap(host ->
+                                Known.asked(() -> lackOfRoom(host, plan)).orElseGet(Stream::empty))
+                        .toList());
     }
 
     private static Stream<Problem> lackOfRoom(Host member, Draft plan) {

@@ -68,9 +68,8 @@ public final class StackedFlagsStored extends FixedReadsStep implements Maintena
     private static Decision withoutApi(Fleet fleet) {
         var now = PlannedFleet.advisory(fleet);
         boolean due = !PlannedFleet.leavesEdits(fleet, Fleet.API)
-                && FullEtcd.members(fleet).stream()
-                        .anyMatch(host ->
-                                !StackedFlags.changes(now.seen(host), now).isEmpty());
+                && FullEtcd.members(fleet).stream().anyMatch(host -> !StackedFlags.changes(now.seen(host), now)
+                        .isEmpty());
         return due
                 ? Reported.postponed(
                         fleet,

@@ -103,7 +103,9 @@ public final class HostFacts extends NamedStep implements Reviewer {
                         name,
                         "the host has the same machine-id as " + other,
                         Help.of("if both are one host with two addresses, define the host once")
-                                .or("otherwise run ", Help.command(name, "rm /etc/machine-id && systemd-machine-id-setup"))
+                                .or(
+                                        "otherwise run ",
+                                        Help.command(name, "rm /etc/machine-id && systemd-machine-id-setup"))
                                 .and(Help.manual(" on one of them, and reboot that host")));
             }
         }

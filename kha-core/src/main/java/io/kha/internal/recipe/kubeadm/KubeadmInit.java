@@ -169,7 +169,8 @@ public final class KubeadmInit extends NamedStep {
     public static Optional<String> otherEndpoint(Seen node, Fleet fleet) {
         var file = Roles.isMaster(node) ? Roles.ADMIN : Read.secret(Roles.KUBELET.path());
         // A renewal in the same plan rewrites the file, but keeps its server.
-        var kubeconfig = PlannedFleet.advisory(fleet).seen(node.host()).get(file).secret();
+        var kubeconfig =
+                PlannedFleet.advisory(fleet).seen(node.host()).get(file).secret();
         return Matches.of(SERVER, kubeconfig == null ? "" : kubeconfig.revealText())
                 .findFirst()
                 .filter(server -> !server.equals(fleet.cluster().endpoint().hostPort()));

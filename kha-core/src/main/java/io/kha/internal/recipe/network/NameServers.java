@@ -117,7 +117,8 @@ record NameServers(String file, List<IPAddress> servers) {
         var looping = servers.stream().filter(server -> loops(server, cluster)).findFirst();
         return reached && looping.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Trouble(file, looping.or(() -> servers.stream().findFirst())));
+                : Optional.of(
+                        new Trouble(file, looping.or(() -> servers.stream().findFirst())));
     }
 
     /** @param awaited whether the plan builds the cluster and waits for its DNS */

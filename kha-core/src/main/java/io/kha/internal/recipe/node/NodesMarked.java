@@ -184,7 +184,10 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
                                 host.name(),
                                 "the taint " + taint
                                         + " immediately evicts all pods that do not tolerate it, regardless of their PodDisruptionBudgets",
-                                Help.of("run ", Help.command(List.of(), "kubectl drain " + host + " --ignore-daemonsets"))
+                                Help.of(
+                                                "run ",
+                                                Help.command(
+                                                        List.of(), "kubectl drain " + host + " --ignore-daemonsets"))
                                         .and(Remedy.APPLY.as(" before the apply and "))
                                         .and(Help.command(List.of(), "kubectl uncordon " + host), " after it")
                                         .or("or use the effect NoSchedule"))))

@@ -30,7 +30,8 @@ record MissedSettings(SettingGroup group, Fleet fleet) {
         var nodes = group == SettingGroup.KUBELET && masters().allMatch(it -> hasBegun(it) && !notes(it, line))
                 ? now.answering(now.cluster().workers()).stream().map(now::seen).filter(Roles::isNode)
                 : masters();
-        var waiting = nodes.filter(node -> !hasBegun(node) && !notes(node, line)).toList();
+        var waiting =
+                nodes.filter(node -> !hasBegun(node) && !notes(node, line)).toList();
         long lacking = waiting.stream().filter(node -> lacks(node, line)).count();
         // No apiserver can do without the encryption keys.
         return lacking > 0 && (lacking == waiting.size() || line.endsWith(EncryptionConfig.PATH));

@@ -92,7 +92,8 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
         return String.join(
                 "\n---\n",
                 ApiLists.clusterConfiguration(fleet),
-                ApiLists.value(fleet, ApiLists.configMap(Release.of(fleet.cluster()).kubeletConfigMap()), "kubelet"),
+                ApiLists.value(
+                        fleet, ApiLists.configMap(Release.of(fleet.cluster()).kubeletConfigMap()), "kubelet"),
                 ApiLists.value(fleet, ApiLists.configMap("kube-proxy"), "config.conf"));
     }
 

@@ -68,7 +68,8 @@ public final class AddonsSpared extends FixedReadsStep implements MaintenanceSte
                         addon.name(),
                         addon.comesBack(fleet.cluster()),
                         Help.of("delete its ConfigMap too, so that kubeadm leaves it out: ")
-                                .and(Help.command(List.of(), "kubectl -n kube-system delete configmap " + addon.name()))))
+                                .and(Help.command(
+                                        List.of(), "kubectl -n kube-system delete configmap " + addon.name()))))
                 .orElseGet(Decision::satisfied);
     }
 
