@@ -25,6 +25,8 @@ setup: |
     /var/lib/kha/{ca.crt,control-plane,etcd-formed,network-manager,rotation{,-pods},restore{,-former,.db.gz},flannel.env,dropped,updated,unfinished-upgrade}
 answers:
   systemctl cat kubelet: exit 1
+  systemctl is-active --quiet kubelet: ''
+  systemctl stop kubelet: ''
   systemctl disable --now *: echo off >"/state/$3"
   systemctl is-active --quiet docker: ''
   systemctl is-active *: exit 3
@@ -44,6 +46,8 @@ calls:
   - systemctl disable --now kha-pod-routes.service
   - systemctl disable --now kha-drill-etcd.service
   - systemctl disable --now kube-proxy.service
+  - ...
+  - systemctl stop kubelet
   - ...
   - docker rm -f kha-nginx
   - ...

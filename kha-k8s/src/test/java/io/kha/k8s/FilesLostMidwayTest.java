@@ -45,6 +45,26 @@ class FilesLostMidwayTest {
         assertEquals(bundle, site.fleet.host("m1").text(ca));
     }
 
+    @Test
+    void anUndoRepairsTheStoppedMasters() {
+        var undo = stopBefore(CrossingOperation.UNDO_RESTORE, "m3", "restore-undo");
+        site.fleet.host("m1").delete("/etc/kubernetes/kubelet.conf");
+        site.fleet.host("m2").delete("/etc/kubernetes/pki/ca.crt");
+        site.fleet.host("m3").delete(HandEdit.manifest("etcd"));
+        site.run(undo);
+        CrossingTruth.requireAsDefined(site);
+        assertTrue(site.hasNewestData());
+    }
+
+    @Test
+    void aMasterWithoutNodeAndKubeconfigGetsItsRole() {
+        site.fleet.ask("DELETE", "/api/v1/nodes/m2", "", "");
+        site.fleet.host("m2").delete("/etc/kubernetes/kubelet.conf");
+        site.run(CrossingCommand.APPLY);
+        var node = site.fleet.ask("GET", "/api/v1/nodes/m2", "", "").body();
+        assertTrue(node.contains("node-role.kubernetes.io/control-plane"), node);
+    }
+
     private CrossingCommand stopBefore(CrossingOperation operation, String host, String op) {
         operation.prepare(site);
         site.fleet.failAlways(

@@ -359,7 +359,7 @@ public final class StandardRecipe {
     /** A kubelet registers through the endpoint, which may have known only dead masters so far. */
     private void nodeObjects(Endpoint endpoint) {
         var registered = steps.on(Where.when(cluster -> api != null && Release.of(cluster).isMaintained(), NODES), new NodeRegistered()).after(endpoint.vip());
-        steps.on(Where.kubeadm(theApi), new MasterRoles()).after(registered);
+        steps.on(Where.kubeadm(theApi), new MasterRoles()).after(registered, endpoint.vip());
     }
 
     /** The bridge network and kubeadm's first control plane, or all units. All apiservers have the definition's version before a kubelet starts with it. */

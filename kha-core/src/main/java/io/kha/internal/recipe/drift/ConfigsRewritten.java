@@ -58,8 +58,16 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
         return !NodeFile.of(seen, cluster).isEmpty()
                 && seen.get(Roles.KUBELET).size() == 0
                 && (seen.get(Roles.KUBELET).exists()
-                        || seen.unit(Names.KUBELET).active().startsWith("activ"))
+                        || seen.unit(Names.KUBELET).active().startsWith("activ")
+                        || isStoppedForRestore(seen))
                 && LostFiles.listed(seen, "whole").contains(NodeFile.CLIENT);
+    }
+
+    private static boolean isStoppedForRestore(Seen seen) {
+        return !seen.unit(Names.KUBELET).active().startsWith("activ")
+                && LostFiles.listed(seen, "whole").contains(NodeFile.CLIENT)
+                && seen.get(Read.text(Notes.RESTORE_BEGUN)).exists()
+                && !seen.file(Notes.RESTORE_WIPING).exists();
     }
 
     /** A host's own containerd may run on its defaults, but not beside a kubelet that uses systemd's cgroups. */
@@ -112,8 +120,10 @@ public final class ConfigsRewritten extends NamedStep implements MaintenanceStep
                     NeededOps.written(
                             Roles.KUBELET.path(),
                             "0600",
-                            Content.of(Kubeconfig.ofKubelet(cluster, pem, NodeFile.CLIENT))),
-                    new Op.Unit(Names.KUBELET, Op.Unit.Action.RESTART_NO_WAIT))));
+                            Content.of(Kubeconfig.ofKubelet(cluster, pem, NodeFile.CLIENT))))));
+            if (ca.isPresent() && !isStoppedForRestore(now)) { // a restore starts it once the data is in place
+                ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RESTART_NO_WAIT));
+            }
         }
         var paths = Lists.only(Op.WriteFile.class, ops).stream()
                 .map(Op.WriteFile::path)

@@ -5,7 +5,8 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
-import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
@@ -48,7 +49,12 @@ public final class MasterRoles extends FixedReadsStep implements MaintenanceStep
                         || marked.stream().anyMatch(each -> NodeRoles.isTaintedMaster(each) || Marks.runsPods(each)));
         var release = Release.of(fleet.cluster());
         var ops = new ArrayList<Op>();
-        for (var master : Apiservers.existing(fleet)) {
+        for (var master : fleet.answering(cluster.masters())) {
+            // This plan may give a master its lost kubeconfig back.
+            if (!fleet.seen(master).file(Notes.MASTER).exists()
+                    || !(Roles.isMaster(fleet.seen(master)) || Roles.isMaster(planned.seen(master)))) {
+                continue;
+            }
             var node = nodes.stream()
                     .filter(each -> ApiLists.name(each).equals(master.name()))
                     .findFirst();

@@ -4,8 +4,10 @@ import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.kubeadm.KubeadmRun;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
+import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
 
@@ -20,8 +22,14 @@ final class StackedRestore {
     /** The masters that get the backup's data: those with etcd's static pod, else the first. The others join afterwards. */
     static List<Host> members(Fleet fleet) {
         var members = fleet.answering(fleet.cluster().masters()).stream()
-                .filter(master -> fleet.seen(master).get(StackedEtcd.MANIFEST).exists())
+                .filter(master -> hasMember(fleet.seen(master), fleet))
                 .toList();
         return members.isEmpty() ? ControlPlane.firstMaster(fleet).stream().toList() : members;
+    }
+
+    /** A master that has lost only the manifest gets it back, and must not start with other data than its peers. */
+    private static boolean hasMember(Seen seen, Fleet fleet) {
+        return seen.get(StackedEtcd.MANIFEST).exists()
+                || (Roles.isMaster(seen) && new RestoreProgress(fleet).has(seen, "member"));
     }
 }

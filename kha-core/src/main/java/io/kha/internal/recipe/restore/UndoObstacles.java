@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.restore;
 
+import io.kha.internal.recipe.backup.BackupContents;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
@@ -130,9 +131,12 @@ final class UndoObstacles {
                 Apiservers.existing(fleet).isEmpty() ? new Ownership(fleet).masters() : Apiservers.existing(fleet);
         for (var file : former.all("file")) {
             var path = file.substring(file.indexOf(' ') + 1);
-            if (masters.stream()
-                    .anyMatch(master ->
-                            !file.startsWith(fleet.seen(master).file(path).sha256() + " "))) {
+            var digests = new TreeSet<String>();
+            masters.forEach(it -> digests.add(fleet.seen(it).file(path).sha256()));
+            if (digests.size() > 1 && BackupContents.PATHS.contains(path)) {
+                digests.remove(""); // a master that has lost a CA gets it from another
+            }
+            if (digests.stream().anyMatch(digest -> !file.startsWith(digest + " "))) {
                 changed.add(path);
             }
         }

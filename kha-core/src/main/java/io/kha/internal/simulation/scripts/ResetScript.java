@@ -93,7 +93,9 @@ final class ResetScript {
             var unit = launch.name();
             if (unit.equals("kubelet.service") || going.contains("/etc/systemd/system/" + unit)) {
                 host.stop(unit);
-                HostParts.of(host).units.disable(unit);
+                if (HostParts.of(host).units.definition(unit) != null) {
+                    HostParts.of(host).units.disable(unit);
+                }
             }
         }
         Stream.of("kha-etcd", "kha-nginx")

@@ -21,7 +21,11 @@ for file in "${units[@]}" ${package_drop_ins[@]}; do
   unit=${file#/etc/systemd/system/}
   systemctl disable --now "${unit%%.d/*}"
 done
-if systemctl cat kubelet >/dev/null 2>&1; then systemctl disable --now kubelet; fi
+if systemctl cat kubelet >/dev/null 2>&1; then
+  systemctl disable --now kubelet
+elif systemctl is-active --quiet kubelet; then
+  systemctl stop kubelet # it outlives its unit file
+fi
 
 in_docker() { ! systemctl is-active --quiet docker || docker ps -aq --filter 'name=^(k8s_|kha-etcd$|kha-nginx$)'; }
 in_containerd() { ! systemctl is-active --quiet containerd || ctr -n k8s.io containers ls -q; }
