@@ -109,7 +109,7 @@ final class Calls {
 
     <T> T run(String call, String cluster, Kind kind, Work<T> work) {
         var own = Cancellation.create();
-        return run(call, cluster, kind, own, event -> {}, notBegun(own), work);
+        return run(call, cluster, kind, own, notBegun(own), work);
     }
 
     static <T> Supplier<T> notBegun(Cancellation own) {
@@ -122,17 +122,9 @@ final class Calls {
      * Runs a call.
      *
      * @param own a token of this call alone, which {@link #close()} cancels
-     * @param progress also hears that the call waits for its turn
      * @param notBegun gives the result if the call is cancelled while it waits
      */
-    <T> T run(
-            String call,
-            String cluster,
-            Kind kind,
-            Cancellation own,
-            Consumer<? super Event> progress,
-            Supplier<T> notBegun,
-            Work<T> work) {
+    <T> T run(String call, String cluster, Kind kind, Cancellation own, Supplier<T> notBegun, Work<T> work) {
         requireIdle();
         running.put(Thread.currentThread(), own);
         try {
@@ -141,7 +133,8 @@ final class Calls {
             }
             var run = id + "-" + count.incrementAndGet();
             Consumer<Event> tell = it -> listener.offer(RunEvent.of(cluster, run, source.now(), Duration.ZERO, it));
-            var queued = Heartbeat.queued(kind == Kind.PLANNING ? tell.andThen(progress) : event -> {});
+            // Not to the apply's own listener, which the running apply may be calling too.
+            var queued = Heartbeat.queued(kind == Kind.PLANNING ? tell : event -> {});
             return traced(call, tell, () -> inTurn(cluster, run, kind, own, queued, notBegun, work));
         } finally {
             running.remove(Thread.currentThread());

@@ -349,7 +349,7 @@ public final class Kha implements AutoCloseable {
         var cluster = Objects.requireNonNull(plan, "plan").cluster();
         Objects.requireNonNull(listener, "listener");
         var own = Objects.requireNonNull(cancellation, "cancellation").child();
-        return calls.run("apply", cluster.name(), Kind.PLANNING, own, listener, () -> own.beforeStart(plan), it -> {
+        return calls.run("apply", cluster.name(), Kind.PLANNING, own, () -> own.beforeStart(plan), it -> {
             plan.orThrow();
             requireApi(); // the plan may have been made elsewhere
             return own.explain(it.shown(plan, recipe, HostNames.of(cluster, absent), listener, own));
@@ -464,7 +464,7 @@ public final class Kha implements AutoCloseable {
      */
     public DrillReport run(Drill drill, Consumer<? super String> listener, Cancellation cancellation) {
         var own = cancellation.child();
-        return calls.run("run", drill.cluster().name(), Kind.WORKING, own, event -> {}, Calls.notBegun(own), it -> {
+        return calls.run("run", drill.cluster().name(), Kind.WORKING, own, Calls.notBegun(own), it -> {
             try (var target = target(it, drill.cluster())) {
                 return new DrillRun(target, drill, listener::accept, own, own::code).run();
             }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.kha.Cancellation;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import io.kha.RunEvent;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ErrorCode;
@@ -73,9 +75,15 @@ class HeartbeatTest {
     private static String waitOfQueuedApply() throws Exception {
         var bench = new Bench();
         var heard = new CompletableFuture<Event>();
-        try (var kha = bench.kha(on("m1", file("/opt/a", "x")))) {
+        Consumer<RunEvent> listener = told -> {
+            if (told.event() instanceof Waiting it) {
+                heard.complete(it);
+            }
+        };
+        var recipe = Recipe.of(List.of(on("m1", file("/opt/a", "x"))));
+        try (var kha = Kha.over(bench.fleet, o -> o.recipe(recipe).listener(listener))) {
             var plan = kha.plan(bench.cluster);
-            var queued = new FutureTask<>(() -> kha.apply(plan, heard::complete));
+            var queued = new FutureTask<>(() -> kha.apply(plan, it -> assertFalse(it instanceof Waiting)));
             kha.apply(plan, event -> {
                 if (!heard.isDone()) {
                     new Thread(queued).start();
