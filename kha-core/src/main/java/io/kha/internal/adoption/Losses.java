@@ -200,7 +200,7 @@ public final class Losses {
                     "add them to apiServer.certSANs in the ConfigMap kubeadm-config, then adopt again");
         } catch (BadPemException e) {
             all.add(Statement.of("the names in " + NodeFiles.SERVING.path() + " are unknown")
-                    .detail(": ", e.getMessage())
+                    .detail(": ", String.valueOf(e.getMessage()))
                     .warning(master.host().name(), "check the file on the host"));
         }
     }

@@ -106,7 +106,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                     obstacles.add(unread(u));
                 } else {
                     losses.add(Statement.of("the worker's own settings are unknown")
-                            .detail(": ", u.getMessage())
+                            .detail(": ", String.valueOf(u.getMessage()))
                             .warning(host.name(), "make the host reachable, or take it out of the definition"));
                 }
             }

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  */
 public record Brief(
         Rank rank, List<String> hosts, Cause cause, String next, List<Fix> fixes, Diagnostic found, int consequences) {
-    /** @param logged a line of a program's log, or empty. It stays whole until its secrets are masked */
+    /** {@code logged} is a line of a program's log, or empty. It stays whole until its secrets are masked. */
     public record Cause(String words, String logged) {
         public String text() {
             return logged.isEmpty() ? words : words + ": " + logged;
