@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The work of a plan that no edit explains. It is called drift only where nothing else can be its cause, so not on a host that was absent at the last apply. */
 record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
@@ -100,7 +101,9 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
                 return Optional.empty();
             }
         }
-        var edited = edits.stream().anyMatch(edit -> lapses.keySet().stream().anyMatch(edit.toString()::contains));
+        var edited = edits.stream()
+                .flatMap(edit -> Stream.of(edit.subject(), edit.before(), edit.after()))
+                .anyMatch(part -> lapses.keySet().stream().anyMatch(part::contains));
         return lapses.isEmpty() || edited || !hosts.runs(host)
                 ? Optional.empty()
                 : Optional.of(Lists.few(List.copyOf(lapses.values())));

@@ -174,7 +174,7 @@ public final class NetworkReady extends NamedStep {
                     .filter(wait -> !NetworkWorkloads.exists(wait, workloads(wait, fleet))
                             || !fleet.cluster().outForRepair().isEmpty()
                             || Releases.nodesTakePods(fleet)) // or other checks tell why
-                    .flatMap(wait -> NetworkWorkloads.lacking(wait, workloads(wait, fleet)).stream())
+                    .flatMap(wait -> NetworkWorkloads.lacking(wait, workloads(wait, fleet)).stream()
                     .map(line -> error(
                             fleet,
                             "",
@@ -184,8 +184,7 @@ public final class NetworkReady extends NamedStep {
                                             "if that does not help, run ",
                                             Help.inspect(
                                                     List.of(),
-                                                    "kubectl -n " + line.replaceFirst("(?s)/.*", "")
-                                                            + " get pods,events"))))
+                                                    "kubectl -n " + wait.names().get(1) + " get pods,events")))))
                     .toList();
         }
     }
