@@ -193,17 +193,19 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         if (moved.isPresent()) {
             return moved.map(it -> Reported.refused(fleet, host, it.sentence(), it.remedy()));
         }
-        var copy = "copy the file from another master, put this host's name and address into it, and plan again";
-        BiFunction<String, String, Optional<Decision>> refused =
-                (why, remedy) -> Optional.of(Decision.refused(host, file.path() + " is missing, and " + why, remedy));
+        var copy = Help.manual("copy the file from another master, put this host's name and address into it, and ")
+                .on(host)
+                .and(Remedy.RETRY);
+        BiFunction<String, Help, Optional<Decision>> refused =
+                (why, it) -> Optional.of(Reported.refused(fleet, host, file.path() + " is missing, and " + why, it));
         if (file.path().equals(Apiservers.MANIFEST.path()) && onlyEtcdShowsEncryption(seen, fleet)) {
             // The flag is new to the definition, but not to the cluster, so it is no pending setting.
             if (!cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey(EncryptionConfig.FLAG)) {
                 return refused.apply(
                         "with a new manifest the apiserver could not read Secrets, because etcd's database has encrypted values",
-                        "add --" + EncryptionConfig.FLAG
+                        Help.set("kubeadm.extraArgs").and(Remedy.EXTRA_VOLUMES).as("add --" + EncryptionConfig.FLAG
                                 + " with the file that the apiserver used, and its volume, to the definition;"
-                                + " or put a copy of the manifest back");
+                                + " or put a copy of the manifest back"));
             }
         } else if (!restoring && hasPendingSettings(file, seen, fleet)) {
             var what = file.path() + " is missing, and the definition changes its settings";
@@ -220,8 +222,8 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                                                 .toString())))) {
             return refused.apply(
                     "an upgrade has not finished, so its version is unknown",
-                    copy
-                            + "; or take it from kubeadm's newest directory in /etc/kubernetes/tmp, if that has the version that ran last");
+                    copy.and(
+                            "; or take it from kubeadm's newest directory in /etc/kubernetes/tmp, if that has the version that ran last"));
         }
         if (file.name().equals("etcd")) {
             // Without its data, the member of a new manifest would found an empty cluster.

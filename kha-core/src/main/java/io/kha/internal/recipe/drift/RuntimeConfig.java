@@ -6,9 +6,7 @@ import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.render.ContainerdConfig;
-import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
-import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -33,9 +31,9 @@ final class RuntimeConfig implements Comparison {
         if (ConfigsRewritten.lacksContainerd(seen, cluster)) {
             return List.of(new Drift(ContainerdConfig.PATH, Drift.Kind.LOST, "is missing", LostFiles.APPLY));
         }
-        if (RuntimeCheck.ofNode(seen).or(() -> RuntimeCheck.pluginFolder(seen)).orElse(null)
-                instanceof Decision.Refused it) {
-            return broken("does not suit a node: " + it.what(), Reported.help(fleet, it));
+        var unfit = RuntimeCheck.ofNode(seen).or(() -> RuntimeCheck.pluginFolder(seen));
+        if (unfit.isPresent()) {
+            return broken("does not suit a node: " + unfit.get().what(), Help.of(unfit.get()));
         }
         if (ConfigsRewritten.podsUseSystemd(seen)
                 && RuntimeReady.kubeletAsksRuntime(seen, cluster)

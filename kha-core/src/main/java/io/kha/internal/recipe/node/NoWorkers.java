@@ -8,6 +8,9 @@ import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -22,23 +25,22 @@ public final class NoWorkers {
     public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
         var cluster = fleet.cluster();
         var bare = Where.takingPods(cluster).isEmpty();
+        var untaint = "kubectl taint nodes --all " + NodeRoles.masterTaint(cluster.kubernetes()) + "-";
+        var open = cluster.kubernetes().atLeast(1, 15)
+                ? Help.set("mastersRunPods", true).as(": set mastersRunPods in the definition")
+                : Help.of(Remedy.APPLY, Help.command(List.of(), untaint)).as(" after the apply: `" + untaint + "`");
         return !Trait.CHANGES_NODES.isAmong(steps)
                         || Where.takingPods(cluster).stream().map(cluster::node).anyMatch(node -> node.taints().stream()
                                 .noneMatch(Taint::isStrict))
                         || !isClosed(fleet)
                 ? List.of()
-                : List.of(Problem.warning(
+                : List.of(Reported.warning(
+                        fleet,
                         cluster.name(),
                         bare
                                 ? "no node accepts ordinary pods: the cluster has no workers, and masters have a taint"
                                 : "no node accepts ordinary pods: each has the taint of a master or of its pool",
-                        bare
-                                ? "add a worker, or let the masters run pods"
-                                        + (cluster.kubernetes().atLeast(1, 15)
-                                                ? ": set mastersRunPods in the definition"
-                                                : " after the apply: `kubectl taint nodes --all "
-                                                        + NodeRoles.masterTaint(cluster.kubernetes()) + "-`")
-                                : "leave some nodes without a taint, or give the pods tolerations"));
+                        bare ? Help.of("add a worker, or let the masters run pods", open) : Help.of("leave some nodes without a taint, or give the pods tolerations")));
     }
 
     private static boolean isClosed(Fleet fleet) {

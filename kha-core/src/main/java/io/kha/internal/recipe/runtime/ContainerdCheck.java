@@ -1,15 +1,15 @@
 package io.kha.internal.recipe.runtime;
 
+import io.kha.Diagnostic;
 import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
-import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.SymptomCheck;
-import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
@@ -37,16 +37,15 @@ public final class ContainerdCheck extends NamedCheck implements SymptomCheck {
     private Optional<Finding> finding(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var name = seen.host().name();
-        var refusal = ContainerdNeed.refusal(seen, cluster).map(Decision.Refused.class::cast);
-        var remedy = refusal.map(it -> Reported.help(fleet, it))
-                .orElse(Remedy.APPLY.as("apply a plan, which sends the binaries"));
+        var refusal = ContainerdNeed.refusal(seen, cluster);
+        var remedy = refusal.map(Help::of).orElse(Remedy.APPLY.as("apply a plan, which sends the binaries"));
         var sent = SentPrograms.of(seen);
         return Stream.of(RuntimeProject.values())
                 .flatMap(project -> sent.missing(project, seen).stream())
                 .findFirst()
                 .map(path -> error(fleet, name, path + " is missing, so the node may not start or stop pods", remedy))
                 .or(() -> ContainerdPlaced.damagedRunc(seen).map(what -> error(fleet, name, what, remedy)))
-                .or(() -> refusal.map(Decision.Refused::what)
+                .or(() -> refusal.map(Diagnostic::what)
                         .or(() -> ContainerdPlaced.reason(seen, cluster))
                         .map(what -> warning(fleet, name, what, remedy)));
     }

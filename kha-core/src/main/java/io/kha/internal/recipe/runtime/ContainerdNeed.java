@@ -1,13 +1,18 @@
 package io.kha.internal.recipe.runtime;
 
+import static io.kha.internal.recipe.runtime.RuntimeCheck.byHand;
+import static io.kha.internal.recipe.runtime.RuntimeCheck.refused;
+
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Version;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
-import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Engine;
@@ -125,7 +130,7 @@ public final class ContainerdNeed {
     }
 
     /** Why a host that {@link #isFromKha} cannot have the definition's containerd. */
-    static Optional<Decision> refusal(Seen seen, Cluster cluster) {
+    static Optional<Diagnostic> refusal(Seen seen, Cluster cluster) {
         return (wasSent(seen)
                         ? incomplete(seen, cluster)
                         : ofDocker(seen, cluster).or(() -> ofOthers(seen, cluster)))
@@ -139,7 +144,7 @@ public final class ContainerdNeed {
                 : "containerd is too old for Kubernetes " + cluster.kubernetes();
     }
 
-    private static Optional<Decision> ofDocker(Seen seen, Cluster cluster) {
+    private static Optional<Diagnostic> ofDocker(Seen seen, Cluster cluster) {
         return DOCKER.stream()
                 .map(seen::unit)
                 .filter(unit -> unit.isActive() || unit.enabled().equals("enabled"))
@@ -149,17 +154,17 @@ public final class ContainerdNeed {
                                 seen,
                                 lack(seen, cluster)
                                         + ", and Docker on this host would use the containerd that kha sends",
-                                "install containerd " + oldest(cluster)
-                                        + " or later from the same source as Docker; or, if nothing needs Docker, run `systemctl disable --now docker.socket docker.service`"));
+                                byHand(seen, "install containerd " + oldest(cluster)
+                                        + " or later from the same source as Docker; or, if nothing needs Docker, run `systemctl disable --now docker.socket docker.service`")));
     }
 
     /** What no package has brought is in the way of kha's files, or would hide them. */
-    private static Optional<Decision> ofOthers(Seen seen, Cluster cluster) {
+    private static Optional<Diagnostic> ofOthers(Seen seen, Cluster cluster) {
         if (!seen.unit(SERVICE).exists() && hasProgram(seen)) {
             return Optional.of(refused(
                     seen,
                     "the host has the containerd binary, but no unit " + SERVICE,
-                    "add the unit; or remove the binary, and kha installs containerd"));
+                    byHand(seen, "add the unit; or remove the binary, and kha installs containerd")));
         }
         var found = Stream.concat(
                         Stream.of(Read.file(ADMINISTRATORS_UNIT), Read.text(UNIT))
@@ -174,11 +179,11 @@ public final class ContainerdNeed {
                         seen,
                         lack(seen, cluster) + ", and kha does not replace files that others have installed: "
                                 + String.join(", ", found),
-                        "install containerd " + oldest(cluster) + " or later in the same way; or remove these files,"
-                                + " and kha installs containerd"));
+                        byHand(seen, "install containerd " + oldest(cluster) + " or later in the same way; or remove these files,"
+                                + " and kha installs containerd")));
     }
 
-    private static Optional<Decision> incomplete(Seen seen, Cluster cluster) {
+    private static Optional<Diagnostic> incomplete(Seen seen, Cluster cluster) {
         var sent = SentPrograms.of(seen);
         var due = due(seen, cluster);
         return Stream.of(RuntimeProject.values())
@@ -191,7 +196,7 @@ public final class ContainerdNeed {
                             seen,
                             sent.missing(project, seen).get(0) + " is missing, and the definition's " + project + " "
                                     + project.wanted(cluster) + " is older than the host's " + has,
-                            "set the version of " + project + " in the definition's downloads to " + has + " or later");
+                            Remedy.DOWNLOAD_VERSION.of(project.toString(), has).as("set the version of " + project + " in the definition's downloads to " + has + " or later"));
                 });
     }
 
@@ -200,7 +205,7 @@ public final class ContainerdNeed {
         return KubeadmDocuments.runtimeTellsDriver(cluster) ? "2.0" : "1.6";
     }
 
-    private static Optional<Decision> downloadTooOld(Seen seen, Cluster cluster) {
+    private static Optional<Diagnostic> downloadTooOld(Seen seen, Cluster cluster) {
         var oldest = Version.parse(oldest(cluster) + ".0");
         var wanted = RuntimeProject.CONTAINERD.wanted(cluster);
         var has = SentPrograms.of(seen).version(RuntimeProject.CONTAINERD, seen);
@@ -209,11 +214,12 @@ public final class ContainerdNeed {
                         seen,
                         "the definition downloads containerd " + wanted + ", but Kubernetes " + cluster.kubernetes()
                                 + " needs " + oldest(cluster) + " or later",
-                        "remove containerd's version from the definition's downloads, or set a later one"))
+                        Help.remove("downloads.versions.containerd")
+                                .as("remove containerd's version from the definition's downloads, or set a later one")))
                 : Optional.empty();
     }
 
-    private static Optional<Decision> removedSetting(Seen seen, Cluster cluster) {
+    private static Optional<Diagnostic> removedSetting(Seen seen, Cluster cluster) {
         var wanted = RuntimeProject.CONTAINERD.wanted(cluster);
         return ONLY_VERSION_1
                 .matcher(seen.text(ContainerdConfig.PATH))
@@ -224,11 +230,7 @@ public final class ContainerdNeed {
                         seen,
                         ContainerdConfig.PATH + " has " + found.group(1) + ", which containerd " + wanted
                                 + " does not support",
-                        "change the file to the runtime io.containerd.runc.v2, its option SystemdCgroup and the"
-                                + " snapshotter overlayfs, then plan again"));
-    }
-
-    private static Decision refused(Seen seen, String what, String remedy) {
-        return Decision.refused(seen.host().name(), what, remedy);
+                        byHand(seen, "change the file to the runtime io.containerd.runc.v2, its option SystemdCgroup and the"
+                                + " snapshotter overlayfs, then ").and(Remedy.RETRY)));
     }
 }

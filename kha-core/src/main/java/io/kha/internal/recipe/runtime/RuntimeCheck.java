@@ -1,16 +1,20 @@
 package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
+import io.kha.Wording;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
@@ -39,7 +43,7 @@ public final class RuntimeCheck {
 
     private RuntimeCheck() {}
 
-    static Optional<Decision> refusal(Seen seen, Fleet fleet) {
+    static Optional<Diagnostic> refusal(Seen seen, Fleet fleet) {
         if (!Where.isNode(fleet.cluster(), seen.host())) {
             return Optional.empty(); // no kubelet runs there
         }
@@ -55,32 +59,29 @@ public final class RuntimeCheck {
     }
 
     /** The file counts, also while containerd still runs with an earlier one. */
-    public static Optional<Decision> ofNode(Seen seen) {
+    public static Optional<Diagnostic> ofNode(Seen seen) {
         return disabled(seen, seen.text(ContainerdConfig.PATH))
-                .map(Decision.Refused.class::cast)
-                .map(it -> Decision.refused(
-                        it.where(),
-                        it.what(),
-                        "restore the node's earlier file, or copy the file from a similar node; or " + it.remedy()));
+                .map(it -> Help.of("restore the node's earlier file, or copy the file from a similar node; or ", it)
+                        .to(it, Wording.JAVA));
     }
 
-    private static Optional<Decision> docker(Seen seen) {
+    private static Optional<Diagnostic> docker(Seen seen) {
         var oldest = API.matcher(seen.get(DOCKER_OLDEST).out().strip());
         return oldest.matches() && Integer.parseInt(oldest.group(1)) > DOCKERSHIM
-                ? Optional.of(Decision.refused(
-                        seen.host().name(),
+                ? Optional.of(refused(
+                    seen,
                         "Docker accepts only clients of API " + oldest.group()
                                 + " and newer, but the kubelet uses an older one",
-                        "set \"min-api-version\": \"1.24\" in /etc/docker/daemon.json, restart Docker, and plan again"))
+                        byHand(seen, "set \"min-api-version\": \"1.24\" in /etc/docker/daemon.json, restart Docker, and ").and(Remedy.RETRY)))
                 : Optional.empty();
     }
 
     /** Refuses a containerd whose cri plugin is disabled, as in Docker's own package of containerd. */
-    private static Optional<Decision> disabled(Seen seen) {
+    private static Optional<Diagnostic> disabled(Seen seen) {
         return disabled(seen, HostFiles.of(seen).getOrDefault(ContainerdConfig.PATH, ""));
     }
 
-    private static Optional<Decision> disabled(Seen seen, String file) {
+    private static Optional<Diagnostic> disabled(Seen seen, String file) {
         var said = seen.get(CONTAINERD);
         var inFile = DISABLED.matcher(file);
         var inAll = DISABLED.matcher(said.ok() ? said.out() : file);
@@ -93,8 +94,8 @@ public final class RuntimeCheck {
                                 .lines()
                                 .count()
                 : "a file that " + ContainerdConfig.PATH + " imports";
-        return Optional.of(Decision.refused(
-                seen.host().name(),
+        return Optional.of(refused(
+                    seen,
                 "containerd's plugin cri is disabled (" + where + "), but the kubelet needs it",
                 remedy(seen, "remove \"cri\" from disabled_plugins there")));
     }
@@ -103,7 +104,7 @@ public final class RuntimeCheck {
      * Refuses a containerd whose CRI version does not fit the kubelet. containerd has v1 from 1.6 on and v1alpha2 up to 1.7; kubelets use
      * only v1 from 1.26 on, and only v1alpha2 up to 1.22.
      */
-    public static Optional<Decision> version(Seen seen, Cluster cluster) {
+    public static Optional<Diagnostic> version(Seen seen, Cluster cluster) {
         return ContainerdNeed.isFromKha(seen, cluster)
                 ? ContainerdNeed.refusal(seen, cluster)
                 : tooOld(seen, cluster).or(() -> tooNew(seen, cluster));
@@ -114,50 +115,49 @@ public final class RuntimeCheck {
         return tooOld(seen, cluster).isPresent();
     }
 
-    private static Optional<Decision> tooOld(Seen seen, Cluster cluster) {
+    private static Optional<Diagnostic> tooOld(Seen seen, Cluster cluster) {
         var kubernetes = cluster.kubernetes();
         var dump = seen.get(CONTAINERD).out();
         var which = dump.isEmpty() ? "the distribution's containerd" : "containerd";
         if (kubernetes.atLeast(1, 26)
                 && (dump.contains("io.containerd.grpc.v1.cri") && !dump.contains("enable_unprivileged_ports")
                         || dump.isEmpty() && Distribution.of(seen).isDebianUpTo(11))) {
-            return Optional.of(
-                    Decision.refused(
-                            seen.host().name(),
+            return Optional.of(refused(
+                    seen,
                             which + " is older than 1.6, the minimum for Kubernetes 1.26 and later",
-                            "install containerd 1.6 or later on the host, for example from the distribution's backports or docker.com, and plan again"));
+                            byHand(seen, "install containerd 1.6 or later on the host, for example from the distribution's backports or docker.com, and ").and(Remedy.RETRY)));
         }
         if (KubeadmDocuments.runtimeTellsDriver(cluster)
                 && (dump.contains("io.containerd.grpc.v1.cri") && !isVersion2(seen)
                         || dump.isEmpty() && Distribution.of(seen).isDebianUpTo(13))) { // Debian 13 has containerd 1.7
-            return Optional.of(Decision.refused(
-                    seen.host().name(),
+            return Optional.of(refused(
+                    seen,
                     which + " is older than 2.0 and cannot report its cgroup driver, which Kubernetes " + kubernetes
                             + " needs",
-                    "install containerd 2.0 or later on the host, and plan again"));
+                    byHand(seen, "install containerd 2.0 or later on the host, and ").and(Remedy.RETRY)));
         }
         return Optional.empty();
     }
 
-    private static Optional<Decision> tooNew(Seen seen, Cluster cluster) {
+    private static Optional<Diagnostic> tooNew(Seen seen, Cluster cluster) {
         if (!Release.of(cluster).worksWithContainerd2() && isVersion2(seen)) {
-            return Optional.of(Decision.refused(
-                    seen.host().name(),
+            return Optional.of(refused(
+                    seen,
                     "containerd is 2.0 or later, which kubelets up to 1.22 cannot use",
-                    "install containerd 1.7 on the host, or use Kubernetes 1.23 or later"));
+                    Remedy.VERSION.as("install containerd 1.7 on the host, or use Kubernetes 1.23 or later")));
         }
         return Optional.empty();
     }
 
     /** Refuses to install a containerd that the kubelet could not use. Docker's repository has version 2 as well. */
-    static Optional<Decision> tooNewToInstall(Seen seen, Cluster cluster, boolean fromDocker) {
+    static Optional<Diagnostic> tooNewToInstall(Seen seen, Cluster cluster, boolean fromDocker) {
         return Where.isNode(cluster, seen.host())
                         && !Release.of(cluster).worksWithContainerd2()
                         && (fromDocker || Distribution.of(seen).hasContainerd2())
-                ? Optional.of(Decision.refused(
-                        seen.host().name(),
+                ? Optional.of(refused(
+                    seen,
                         "the host's package manager would install containerd 2, which kubelets up to 1.22 cannot use",
-                        "install containerd 1.7 on the host and plan again, or use Kubernetes 1.23 or later"))
+                        Remedy.VERSION.as("install containerd 1.7 on the host and plan again, or use Kubernetes 1.23 or later")))
                 : Optional.empty();
     }
 
@@ -185,11 +185,21 @@ public final class RuntimeCheck {
     }
 
     /** A removed package leaves its configuration behind, and there is nothing to restart then. */
-    private static String remedy(Seen seen, String edit) {
+    private static Help remedy(Seen seen, String edit) {
         return isAbsent(seen)
-                ? "containerd is not installed, so delete " + ContainerdConfig.PATH
-                        + ", and kha writes its own; or, to keep the file, " + edit + ". Then plan again"
-                : edit + ", run `systemctl restart containerd`, and plan again";
+                ? byHand(seen, "containerd is not installed, so delete " + ContainerdConfig.PATH
+                        + ", and kha writes its own; or, to keep the file, " + edit + ". Then ").and(Remedy.RETRY)
+                : byHand(seen, edit + ", run ")
+                        .and(Help.command(seen.host(), "systemctl restart containerd"), ", and ", Remedy.RETRY);
+    }
+
+    static Help byHand(Seen seen, String words) {
+        return Help.manual(words).on(seen.host());
+    }
+
+    /** These remedies read the same in each wording. */
+    static Diagnostic refused(Seen seen, String what, Help help) {
+        return help.error(ErrorCode.UNKNOWN, Wording.JAVA, seen.host().name(), what);
     }
 
     /** Whether the host is to get a containerd, and keeps a configuration that leaves the sandbox's image to that one's default. */
@@ -214,7 +224,7 @@ public final class RuntimeCheck {
     }
 
     /** Refuses a containerd that looks for CNI plugins in another folder. With Docker the kubelet finds them. */
-    public static Optional<Decision> pluginFolder(Seen seen) {
+    public static Optional<Diagnostic> pluginFolder(Seen seen) {
         var all = LOOKED_IN
                 .matcher(configured(seen, LOOKED_IN))
                 .results()
@@ -222,8 +232,8 @@ public final class RuntimeCheck {
                 .toList();
         return all.isEmpty() || all.stream().anyMatch(l -> l.contains(PLUGINS))
                 ? Optional.empty()
-                : Optional.of(Decision.refused(
-                        seen.host().name(),
+                : Optional.of(refused(
+                    seen,
                         "containerd looks for CNI plugins only in " + String.join(", ", all) + ", but they are in "
                                 + PLUGINS + ", so no pod would start",
                         remedy(

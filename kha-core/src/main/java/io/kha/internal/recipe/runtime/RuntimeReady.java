@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.Kubeadm;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Distribution;
@@ -15,6 +16,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -220,7 +222,8 @@ public final class RuntimeReady extends NamedStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var runtime = fleet.cluster().runtime();
         var unit = seen.unit(runtime.unit());
-        var refusal = StoppedDocker.refusal(seen, fleet).or(() -> RuntimeCheck.refusal(seen, fleet));
+        var refusal = StoppedDocker.refusal(seen, fleet)
+                .or(() -> RuntimeCheck.refusal(seen, fleet).map(it -> Reported.refused(fleet, it)));
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -245,9 +248,9 @@ public final class RuntimeReady extends NamedStep {
                     fleet.cluster().system().repositories().keySet());
             var tooNew = packages.contains("containerd")
                     ? RuntimeCheck.tooNewToInstall(seen, fleet.cluster(), !repository.isEmpty())
-                    : Optional.<Decision>empty();
+                    : Optional.<Diagnostic>empty();
             if (tooNew.isPresent()) {
-                return tooNew.get();
+                return Reported.refused(fleet, tooNew.get());
             }
             ops.addAll(repository);
             ops.add(distribution.install(packages));

@@ -159,7 +159,7 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
                 fleet,
                 "serviceProxy",
                 "the cluster runs kube-proxy, and kha does not remove it from a running cluster, because that breaks connections",
-                Help.of("remove serviceProxy")
+                Help.of("remove serviceProxy", Help.remove("serviceProxy"))
                         .or(Help.manual("or turn on the CNI plugin's kube-proxy replacement as its manual says, run "))
                         .and(Help.command(List.of(), "kubectl -n kube-system delete daemonset kube-proxy"))
                         .and(", then ", Remedy.RETRY));
