@@ -8,6 +8,7 @@ import io.kha.internal.recipe.Drains;
 import io.kha.internal.recipe.StandardRecipe;
 import io.kha.internal.step.Anchored;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Libraries;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +80,13 @@ public final class Recipe {
 
     /** Returns a recipe with these steps, in this order. */
     public static Recipe of(List<Placement> placements) {
-        return new Recipe(placements, null);
+        var ids = placements.stream().map(p -> p.step().id()).collect(Collectors.toSet());
+        var all = new ArrayList<>(placements);
+        // A selection of the standard steps must keep working when one of them gets further waits.
+        all.replaceAll(p -> Trait.DROPS_WAITS.isOf(p.step().id()) && !ids.containsAll(p.after())
+                ? waiting(p, p.step(), id -> ids.contains(id) || StepId.of(id).isEmpty())
+                : p);
+        return new Recipe(all, null);
     }
 
     /** The client for the Kubernetes API that this recipe was created with. */
@@ -137,14 +145,14 @@ public final class Recipe {
         next.replaceAll(p -> p.step() instanceof MaintenanceStep
                         || removed instanceof MaintenanceStep
                         || Trait.DROPS_WAITS.isOf(p.step().id())
-                ? new Placement(
-                        Drains.fitted(p.step(), next),
-                        p.where(),
-                        p.after().stream().filter(other -> !other.equals(id)).collect(Collectors.toSet()),
-                        p.rolling(),
-                        p.gate())
+                ? waiting(p, Drains.fitted(p.step(), next), other -> !other.equals(id))
                 : p);
         return new Recipe(next, api);
+    }
+
+    private static Placement waiting(Placement p, Step step, Predicate<String> kept) {
+        var after = p.after().stream().filter(kept).collect(Collectors.toSet());
+        return new Placement(step, p.where(), after, p.rolling(), p.gate());
     }
 
     private Recipe insert(Placement p, Anchored where) {

@@ -165,7 +165,7 @@ public enum StepId {
     ENDPOINT_KEEPALIVED(vital(ENDPOINT)), ENDPOINT_NGINX(vital(ENDPOINT)), ENDPOINT_PROXY(repairs(ENDPOINT)),
     ENDPOINT_PROXY_APISERVERS(repairs(ENDPOINT)),
     ETCD_CONFIGURED(maintains(ETCD).inRestore(ON_NEW_HOSTS)), ETCD_DATA(vital(ETCD)),
-    ETCD_DEFRAGMENTED(maintains(ETCD).inRestore(NEEDED)), ETCD_FLAGS(builds(ETCD).coded(ErrorCode.INVALID_DEFINITION)),
+    ETCD_DEFRAGMENTED(maintains(ETCD, DROPS_WAITS).inRestore(NEEDED)), ETCD_FLAGS(builds(ETCD).coded(ErrorCode.INVALID_DEFINITION)),
     ETCD_FORMED(vital(ETCD)), ETCD_GUARDED(vital(ETCD)), ETCD_HEALTHY(vital(ETCD)), ETCD_IDENTITY(vital(ETCD)),
     ETCD_JOINED(vital(ETCD, CHANGES_MEMBERS)), ETCD_NEXT_PROGRAM(vital(ETCD)), ETCD_PROGRAM(vital(ETCD)),
     ETCD_QUORUM(builds(ETCD).inRestore(AFTER_SWAP).coded(ErrorCode.ETCD_QUORUM)),
@@ -229,7 +229,7 @@ public enum StepId {
     NODE_FILES(vital(CONFIGURATION, IN_RENEWAL).coded(ErrorCode.NODE_PROBLEM)
             .harmless("a power cut has left the file half written, and the network's plugin makes it again", "remove /var/lib/cni/*")),
     NODE_REWRITTEN(repairs(CONFIGURATION).coded(ErrorCode.NODE_PROBLEM)),
-    NODES_LISTED(followsJoins(NODES)), NODES_ROLES(builds(NODES).inRestore(NEVER)),
+    NODES_LISTED(followsJoins(NODES)), NODES_ROLES(builds(NODES, DROPS_WAITS).inRestore(NEVER)),
     NODES_MARKS(followsJoins(NODES, OPENS_NODES, CHANGES_NODES)), NODES_READY(followsJoins(NODES, AWAITS_NODES)),
     PKI_ETCD_CLIENT(vital(KEYS)), PKI_ETCD_MEMBERS(vital(KEYS)), PKI_LINKED(vital(KEYS)),
     PKI_AUTHORITIES(vital(KEYS)), PKI_SERVICE_ACCOUNTS(vital(KEYS)),

@@ -33,7 +33,7 @@ public enum Trait {
     NEEDS_ONE_AUTHORITY,
     /** kubeadm signs with the first CA of a bundle and trusts only that, so all masters must have the same first one. */
     NEEDS_ONE_SIGNER,
-    /** Stops waiting for a step that a user leaves out, as a {@link MaintenanceStep} does. */
+    /** Stops waiting for a step that a user leaves out, by {@code Recipe.without} or {@code Recipe.of}. */
     DROPS_WAITS,
     /** Can let nodes that exist take pods which they do not take now. */
     OPENS_NODES,
