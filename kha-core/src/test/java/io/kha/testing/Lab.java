@@ -14,6 +14,7 @@ import io.kha.Secret;
 import io.kha.fixtures.Fleets;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.kubernetes.ApiVerbs;
+import io.kha.internal.simulation.kubernetes.LoadedCertificates;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
@@ -106,11 +107,15 @@ final class Lab {
         host.delete("/var/lib/kha/cluster");
     }
 
-    /** Lets time pass until etcd's certificates have one day left, and renews kubeadm's by hand. */
+    /** Lets time pass until etcd's certificates have one day left, and renews kubeadm's by hand, with restarts. */
     void nearTheEndOfCertificates() {
         fleet.advance(cluster.pki().leafValidity().minus(Duration.ofDays(1)));
         var renewal = List.of("kubeadm", "certs", "renew", "all");
-        cluster.masters().forEach(m -> fleet.parts().runProgram(fleet.host(m.name()), renewal, new byte[0]));
+        for (var master : cluster.masters()) {
+            var host = fleet.host(master.name());
+            fleet.parts().runProgram(host, renewal, new byte[0]);
+            LoadedCertificates.restarted(host, List.of("kube-controller-manager", "kube-scheduler"));
+        }
     }
 
     Kha kha() {
