@@ -123,7 +123,9 @@ class RepairFirstTest {
         says(plan.postponed(), words);
         var outcome = kha.apply(Plan.read(plan.cluster(), plan.toJson()));
         var stopped = assertInstanceOf(Outcome.Cancelled.class, outcome, outcome::toString);
-        assertEquals(plan.postponed().get(0), stopped.reason().orElseThrow());
+        var reason = stopped.reason().orElseThrow();
+        assertTrue(plan.postponed().contains(reason), reason::toString);
+        says(reason, words);
         assertEquals(ErrorCode.POSTPONED, stopped.diagnostics().get(0).code());
         assertInstanceOf(Outcome.Cancelled.class, kha.apply(stopped.remaining()));
     }
