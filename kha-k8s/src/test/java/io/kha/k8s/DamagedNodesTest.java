@@ -188,8 +188,10 @@ class DamagedNodesTest {
         var errors = kha.plan(CLUSTER.with(c ->
                         c.masters(HOSTS.subList(1, 4)).workers(HOSTS.get(4)).leaving(HOSTS.subList(0, 1))))
                 .errors();
-        says(errors, "move \"m1\" from .leaving(..) back");
-        lacks(errors, "from the definition");
+        var keptAndSaved = "move \"m1\" from .leaving(..) back to .masters(..), save the data with"
+                + " kha.backup(cluster, backup, \"m1\"), delete \"m2\", \"m3\" from the definition";
+        says(errors, keptAndSaved + ", then apply the plan of kha.restore(");
+        lacks(errors.toString().replace(keptAndSaved, ""), "from the definition");
     }
 
     @Test
