@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** What an operator does next when an operation fails. */
 public final class Remedies {
     private static final Help AGAIN =
-            Help.of(", then ", Remedy.RETRY.as("apply again (finished steps are not repeated)"));
+            Help.of("then ", Remedy.RETRY.as("apply again (finished steps are not repeated)"));
     private static final Help SHOWN = Help.manual("fix the cause shown above");
 
     /** For a plan that is out of date. */
@@ -106,8 +106,10 @@ public final class Remedies {
                 ". The command keeps running for some minutes, and rolls back its change if the cause remains. Wait until ",
                 Help.command(host, "systemctl is-active " + cause.running()),
                 " says inactive on the host");
-        return first(host, op, result, cause, cluster)
-                .and(running.when(!cause.running().isEmpty()), AGAIN);
+        var help = first(host, op, result, cause, cluster)
+                .and(running.when(!cause.running().isEmpty()));
+        // A remedy for packages may end with a setting, which gets a line of its own.
+        return op instanceof Op.Install ? help.line(", ", AGAIN) : help.and(", ", AGAIN);
     }
 
     /** kubectl has one exit status for all failures of a drain, so only its output tells of a PDB. */
@@ -131,7 +133,7 @@ public final class Remedies {
 
     /** What to do about a cause from a log. */
     static Help of(String cause) {
-        return logged(cause).and(AGAIN);
+        return logged(cause).and(", ", AGAIN);
     }
 
     private static Help logged(String cause) {

@@ -85,7 +85,7 @@ public enum Remedy {
     SET_VERSION(".kubernetes(\"%s\")", "`kubernetes: %s`"),
 
     // SSH authentication
-    USER("to Ssh.as in the program", "as `ssh: {user: NAME}`"),
+    USER("Ssh.as in the program", "`ssh: {user: NAME}`"),
     PASSWORDS("to Ssh in the program", "in KHA_SSH_PASSWORD, KHA_SSH_PASSPHRASE or KHA_SUDO_PASSWORD"),
     SUDO("Ssh.as(user).sudo()", "--user NAME"),
     SUDO_PASSWORD("set one", "set KHA_SUDO_PASSWORD"),
