@@ -175,16 +175,18 @@ public final class NetworkReady extends NamedStep {
                             || !fleet.cluster().outForRepair().isEmpty()
                             || Releases.nodesTakePods(fleet)) // or other checks tell why
                     .flatMap(wait -> NetworkWorkloads.lacking(wait, workloads(wait, fleet)).stream()
-                    .map(line -> error(
-                            fleet,
-                            "",
-                            "the pod network is not ready: " + line,
-                            Help.of(stalled, Remedy.APPLY.as("apply the definition"))
-                                    .or(
-                                            "if that does not help, run ",
-                                            Help.inspect(
-                                                    List.of(),
-                                                    "kubectl -n " + wait.names().get(1) + " get pods,events")))))
+                            .map(line -> error(
+                                    fleet,
+                                    "",
+                                    "the pod network is not ready: " + line,
+                                    Help.of(stalled, Remedy.APPLY.as("apply the definition"))
+                                            .or(
+                                                    "if that does not help, run ",
+                                                    Help.inspect(
+                                                            List.of(),
+                                                            "kubectl -n "
+                                                                    + wait.names()
+                                                                            .get(1) + " get pods,events")))))
                     .toList();
         }
     }

@@ -203,9 +203,11 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
             if (!cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey(EncryptionConfig.FLAG)) {
                 return refused.apply(
                         "with a new manifest the apiserver could not read Secrets, because etcd's database has encrypted values",
-                        Help.set("kubeadm.extraArgs").and(Remedy.EXTRA_VOLUMES).as("add --" + EncryptionConfig.FLAG
-                                + " with the file that the apiserver used, and its volume, to the definition;"
-                                + " or put a copy of the manifest back"));
+                        Help.set("kubeadm.extraArgs")
+                                .and(Remedy.EXTRA_VOLUMES)
+                                .as("add --" + EncryptionConfig.FLAG
+                                        + " with the file that the apiserver used, and its volume, to the definition;"
+                                        + " or put a copy of the manifest back"));
             }
         } else if (!restoring && hasPendingSettings(file, seen, fleet)) {
             var what = file.path() + " is missing, and the definition changes its settings";

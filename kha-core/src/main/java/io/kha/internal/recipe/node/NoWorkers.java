@@ -40,7 +40,9 @@ public final class NoWorkers {
                         bare
                                 ? "no node accepts ordinary pods: the cluster has no workers, and masters have a taint"
                                 : "no node accepts ordinary pods: each has the taint of a master or of its pool",
-                        bare ? Help.of("add a worker, or let the masters run pods", open) : Help.of("leave some nodes without a taint, or give the pods tolerations")));
+                        bare
+                                ? Help.of("add a worker, or let the masters run pods", open)
+                                : Help.of("leave some nodes without a taint, or give the pods tolerations")));
     }
 
     private static boolean isClosed(Fleet fleet) {

@@ -126,7 +126,9 @@ public final class VersionSkew {
                                                     .when(Artifacts.followVersion(cluster, from))))));
         }
         if (cluster.holdsVersion(seen.host())) { // its configuration follows the cluster's, and loses the cgroup driver
-            return Release.of(cluster).runtimeTellsDriver() ? RuntimeCheck.version(seen, cluster).map(it -> Reported.refused(fleet, it)) : Optional.empty();
+            return Release.of(cluster).runtimeTellsDriver()
+                    ? RuntimeCheck.version(seen, cluster).map(it -> Reported.refused(fleet, it))
+                    : Optional.empty();
         }
         return NodeRequirements.ofVersion(seen, fleet)
                 .or(() -> cluster.runtime().engine() == Engine.DOCKER

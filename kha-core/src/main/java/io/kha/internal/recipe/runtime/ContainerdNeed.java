@@ -154,8 +154,10 @@ public final class ContainerdNeed {
                                 seen,
                                 lack(seen, cluster)
                                         + ", and Docker on this host would use the containerd that kha sends",
-                                byHand(seen, "install containerd " + oldest(cluster)
-                                        + " or later from the same source as Docker; or, if nothing needs Docker, run `systemctl disable --now docker.socket docker.service`")));
+                                byHand(
+                                        seen,
+                                        "install containerd " + oldest(cluster)
+                                                + " or later from the same source as Docker; or, if nothing needs Docker, run `systemctl disable --now docker.socket docker.service`")));
     }
 
     /** What no package has brought is in the way of kha's files, or would hide them. */
@@ -179,8 +181,11 @@ public final class ContainerdNeed {
                         seen,
                         lack(seen, cluster) + ", and kha does not replace files that others have installed: "
                                 + String.join(", ", found),
-                        byHand(seen, "install containerd " + oldest(cluster) + " or later in the same way; or remove these files,"
-                                + " and kha installs containerd")));
+                        byHand(
+                                seen,
+                                "install containerd " + oldest(cluster)
+                                        + " or later in the same way; or remove these files,"
+                                        + " and kha installs containerd")));
     }
 
     private static Optional<Diagnostic> incomplete(Seen seen, Cluster cluster) {
@@ -196,7 +201,10 @@ public final class ContainerdNeed {
                             seen,
                             sent.missing(project, seen).get(0) + " is missing, and the definition's " + project + " "
                                     + project.wanted(cluster) + " is older than the host's " + has,
-                            Remedy.DOWNLOAD_VERSION.of(project.toString(), has).as("set the version of " + project + " in the definition's downloads to " + has + " or later"));
+                            Remedy.DOWNLOAD_VERSION
+                                    .of(project.toString(), has)
+                                    .as("set the version of " + project + " in the definition's downloads to " + has
+                                            + " or later"));
                 });
     }
 
@@ -230,7 +238,10 @@ public final class ContainerdNeed {
                         seen,
                         ContainerdConfig.PATH + " has " + found.group(1) + ", which containerd " + wanted
                                 + " does not support",
-                        byHand(seen, "change the file to the runtime io.containerd.runc.v2, its option SystemdCgroup and the"
-                                + " snapshotter overlayfs, then ").and(Remedy.RETRY)));
+                        byHand(
+                                        seen,
+                                        "change the file to the runtime io.containerd.runc.v2, its option SystemdCgroup and the"
+                                                + " snapshotter overlayfs, then ")
+                                .and(Remedy.RETRY)));
     }
 }

@@ -69,10 +69,13 @@ public final class RuntimeCheck {
         var oldest = API.matcher(seen.get(DOCKER_OLDEST).out().strip());
         return oldest.matches() && Integer.parseInt(oldest.group(1)) > DOCKERSHIM
                 ? Optional.of(refused(
-                    seen,
+                        seen,
                         "Docker accepts only clients of API " + oldest.group()
                                 + " and newer, but the kubelet uses an older one",
-                        byHand(seen, "set \"min-api-version\": \"1.24\" in /etc/docker/daemon.json, restart Docker, and ").and(Remedy.RETRY)))
+                        byHand(
+                                        seen,
+                                        "set \"min-api-version\": \"1.24\" in /etc/docker/daemon.json, restart Docker, and ")
+                                .and(Remedy.RETRY)))
                 : Optional.empty();
     }
 
@@ -95,7 +98,7 @@ public final class RuntimeCheck {
                                 .count()
                 : "a file that " + ContainerdConfig.PATH + " imports";
         return Optional.of(refused(
-                    seen,
+                seen,
                 "containerd's plugin cri is disabled (" + where + "), but the kubelet needs it",
                 remedy(seen, "remove \"cri\" from disabled_plugins there")));
     }
@@ -124,8 +127,11 @@ public final class RuntimeCheck {
                         || dump.isEmpty() && Distribution.of(seen).isDebianUpTo(11))) {
             return Optional.of(refused(
                     seen,
-                            which + " is older than 1.6, the minimum for Kubernetes 1.26 and later",
-                            byHand(seen, "install containerd 1.6 or later on the host, for example from the distribution's backports or docker.com, and ").and(Remedy.RETRY)));
+                    which + " is older than 1.6, the minimum for Kubernetes 1.26 and later",
+                    byHand(
+                                    seen,
+                                    "install containerd 1.6 or later on the host, for example from the distribution's backports or docker.com, and ")
+                            .and(Remedy.RETRY)));
         }
         if (KubeadmDocuments.runtimeTellsDriver(cluster)
                 && (dump.contains("io.containerd.grpc.v1.cri") && !isVersion2(seen)
@@ -134,7 +140,8 @@ public final class RuntimeCheck {
                     seen,
                     which + " is older than 2.0 and cannot report its cgroup driver, which Kubernetes " + kubernetes
                             + " needs",
-                    byHand(seen, "install containerd 2.0 or later on the host, and ").and(Remedy.RETRY)));
+                    byHand(seen, "install containerd 2.0 or later on the host, and ")
+                            .and(Remedy.RETRY)));
         }
         return Optional.empty();
     }
@@ -155,9 +162,10 @@ public final class RuntimeCheck {
                         && !Release.of(cluster).worksWithContainerd2()
                         && (fromDocker || Distribution.of(seen).hasContainerd2())
                 ? Optional.of(refused(
-                    seen,
+                        seen,
                         "the host's package manager would install containerd 2, which kubelets up to 1.22 cannot use",
-                        Remedy.VERSION.as("install containerd 1.7 on the host and plan again, or use Kubernetes 1.23 or later")))
+                        Remedy.VERSION.as(
+                                "install containerd 1.7 on the host and plan again, or use Kubernetes 1.23 or later")))
                 : Optional.empty();
     }
 
@@ -187,8 +195,11 @@ public final class RuntimeCheck {
     /** A removed package leaves its configuration behind, and there is nothing to restart then. */
     private static Help remedy(Seen seen, String edit) {
         return isAbsent(seen)
-                ? byHand(seen, "containerd is not installed, so delete " + ContainerdConfig.PATH
-                        + ", and kha writes its own; or, to keep the file, " + edit + ". Then ").and(Remedy.RETRY)
+                ? byHand(
+                                seen,
+                                "containerd is not installed, so delete " + ContainerdConfig.PATH
+                                        + ", and kha writes its own; or, to keep the file, " + edit + ". Then ")
+                        .and(Remedy.RETRY)
                 : byHand(seen, edit + ", run ")
                         .and(Help.command(seen.host(), "systemctl restart containerd"), ", and ", Remedy.RETRY);
     }
@@ -233,7 +244,7 @@ public final class RuntimeCheck {
         return all.isEmpty() || all.stream().anyMatch(l -> l.contains(PLUGINS))
                 ? Optional.empty()
                 : Optional.of(refused(
-                    seen,
+                        seen,
                         "containerd looks for CNI plugins only in " + String.join(", ", all) + ", but they are in "
                                 + PLUGINS + ", so no pod would start",
                         remedy(
