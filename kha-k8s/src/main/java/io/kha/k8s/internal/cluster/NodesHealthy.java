@@ -12,6 +12,7 @@ import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -75,7 +76,7 @@ final class NodesHealthy extends ApiCheck {
                         host.name(),
                         "the node has " + condition + ", so it evicts pods and accepts no new ones",
                         Help.of(
-                                PRESSURE.get(condition),
+                                Objects.requireNonNull(PRESSURE.get(condition)),
                                 Help.of(" (", Help.inspect(host, "df -h; df -i"), " on the host)")
                                         .when(condition.equals("DiskPressure")),
                                 ", then wait a few minutes for the kubelet to clear the condition"));
