@@ -162,6 +162,23 @@ class CombinedFaultsTest {
     }
 
     @Test
+    void aMasterThatRejectsTheLoginIsKeptForTheQuorum() {
+        var site = CrossingSite.running(Layout.INIT);
+        site.lose(host("m3"));
+        site.parts(host("m2")).refusesLogin = true;
+        site.addMaster();
+        site.leave(named("m3"));
+        var plan = plan(site);
+        assertTrue(plan.summary().contains("m2 rejects the login"), plan::summary);
+        assertFalse(advice(plan.diagnostics()).contains("move-hosts leaving"), plan::summary);
+        site.addMaster();
+        site.leave(named("m2"));
+        var errors = plan(site).errors().toString();
+        assertTrue(errors.contains("the quorum may need it"), errors);
+        assertFalse(errors.contains("switch the host off"), errors);
+    }
+
+    @Test
     void anyMemberMayListTheMembers() {
         var site = CrossingSite.running(Layout.INIT);
         site.fleet.host("m1").delete(HandEdit.manifest("etcd"));

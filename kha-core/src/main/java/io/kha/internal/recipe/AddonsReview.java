@@ -80,7 +80,7 @@ final class AddonsReview {
                 .forEach((release, pods) -> warnings.add(Reported.warning(
                         fleet,
                         "add-on " + release,
-                        Statement.of(Repairs.absence(out, cluster)
+                        Statement.of(Repairs.absence(out, fleet)
                                         + ", and the apply fails if a Helm hook needs that node or its pods")
                                 .detail(
                                         ". ",
@@ -101,7 +101,7 @@ final class AddonsReview {
         if (away.isEmpty()) {
             return List.of();
         }
-        var what = Repairs.absence(away, fleet.cluster()) + ". While a node is down, a DaemonSet that this plan changes"
+        var what = Repairs.absence(away, fleet) + ". While a node is down, a DaemonSet that this plan changes"
                 + " can keep its old pods on all nodes, although the apply succeeds";
         return plan.steps().stream()
                 .filter(step -> mayRollDaemonSet(step, plan))

@@ -221,9 +221,8 @@ record RepairFirst(Draft plan, Fleet fleet) {
         if (!away.isEmpty() && needsAll) {
             plan.postpone(
                     restart.step(),
-                    "a restart of an etcd member needs all other members, but "
-                            + Repairs.absence(away, fleet.cluster()),
-                    Repairs.wayBack(away, fleet.cluster()));
+                    "a restart of an etcd member needs all other members, but " + Repairs.absence(away, fleet),
+                    Repairs.wayBack(away, fleet));
         } else if (restart.stopsApi() && betterLater) {
             if (restart.step().equals(StepId.UPGRADE_CONTROL_PLANE.id())
                     && StepId.KUBEADM_JOIN_STACKED.isAmong(plan.steps())) {

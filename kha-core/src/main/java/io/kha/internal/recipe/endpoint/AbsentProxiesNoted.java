@@ -49,9 +49,9 @@ public final class AbsentProxiesNoted extends FixedReadsStep {
                 return Reported.refused(
                         fleet,
                         node.name(),
-                        Repairs.absence(List.of(node), cluster) + ", and its API proxy lists only the masters "
+                        Repairs.absence(List.of(node), fleet) + ", and its API proxy lists only the masters "
                                 + String.join(", ", known) + ", which are all being removed",
-                        Repairs.wayBack(List.of(node), cluster));
+                        Repairs.wayBack(List.of(node), fleet));
             }
             if (!known.equals(masters)) {
                 note.append(node.name() + " " + String.join(" ", known) + "\n");

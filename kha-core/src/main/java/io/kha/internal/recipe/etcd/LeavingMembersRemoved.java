@@ -52,7 +52,7 @@ public final class LeavingMembersRemoved extends NamedStep implements Maintenanc
             return Reported.refused(
                     fleet,
                     "etcd",
-                    "an etcd member is to be removed, but " + Repairs.absence(away, cluster),
+                    "an etcd member is to be removed, but " + Repairs.absence(away, fleet),
                     SurvivingMembers.wayBack(fleet));
         }
         var etcdctl = Etcdctl.of(cluster, fleet.inventory());

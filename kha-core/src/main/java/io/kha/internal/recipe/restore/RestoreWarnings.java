@@ -161,7 +161,7 @@ public final class RestoreWarnings {
                 .map(saved -> Reported.warning(
                         fleet,
                         "restore",
-                        Statement.of(Repairs.absence(away, cluster))
+                        Statement.of(Repairs.absence(away, fleet))
                                 .detail(
                                         ". ",
                                         "While a node is down, kube-proxy can stay at the backup's " + saved

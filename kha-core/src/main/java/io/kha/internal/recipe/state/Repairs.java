@@ -21,6 +21,7 @@ import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.transport.TransportException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -40,15 +41,14 @@ public final class Repairs {
         return Reported.refused(
                 fleet,
                 among(out, cluster).isEmpty() ? out.get(0).name() : "outForRepair",
-                need + ", but " + absence(out, cluster),
-                wayBack(out, cluster));
+                need + ", but " + absence(out, fleet),
+                wayBack(out, fleet));
     }
 
     /** Postpones work that cannot do without these hosts. */
     public static Decision postponement(String need, List<Host> away, Fleet fleet) {
-        var cluster = fleet.cluster();
-        var help = wayBack(away, cluster).and(formerVersion(PlannedFleet.advisory(fleet)));
-        return Reported.postponed(fleet, need + ", but " + absence(away, cluster), help);
+        var help = wayBack(away, fleet).and(formerVersion(PlannedFleet.advisory(fleet)));
+        return Reported.postponed(fleet, need + ", but " + absence(away, fleet), help);
     }
 
     /** Two stacked members cannot be upgraded without an outage, and a third joins only with the version in kubeadm's ConfigMap. */
@@ -73,14 +73,34 @@ public final class Repairs {
     }
 
     /** Says why kha cannot reach these hosts. */
-    public static String absence(List<Host> away, Cluster cluster) {
+    public static String absence(List<Host> away, Fleet fleet) {
+        var out = fleet.cluster().outForRepair();
         return Lists.few(away.stream()
-                .map(host -> host + (cluster.outForRepair().contains(host) ? " is out for repair" : " does not answer"))
+                .map(host -> host + (out.contains(host) ? " is out for repair" : silence(host, fleet)))
                 .toList());
     }
 
+    /** The end of a sentence about a host that kha could not read. */
+    public static String silence(Host host, Fleet fleet) {
+        return rejectsLogin(host, fleet) ? " rejects the login" : " does not answer";
+    }
+
+    /** Whether a host runs, but rejects the user or the key. */
+    public static boolean rejectsLogin(Host host, Fleet fleet) {
+        return fleet instanceof PlannedFleet planned
+                && planned.trouble(host)
+                        .filter(it -> it.kind() == TransportException.Kind.AUTHENTICATION)
+                        .isPresent();
+    }
+
     /** The remedy for hosts that are out for repair, or do not answer. */
-    public static Help wayBack(List<Host> away, Cluster cluster) {
+    public static Help wayBack(List<Host> away, Fleet fleet) {
+        var running = away.stream().filter(host -> rejectsLogin(host, fleet)).toList();
+        if (!running.isEmpty()) {
+            var hosts = Lists.few(running.stream().map(Host::name).toList());
+            return Remedy.FIX_LOGIN.on(running).as("first fix the SSH login to " + hosts);
+        }
+        var cluster = fleet.cluster();
         var names = Lists.few(away.stream().map(Host::name).toList());
         var leave = Help.of("if that cannot be done, move " + names + " to ", Remedy.LEAVING.on(away));
         return back(away, cluster).or(leave.withNewMaster(away.stream().anyMatch(cluster.masters()::contains)));
@@ -88,7 +108,7 @@ public final class Repairs {
 
     /** The same for those of some hosts that are away. */
     public static Help wayBackAmong(List<Host> hosts, Fleet fleet) {
-        return wayBack(away(hosts, fleet), fleet.cluster());
+        return wayBack(away(hosts, fleet), fleet);
     }
 
     /** The same while no master that answers has a cluster which they could leave. Other hosts may show one. */
@@ -99,7 +119,7 @@ public final class Repairs {
         var survivors = having(Roles::isMaster, cluster.leaving(), fleet);
         if (survivors.isEmpty() && Known.orElse(() -> ControlPlane.canBeStarted(PlannedFleet.advisory(fleet)), false)) {
             // A lost quorum is an error of its own, with its own remedy.
-            return 2 * fleet.answering(members).size() > members.size() ? wayBack(away, cluster) : back(away, cluster);
+            return 2 * fleet.answering(members).size() > members.size() ? wayBack(away, fleet) : back(away, cluster);
         }
         if (survivors.isEmpty()
                 && Known.orElse(

@@ -15,6 +15,7 @@ import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.workloads.DrainGates;
 import io.kha.internal.recipe.workloads.PlannedDrains;
 import io.kha.internal.recipe.workloads.Webhooks;
@@ -159,6 +160,19 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
         return ApiLists.isReady(node) && !Known.asked(dead).orElse(false);
     }
 
+    /** A host that kha cannot read may still run an etcd member that the quorum needs. */
+    private static Help reachOrStop(Host host, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var reach = Repairs.rejectsLogin(host, fleet)
+                ? Remedy.FIX_LOGIN.on(host)
+                : Help.of(Remedy.REACH.of("the host").on(host));
+        var away = Repairs.away(Lists.concat(cluster.etcdMembers(), cluster.leaving()), fleet);
+        var off = away.size() > 1
+                ? "if it runs etcd, keep it on: with other hosts away, the quorum may need it. If it is off, "
+                : "or, only if etcd keeps its quorum without it, switch the host off, and ";
+        return reach.or(Help.manual(off), Remedy.RETRY, " when the node is not Ready, after a minute");
+    }
+
     private static Optional<Decision> wrongHost(Fleet fleet) {
         var hosts = fleet.cluster().leaving();
         var nodes = hosts.isEmpty() ? List.<JsonNode>of() : ApiLists.items(fleet, ApiLists.NODES);
@@ -169,12 +183,8 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
                     return Optional.of(Reported.refused(
                             fleet,
                             name,
-                            "the leaving host does not answer, but its node is Ready",
-                            Help.of(Remedy.REACH.of("the host").on(host))
-                                    .or(
-                                            Help.manual("or switch the host off, and "),
-                                            Remedy.RETRY,
-                                            " when the node is not Ready, after a minute")));
+                            "the leaving host" + Repairs.silence(host, fleet) + ", but its node is Ready",
+                            reachOrStop(host, fleet)));
                 }
                 if (ApiLists.addresses(node).contains(host.address()) != name.equals(host.name())) {
                     return Optional.of(Reported.refused(
