@@ -72,6 +72,19 @@ class SurvivingMemberTest extends WithSnapshots {
     }
 
     @Test
+    void aRefusedRestoreDoesNotAdviseResettingTheSurvivor() throws IOException {
+        threeMasters("units");
+        List.of(host(0), host(1)).forEach(fleet::crash);
+        var backup = newFile();
+        kha.backup(cluster, backup, host(2).name());
+        var errors =
+                kha.restore(cluster.with(c -> c.kubernetes("1.36.2")), backup).errors();
+        says("the definition differs from the backup's cluster", errors);
+        says("may have a control plane already", errors);
+        assertFalse(errors.toString().contains("resetCluster"), errors::toString);
+    }
+
+    @Test
     void membersThatHaveLostOnlyTheirDataDoNotStandInTheWay() throws IOException {
         threeMasters("units");
         for (var lost : List.of(host(0), host(1))) {

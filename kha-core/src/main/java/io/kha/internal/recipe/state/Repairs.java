@@ -151,8 +151,12 @@ public final class Repairs {
                             " shows how to continue");
         }
         var forget = Help.of(Remedy.FORGET.of(Lists.concat(away, away(cluster.leaving(), fleet))), added);
+        // A restore's plan shows a surviving master as wiped, so ask what the hosts have now.
+        boolean nothingSurvives = Known.orElse(
+                () -> ControlPlane.existingCluster(PlannedFleet.advisory(fleet)).isEmpty(), false);
+        var reset = startOver(away, add.and(forget)).when(nothingSurvives);
         return survivors.isEmpty()
-                ? otherwise.and(forget, ", then ", Remedy.RESTORE.run()).or(startOver(away, add.and(forget)))
+                ? otherwise.and(forget, ", then ", Remedy.RESTORE.run()).or(reset)
                 : otherwise.and(
                         "save the data with ",
                         Remedy.BACKUP_FROM.of(survivors.get(0)),
