@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
     private static final Unfinished UNFINISHED = new Unfinished("expired-control-plane");
     private static final Read.Certificates APISERVER = new Read.Certificates(PkiFiles.FOLDER + "apiserver.crt");
+    private static final Read.Certificates ADMIN = new Read.Certificates(Roles.ADMIN.path());
 
     public KubeadmExpired() {
         super(StepId.KUBEADM_EXPIRED, "the control plane's certificates have not expired");
@@ -42,7 +43,7 @@ public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Roles.reads());
         needed(scope.cluster()).forEach(reads::add);
-        reads.add(UNFINISHED.read());
+        reads.addAll(List.of(ADMIN, NodeBack.AWAITED.read(), UNFINISHED.read()));
         reads.addAll(Pending.MANIFESTS);
         return reads;
     }
@@ -50,8 +51,10 @@ public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var reason =
-                UNFINISHED.or(seen, Expiry.passed(needed(cluster), seen, fleet).map(Expiry::reason));
+        // A repaired master may have a new apiserver.crt, but the wait for it uses admin.conf.
+        var end = Expiry.passed(needed(cluster), seen, fleet).or(() -> Expiry.passed(Stream.of(ADMIN), seen, fleet)
+                .filter(any -> seen.get(NodeBack.AWAITED.read()).exists()));
+        var reason = UNFINISHED.or(seen, end.map(Expiry::reason));
         if (reason.isEmpty() || !Roles.isMaster(seen)) {
             return Decision.satisfied();
         }

@@ -1,0 +1,58 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Endpoint;
+import io.kha.Host;
+import io.kha.Kha;
+import io.kha.testing.SimulatedFleet;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Incidents on three masters that run etcd as systemd units. */
+class ExternalEtcdIncidentsTest {
+    private static final List<Host> HOSTS = IntStream.rangeClosed(1, 5)
+            .mapToObj(i -> Host.of("h" + i, "10.0.0." + i))
+            .toList();
+    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.35.2")
+            .masters(HOSTS.subList(0, 3))
+            .workers(HOSTS.subList(4, 5))
+            .endpoint(Endpoint.vip("10.0.0.80"))
+            .network(Cni.flannel("10.244.0.0/16")));
+
+    private final SimulatedFleet fleet = Built.fleet(CLUSTER, HOSTS);
+    private final Kha kha = Built.kha(fleet);
+
+    @AfterEach
+    void close() {
+        kha.close();
+    }
+
+    @Test
+    void oneApplyReplacesALostCertificateAndExpiredOnes() {
+        fleet.host("h1").delete("/etc/kubernetes/pki/apiserver.crt");
+        fleet.advance(Duration.ofDays(370));
+        kha.apply(kha.plan(CLUSTER)).orThrow();
+        assertTrue(kha.renew(CLUSTER).isUpToDate());
+    }
+
+    private void off(String... hosts) {
+        Stream.of(hosts).forEach(it -> fleet.crash(fleet.host(it)));
+        fleet.advance(Duration.ofMinutes(2));
+    }
+
+    private static void says(Object said, String words) {
+        assertTrue(said.toString().contains(words), said::toString);
+    }
+
+    private static void lacks(Object said, String words) {
+        assertFalse(said.toString().contains(words), said::toString);
+    }
+}
