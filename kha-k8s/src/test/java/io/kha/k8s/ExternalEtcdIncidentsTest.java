@@ -3,12 +3,15 @@ package io.kha.k8s;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.testing.SimulatedFleet;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -41,6 +44,16 @@ class ExternalEtcdIncidentsTest {
         fleet.advance(Duration.ofDays(370));
         kha.apply(kha.plan(CLUSTER)).orThrow();
         assertTrue(kha.renew(CLUSTER).isUpToDate());
+    }
+
+    @Test
+    void aRestoreKeepsALostMajorityInTheDefinition() {
+        var saved = new ByteArrayOutputStream();
+        kha.backup(CLUSTER, Backup.to(saved));
+        off("h1", "h2");
+        var plan = kha.restore(CLUSTER, Backup.from(new ByteArrayInputStream(saved.toByteArray())));
+        says(plan.errors(), "move it to .leaving(..)");
+        lacks(plan.errors(), "delete it");
     }
 
     private void off(String... hosts) {

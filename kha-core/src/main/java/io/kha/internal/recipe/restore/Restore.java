@@ -84,6 +84,11 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
     /** How to go on without a lost host. The data from before a restore still lists its member, and needs a quorum. */
     public Help without(Host host, List<Host> lostMembers, Cluster cluster, boolean quorum) {
         var off = Help.of("keep each lost host switched off, and ");
+        // A majority that boots forms a second etcd, which kha notices only on hosts that it knows.
+        boolean majority = 2 * lostMembers.size() > cluster.etcdMembers().size();
+        if (kind() == Kind.RESTORE && swaps && majority && lostMembers.contains(host)) {
+            return off.and("move it to ", Remedy.LEAVING.on(host), " (you can add a clean host in its place)");
+        }
         if (kind() == Kind.RESTORE || !cluster.etcdMembers().contains(host)) {
             return off.and(Remedy.FORGET.of("it").on(host), " or put a clean host in its place");
         }
