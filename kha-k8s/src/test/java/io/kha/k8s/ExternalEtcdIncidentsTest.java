@@ -56,6 +56,16 @@ class ExternalEtcdIncidentsTest {
         lacks(plan.errors(), "delete it");
     }
 
+    @Test
+    void aRenewalDoesNotPromiseAnApiThatIsDown() {
+        fleet.host("h1").delete("/etc/kubernetes/pki/apiserver.crt");
+        fleet.advance(Duration.ofDays(370));
+        off("h3");
+        var summary = kha.renew(CLUSTER, "h3").summary();
+        says(summary, "restarts kube-apiserver");
+        lacks(summary, "stays available");
+    }
+
     private void off(String... hosts) {
         Stream.of(hosts).forEach(it -> fleet.crash(fleet.host(it)));
         fleet.advance(Duration.ofMinutes(2));

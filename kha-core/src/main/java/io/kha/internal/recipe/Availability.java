@@ -96,6 +96,12 @@ final class Availability {
                 fleet.answering(fleet.cluster().masters()));
     }
 
+    /** Whether no apiserver serves before the plan. */
+    static boolean isApiDown(Fleet fleet) {
+        var now = new Availability(fleet);
+        return now.hasApi && now.notServing.containsAll(now.apiservers);
+    }
+
     /** In the order of the plan. */
     static List<Disruption> of(Draft plan) {
         var now = new Availability(plan.fleet());

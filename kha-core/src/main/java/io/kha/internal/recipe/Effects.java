@@ -69,6 +69,7 @@ final class Effects {
     private final Draft plan;
     private final PlanHosts hosts;
     private final Set<Outage> outages;
+    private final boolean apiDown;
     private final Map<Act, Set<String>> places = new LinkedHashMap<>();
     private final Map<Act, Integer> atOnce = new HashMap<>();
     private final Set<String> newWorkloads = new HashSet<>();
@@ -77,6 +78,7 @@ final class Effects {
         this.plan = plan;
         this.hosts = hosts;
         this.outages = Outages.felt(plan);
+        this.apiDown = Availability.isApiDown(plan.fleet());
     }
 
     static List<Highlight> of(Draft plan, PlanHosts hosts) {
@@ -325,7 +327,7 @@ final class Effects {
     }
 
     private String remark(Act act) {
-        var away = !Collections.disjoint(outages, EnumSet.of(Outage.APISERVER_RESTART, Outage.ETCD_RESTART));
+        var away = apiDown || !Collections.disjoint(outages, EnumSet.of(Outage.APISERVER_RESTART, Outage.ETCD_RESTART));
         var stays = !away && atOnce.getOrDefault(act, 1) == 1 ? "; the API stays available" : "";
         return switch (act.verb().equals("restart") ? act.object() : act.verb()) {
             case "apply" -> newWorkloads.contains(act.object()) ? "" : "; pods are replaced if their template changes";
