@@ -66,6 +66,18 @@ class ExternalEtcdIncidentsTest {
         lacks(summary, "stays available");
     }
 
+    @Test
+    void aReplacedMasterThatBootsIsNoMember() {
+        off("h1");
+        var replaced = CLUSTER.with(c -> c.masters(HOSTS.subList(1, 4)).leaving(HOSTS.subList(0, 1)));
+        kha.apply(kha.plan(replaced)).orThrow();
+        fleet.boot(fleet.host("h1"));
+        var findings = kha.verify(CLUSTER).findings();
+        says(findings, "the running etcd has no such member");
+        lacks(findings, "one more failure");
+        lacks(findings, "to start the member");
+    }
+
     private void off(String... hosts) {
         Stream.of(hosts).forEach(it -> fleet.crash(fleet.host(it)));
         fleet.advance(Duration.ofMinutes(2));

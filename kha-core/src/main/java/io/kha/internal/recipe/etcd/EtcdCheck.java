@@ -82,7 +82,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
         var strangers = new TreeMap<String, String>();
         var alarms = new EtcdAlarms();
         var unhealthy = new LinkedHashMap<String, String>();
-        var members = joined(fleet);
+        var members = new ArrayList<>(joined(fleet));
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
             if (!members.contains(host)) {
                 findings.add(
@@ -96,6 +96,12 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
             if (trouble.isPresent()) {
                 dataless.add(IdentityCheck.finding(ID, trouble.get(), fleet));
                 otherData |= member.healthy(seen);
+                continue;
+            }
+            var removed = EtcdDataChecked.removed(seen, fleet);
+            if (removed.isPresent()) {
+                findings.add(IdentityCheck.finding(ID, removed.get(), fleet));
+                members.remove(host);
                 continue;
             }
             var unknown = new TreeMap<>(member.membership(seen).strangers());

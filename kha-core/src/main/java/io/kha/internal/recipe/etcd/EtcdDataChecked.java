@@ -54,7 +54,7 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
     }
 
     /** A member that etcd has removed never starts again with its data, so a plan would wait for it in vain. */
-    private static Optional<Decision.Refused> removed(Seen seen, Fleet fleet) {
+    static Optional<Decision.Refused> removed(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var member = EtcdMember.of(seen.host(), fleet);
         if (!seen.file(Notes.ETCD_FORMED).exists() || !EtcdData.exists(seen, cluster) || member.healthy(seen)) {
