@@ -78,6 +78,12 @@ class ExternalEtcdIncidentsTest {
         lacks(findings, "to start the member");
     }
 
+    @Test
+    void theRemedyForALostQuorumRevertsAPendingUpgrade() {
+        off("h1", "h2");
+        says(kha.verify(CLUSTER.with(c -> c.kubernetes("1.36.2"))), "change the definition to match the backup");
+    }
+
     private void off(String... hosts) {
         Stream.of(hosts).forEach(it -> fleet.crash(fleet.host(it)));
         fleet.advance(Duration.ofMinutes(2));

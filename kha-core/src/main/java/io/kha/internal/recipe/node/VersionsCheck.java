@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
@@ -25,7 +26,8 @@ import java.util.Optional;
 /** Compares the version of each control plane with the definition's. Kubelets do not tell, because they are upgraded later. */
 public final class VersionsCheck extends NamedCheck implements SymptomCheck {
     public VersionsCheck() {
-        super("control-plane/version", Cluster::masters, Pending.versionReads());
+        // The remedy for a lost quorum needs the other running settings too.
+        super("control-plane/version", Cluster::masters, RunningSettings.reads());
     }
 
     /** The version of each master's control plane. */
