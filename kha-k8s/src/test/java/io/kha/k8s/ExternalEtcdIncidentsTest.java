@@ -9,11 +9,13 @@ import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.Kubeadm;
 import io.kha.testing.SimulatedFleet;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -82,6 +84,14 @@ class ExternalEtcdIncidentsTest {
     void theRemedyForALostQuorumRevertsAPendingUpgrade() {
         off("h1", "h2");
         says(kha.verify(CLUSTER.with(c -> c.kubernetes("1.36.2"))), "change the definition to match the backup");
+    }
+
+    @Test
+    void aLostManifestComesBeforeItsNewFlag() {
+        fleet.host("h1").delete("/etc/kubernetes/manifests/kube-apiserver.yaml");
+        var edited = CLUSTER.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("v", "2"))));
+        says(kha.verify(edited), "without that change");
+        says(kha.verify(CLUSTER), "which writes it again");
     }
 
     private void off(String... hosts) {

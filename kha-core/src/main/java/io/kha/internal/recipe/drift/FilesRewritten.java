@@ -132,6 +132,13 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         return version.equals(cluster.kubernetes().toString()) ? cluster : cluster.with(c -> c.kubernetes(version));
     }
 
+    /** Whether a plan refuses to write a lost file, because the definition changes its settings. */
+    static boolean needsFormerSettings(NodeFile file, Seen seen, Fleet fleet) {
+        var flags = fleet.cluster().kubeadm().extraArgs(Kubeadm.Component.APISERVER);
+        boolean encrypts = file.path().equals(Apiservers.MANIFEST.path()) && flags.containsKey(EncryptionConfig.FLAG);
+        return hasPendingSettings(file, seen, fleet) && !(encrypts && onlyEtcdShowsEncryption(seen, fleet));
+    }
+
     /** A repair has no roll back, so it must not be the first to try new settings. */
     private static boolean hasPendingSettings(NodeFile file, Seen seen, Fleet fleet) {
         return Stream.of(SettingGroup.values())

@@ -15,6 +15,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.Patches;
 import io.kha.internal.shell.Words;
 import io.kha.internal.util.Lists;
@@ -38,7 +39,9 @@ final class LostFiles implements Comparison {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return NodeFile.areKnown(scope.cluster()) ? Lists.with(READS, KubernetesPresent.KUBELET) : List.of();
+        return NodeFile.areKnown(scope.cluster())
+                ? Lists.with(READS, KubernetesPresent.KUBELET, Read.file(EncryptionConfig.PATH))
+                : List.of();
     }
 
     /** What follows these words in the lines of {@link NodeFilesWhole#FILES}. */
@@ -145,6 +148,9 @@ final class LostFiles implements Comparison {
                                 .as("apply a plan, which copies it from another master")
                                 .or("if none has it, take it from a backup")
                         : APPLY;
+                if (Known.orElse(() -> FilesRewritten.needsFormerSettings(file, seen, fleet), false)) {
+                    remedy = Help.of("the definition changes its settings, so first ", Remedy.WITHOUT_CHANGE);
+                }
                 all.add(moved(file, seen, fleet).orElse(new Drift(file.path(), kind, "is missing or damaged", remedy)));
             }
             if (ConfigsRewritten.lacksKubeconfig(seen, fleet.cluster())) {
