@@ -87,7 +87,7 @@ final class EndpointCheck implements Check {
             findings.warning(
                     "endpoint",
                     "a VIP has no second master to move to",
-                    "define three masters, or remove the endpoint");
+                    "define three masters, or remove the endpoint before the first apply");
         }
     }
 
