@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Outcome;
@@ -232,9 +233,12 @@ final class CrossingOperator {
         ways.stream()
                 .flatMap(List::stream)
                 .forEach(it -> assertFalse(it.isFulfilled(site), () -> it + " is fulfilled already: " + problem));
+        // An unreachable host here either boots or is lost for good, so none has a long repair.
+        boolean unreachable = problem.code().equals(ErrorCode.HOST_UNREACHABLE);
         // A host takes a while to come back, so the first command goes without it if kha offers that.
         return ways.stream()
                 .filter(way -> harm(way) < tooHarmful && isPossible(way))
+                .filter(way -> !(unreachable && way.get(0).name().equals("add-hosts outForRepair")))
                 .min(Comparator.comparing(way -> !(commands == 0 && way.get(0).leavesOut())));
     }
 

@@ -94,6 +94,13 @@ class ExternalEtcdIncidentsTest {
         says(kha.verify(CLUSTER), "which writes it again");
     }
 
+    @Test
+    void theRemediesForADeadMasterIncludeALongRepair() {
+        off("h3");
+        var remedies = kha.verify(CLUSTER).diagnostics().get(0).remedies();
+        says(remedies.get(1).actions(), "add-hosts [h3] {path=outForRepair}");
+    }
+
     private void off(String... hosts) {
         Stream.of(hosts).forEach(it -> fleet.crash(fleet.host(it)));
         fleet.advance(Duration.ofMinutes(2));

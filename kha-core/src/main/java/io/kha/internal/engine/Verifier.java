@@ -157,11 +157,12 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         }
         var help = causes.isEmpty() ? remedy(host) : Help.manual("fix that cause");
         boolean canLeave = Remedies.canLeave(host, cluster, facts);
+        var repair = Help.alternative("; ", "during a long repair, list it in ", Remedy.OUT_FOR_REPAIR.on(host));
         var symptom = new Symptom(new Finding(Finding.Severity.ERROR, ANSWERS, host.name(), what.text(), ""))
                 .helped(
                         help.and(
                                 ", then verify again",
-                                Remedies.ifLost(host, cluster).when(canLeave)),
+                                repair.and(Remedies.ifLost(host, cluster)).when(canLeave)),
                         cluster.wording())
                 .stating(what);
         if (api) {
@@ -173,8 +174,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                     next,
                     cluster.wording());
         }
-        var without = help.or("during a long repair, list it in ", Remedy.OUT_FOR_REPAIR.on(host))
-                .or(Remedies.leave(host, cluster), " and ", Remedy.APPLY.run());
+        var without = help.and(repair).or(Remedies.leave(host, cluster), " and ", Remedy.APPLY.run());
         var headline = symptom.diagnostic().headline();
         var refusal = facts.refusesLogin(host) ? "kha cannot log in" : headline;
         var why = facts.refuses(host) ? refusal : "the host does not answer";
