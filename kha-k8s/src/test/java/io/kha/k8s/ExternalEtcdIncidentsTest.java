@@ -7,6 +7,7 @@ import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
+import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Kubeadm;
@@ -99,6 +100,28 @@ class ExternalEtcdIncidentsTest {
         off("h3");
         var remedies = kha.verify(CLUSTER).diagnostics().get(0).remedies();
         says(remedies.get(1).actions(), "add-hosts [h3] {path=outForRepair}");
+    }
+
+    @Test
+    void aJoinedWorkerIsNoReasonToReset() {
+        off("h1", "h2", "h3");
+        var errors = kha.plan(CLUSTER.with(c -> c.masters(HOSTS.subList(1, 4))), "h2", "h3")
+                .errors();
+        says(errors, "restore");
+        lacks(errors, "first build");
+    }
+
+    @Test
+    void aSurvivingDedicatedMemberIsNotReset() {
+        var dedicated = CLUSTER.with(
+                c -> c.masters(HOSTS.subList(0, 1)).etcd(Etcd.external(e -> e.members(HOSTS.subList(1, 4)))));
+        var hosts = Built.fleet(dedicated);
+        Stream.of("h1", "h2", "h3").forEach(it -> hosts.crash(hosts.host(it)));
+        try (var other = Built.kha(hosts)) {
+            var findings = other.verify(dedicated).findings();
+            says(findings, "you have a backup");
+            lacks(findings, "first build");
+        }
     }
 
     private void off(String... hosts) {

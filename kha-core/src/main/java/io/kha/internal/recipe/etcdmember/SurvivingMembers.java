@@ -190,7 +190,7 @@ public final class SurvivingMembers {
             var forget = Help.of(Remedy.FORGET.of(silentWithLeaving(fleet)), " or put clean hosts in their place");
             return first.orAfter(". ", "If not, and you have a backup, ", keepOff, forget)
                     .line(", ", "then ", Remedy.RESTORE.run())
-                    .or(Repairs.startOver(silent, forget));
+                    .or(Repairs.startOver(silent, forget, fleet));
         }
         var names = Lists.few(silent.stream().map(Host::name).toList());
         var edit = out.isEmpty()

@@ -154,7 +154,7 @@ public final class Repairs {
         // A restore's plan shows a surviving master as wiped, so ask what the hosts have now.
         boolean nothingSurvives = Known.orElse(
                 () -> ControlPlane.existingCluster(PlannedFleet.advisory(fleet)).isEmpty(), false);
-        var reset = startOver(away, add.and(forget)).when(nothingSurvives);
+        var reset = startOver(away, add.and(forget), fleet).when(nothingSurvives);
         return survivors.isEmpty()
                 ? otherwise.and(forget, ", then ", Remedy.RESTORE.run()).or(reset)
                 : otherwise.and(
@@ -188,14 +188,21 @@ public final class Repairs {
     }
 
     /** The way out for a cluster that has lost its only control plane or its quorum before it was ever used. */
-    public static Help startOver(List<Host> lost, Help edit) {
-        return Help.of(
-                "if the first build never finished, ",
-                lost.isEmpty() ? Remedy.RESET.run() : Remedy.RESET_WITHOUT.run(lost),
-                ", ",
-                edit,
-                ", then ",
-                Remedy.APPLY.run());
+    public static Help startOver(List<Host> lost, Help edit, Fleet fleet) {
+        var reset = lost.isEmpty() ? Remedy.RESET.run() : Remedy.RESET_WITHOUT.run(lost);
+        return Help.of("if the first build never finished, ", reset, ", ", edit, ", then ", Remedy.APPLY.run())
+                .when(showsUnfinishedBuild(fleet));
+    }
+
+    /** A joined kubelet proves a control plane. Workers can join before the other masters, so then only a master counts. */
+    private static boolean showsUnfinishedBuild(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var hosts = Where.withLeaving(cluster);
+        var joined = having(seen -> seen.get(Roles.KUBELET).exists(), hosts, fleet);
+        var restoring = having(seen -> seen.file(Notes.RESTORE_BEGUN).exists(), hosts, fleet);
+        var candidates = joined.isEmpty() ? Where.nodes(cluster) : cluster.masters();
+        var waiting = having(seen -> Roles.awaitsJoin(seen, cluster), candidates, fleet);
+        return restoring.isEmpty() && !waiting.isEmpty();
     }
 
     private static List<Host> having(Predicate<Seen> role, List<Host> hosts, Fleet fleet) {

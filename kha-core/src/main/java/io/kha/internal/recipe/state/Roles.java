@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.state;
 
+import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
@@ -48,6 +49,13 @@ public final class Roles {
     public static boolean isNode(Seen seen) {
         return seen.get(Roles.KUBELET).exists()
                 && Roles.MARKS.stream().anyMatch(mark -> seen.file(mark).exists());
+    }
+
+    /** Whether kha has claimed the host, and not made it a node yet. Without kubeadm, the marker comes first. */
+    static boolean awaitsJoin(Seen seen, Cluster cluster) {
+        boolean marked = MARKS.stream().anyMatch(mark -> seen.file(mark).exists());
+        return seen.text(Notes.CLUSTER).strip().equals(cluster.name())
+                && (cluster.binaries().isEmpty() ? !marked : !isNode(seen));
     }
 
     /** Removes old markers, which must not count for a new run that is interrupted. */
