@@ -12,6 +12,9 @@ import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Connection;
+import io.kha.transport.ForwardingTransport;
+import io.kha.transport.TransportException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
@@ -21,6 +24,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Incidents on three masters that run etcd as systemd units. */
 class ExternalEtcdIncidentsTest {
@@ -121,6 +126,25 @@ class ExternalEtcdIncidentsTest {
             var findings = other.verify(dedicated).findings();
             says(findings, "you have a backup");
             lacks(findings, "first build");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HOST_KEY, has an untrusted host key", "REFUSED, refuses", "AUTHENTICATION, rejects the login"})
+    void aMemberThatDeniesAccessIsNotGivenUp(TransportException.Kind kind, String words) {
+        var denying = new ForwardingTransport(fleet) {
+            @Override
+            public Connection connect(Host host, Cluster of) throws InterruptedException {
+                if (host.name().equals("h2")) {
+                    throw new TransportException(kind, "h2", "denied");
+                }
+                return super.connect(host, of);
+            }
+        };
+        try (var other = Kha.over(denying)) {
+            var plan = other.plan(CLUSTER.with(c -> c.masters(HOSTS.subList(0, 4))));
+            says(plan.errors(), "to be added, but h2 " + words);
+            lacks(CombinedFaultsTest.advice(plan.diagnostics()), "move-hosts leaving");
         }
     }
 

@@ -94,7 +94,8 @@ public final class EtcdFormed extends NamedStep {
             return Optional.of(Reported.refused(
                     fleet,
                     seen.host().name(),
-                    "some etcd members do not answer, and they may hold an existing etcd cluster's data, so kha does not bootstrap a new etcd cluster",
+                    "some etcd members" + Repairs.silence(fleet.cluster().etcdMembers(), fleet)
+                            + ", and they may hold an existing etcd cluster's data, so kha does not bootstrap a new etcd cluster",
                     Repairs.backOrForgotten(fleet.cluster().etcdMembers(), fleet)));
         }
         return members.stream()

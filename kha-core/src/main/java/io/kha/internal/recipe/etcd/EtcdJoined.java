@@ -83,14 +83,14 @@ public final class EtcdJoined extends NamedStep implements MaintenanceStep {
                     : Decision.satisfied();
         }
         var cluster = fleet.cluster();
-        if (fleet.answering(cluster.etcdMembers()).size()
-                < cluster.etcdMembers().size()) {
+        var away = Repairs.away(cluster.etcdMembers(), fleet);
+        if (!away.isEmpty()) {
             return ErrorCodes.refused(
                     fleet,
                     ErrorCode.ETCD_QUORUM,
                     "etcd",
-                    "an etcd member is to be added while others do not answer",
-                    Repairs.wayBackAmong(cluster.etcdMembers(), fleet));
+                    "an etcd member is to be added, but " + Repairs.absence(away, fleet),
+                    Repairs.wayBack(away, fleet));
         }
         var waiting = cluster.etcdMembers().stream()
                 .filter(m -> isNew(fleet.seen(m), fleet))

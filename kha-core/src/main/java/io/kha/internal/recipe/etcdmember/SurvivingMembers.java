@@ -286,7 +286,7 @@ public final class SurvivingMembers {
                     "no backup was made, because " + name
                             + (fleet.answers(named)
                                     ? " has no WAL of this cluster's etcd in " + EtcdFolder.path(cluster)
-                                    : " does not answer"),
+                                    : Repairs.silence(named, fleet)),
                     best.map(other -> Help.of(
                                     "back up from the surviving member " + other.getKey() + ", with ",
                                     Remedy.BACKUP_FROM.of(other.getKey())))

@@ -95,7 +95,8 @@ public final class KubeadmInit extends NamedStep {
             return Reported.refused(
                     fleet,
                     "control plane",
-                    "some masters do not answer, and one of them may have a control plane already, so kha does not create a new cluster",
+                    "some masters" + Repairs.silence(fleet.cluster().masters(), fleet)
+                            + ", and one of them may have a control plane already, so kha does not create a new cluster",
                     Repairs.backOrForgotten(fleet.cluster().masters(), fleet));
         }
         if (!ControlPlane.firstMaster(fleet).filter(seen.host()::equals).isPresent()) {

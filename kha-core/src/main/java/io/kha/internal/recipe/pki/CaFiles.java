@@ -109,7 +109,8 @@ public enum CaFiles {
                 : Optional.of(Reported.refused(
                         fleet,
                         certificate(),
-                        "some masters do not answer, and one of them may have this file",
+                        "some masters" + Repairs.silence(fleet.cluster().masters(), fleet)
+                                + ", and one of them may have this file",
                         Repairs.backOrForgotten(fleet.cluster().masters(), fleet)));
     }
 

@@ -89,7 +89,8 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep {
             return Reported.refused(
                     fleet,
                     PUBLIC,
-                    "some masters do not answer, and one of them may have this file",
+                    "some masters" + Repairs.silence(fleet.cluster().masters(), fleet)
+                            + ", and one of them may have this file",
                     Repairs.backOrForgotten(fleet.cluster().masters(), fleet));
         }
         var keeper = keepers.stream().findFirst();

@@ -71,7 +71,7 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
             return Optional.of(Reported.refused(
                     fleet,
                     "endpoint",
-                    "a move of the endpoint needs all nodes, and some do not answer",
+                    "a move of the endpoint needs all nodes, and some" + Repairs.silence(Where.nodes(cluster), fleet),
                     Repairs.wayBackAmong(Where.nodes(cluster), fleet)));
         }
         // A dead host needs no endpoint to leave.

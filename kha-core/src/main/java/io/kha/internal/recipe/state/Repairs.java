@@ -22,6 +22,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.TransportException;
+import io.kha.transport.TransportException.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -82,28 +83,49 @@ public final class Repairs {
 
     /** The end of a sentence about a host that kha could not read. */
     public static String silence(Host host, Fleet fleet) {
-        return rejectsLogin(host, fleet) ? " rejects the login" : " does not answer";
+        return switch (failure(host, fleet)) {
+            case AUTHENTICATION -> " rejects the login";
+            case HOST_KEY -> " has an untrusted host key";
+            case REFUSED -> " refuses kha's commands";
+            default -> " does not answer";
+        };
     }
 
-    /** Whether a host runs, but rejects the user or the key. */
-    public static boolean rejectsLogin(Host host, Fleet fleet) {
+    /** The same for some of these hosts. */
+    public static String silence(List<Host> hosts, Fleet fleet) {
+        return regainAccess(hosts, fleet).isPresent() ? " cannot be accessed" : " do not answer";
+    }
+
+    private static Kind failure(Host host, Fleet fleet) {
         return fleet instanceof PlannedFleet planned
-                && planned.trouble(host)
-                        .filter(it -> it.kind() == TransportException.Kind.AUTHENTICATION)
-                        .isPresent();
+                ? planned.trouble(host).map(TransportException::kind).orElse(Kind.UNREACHABLE)
+                : Kind.UNREACHABLE;
+    }
+
+    /** The remedy if some of these hosts are up, but kha has no access. They may still serve, so they must stay. */
+    public static Optional<Help> regainAccess(List<Host> hosts, Fleet fleet) {
+        var up = hosts.stream().filter(it -> PlannedFleet.refuses(fleet, it)).toList();
+        return up.stream().findFirst().map(first -> {
+            var kind = failure(first, fleet);
+            var alike = up.stream().filter(it -> failure(it, fleet) == kind).toList();
+            var names = Lists.few(alike.stream().map(Host::name).toList());
+            return switch (kind) {
+                case AUTHENTICATION -> Remedy.FIX_LOGIN.on(alike).as("first fix the SSH login to " + names);
+                case HOST_KEY ->
+                    Help.manual("first find out which machine answers as " + names
+                            + ", and trust its host key only if it is yours");
+                default -> Help.manual("first fix the error reported for " + names);
+            };
+        });
     }
 
     /** The remedy for hosts that are out for repair, or do not answer. */
     public static Help wayBack(List<Host> away, Fleet fleet) {
-        var running = away.stream().filter(host -> rejectsLogin(host, fleet)).toList();
-        if (!running.isEmpty()) {
-            var hosts = Lists.few(running.stream().map(Host::name).toList());
-            return Remedy.FIX_LOGIN.on(running).as("first fix the SSH login to " + hosts);
-        }
         var cluster = fleet.cluster();
         var names = Lists.few(away.stream().map(Host::name).toList());
         var leave = Help.of("if that cannot be done, move " + names + " to ", Remedy.LEAVING.on(away));
-        return back(away, cluster).or(leave.withNewMaster(away.stream().anyMatch(cluster.masters()::contains)));
+        boolean master = away.stream().anyMatch(cluster.masters()::contains);
+        return regainAccess(away, fleet).orElseGet(() -> back(away, cluster).or(leave.withNewMaster(master)));
     }
 
     /** The same for those of some hosts that are away. */
@@ -114,6 +136,10 @@ public final class Repairs {
     /** The same while no master that answers has a cluster which they could leave. Other hosts may show one. */
     public static Help backOrForgotten(List<Host> hosts, Fleet fleet) {
         var away = away(hosts, fleet);
+        var access = regainAccess(away, fleet);
+        if (access.isPresent()) {
+            return access.get();
+        }
         var cluster = fleet.cluster();
         var members = cluster.etcdMembers();
         var survivors = having(Roles::isMaster, cluster.leaving(), fleet);
@@ -137,12 +163,11 @@ public final class Repairs {
             return otherwise.and("move " + away + " to ", Remedy.LEAVING.on(away), added);
         }
         if (having(Roles::isNode, Where.withLeaving(cluster), fleet).isEmpty()) {
-            boolean lost = away.stream().anyMatch(it -> members.contains(it) && !PlannedFleet.refuses(fleet, it));
+            boolean lost = away.stream().anyMatch(members::contains);
             return otherwise.and(
                     Remedy.FORGET.of(away), added, wipeUnusedEtcd(fleet).when(lost));
         }
-        if (away.containsAll(hosts) && survivors.isEmpty()
-                || away.stream().anyMatch(it -> PlannedFleet.refuses(fleet, it))) {
+        if (away.containsAll(hosts) && survivors.isEmpty()) {
             // Too little was read to advise a restore.
             return back(away, cluster)
                     .or(

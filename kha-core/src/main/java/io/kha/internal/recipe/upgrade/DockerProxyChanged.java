@@ -69,7 +69,8 @@ public final class DockerProxyChanged extends DrainingStep {
                 .flatMap(member -> fleet.answering(members).size() < members.size()
                         ? Optional.of(Reported.postponed(
                                 fleet,
-                                "a restart of the container runtime can stop an etcd member, and some members do not answer",
+                                "a restart of the container runtime can stop an etcd member, and some members"
+                                        + Repairs.silence(members, fleet),
                                 Repairs.wayBackAmong(members, fleet)))
                         : member.membership(seen).afterRemovals(fleet).or(() -> member.strangers(seen, fleet)));
     }

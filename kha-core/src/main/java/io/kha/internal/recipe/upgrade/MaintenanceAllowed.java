@@ -163,9 +163,8 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
     /** A host that kha cannot read may still run an etcd member that the quorum needs. */
     private static Help reachOrStop(Host host, Fleet fleet) {
         var cluster = fleet.cluster();
-        var reach = Repairs.rejectsLogin(host, fleet)
-                ? Remedy.FIX_LOGIN.on(host)
-                : Help.of(Remedy.REACH.of("the host").on(host));
+        var reach = Repairs.regainAccess(List.of(host), fleet)
+                .orElseGet(() -> Help.of(Remedy.REACH.of("the host").on(host)));
         var away = Repairs.away(Lists.concat(cluster.etcdMembers(), cluster.leaving()), fleet);
         var off = away.size() > 1
                 ? "if it runs etcd, keep it on: with other hosts away, the quorum may need it. If it is off, "
