@@ -11,6 +11,7 @@ import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Kubeadm;
+import io.kha.internal.simulation.host.FleetParts;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Connection;
 import io.kha.transport.ForwardingTransport;
@@ -146,6 +147,19 @@ class ExternalEtcdIncidentsTest {
             says(plan.errors(), "to be added, but h2 " + words);
             lacks(CombinedFaultsTest.advice(plan.diagnostics()), "move-hosts leaving");
         }
+    }
+
+    @Test
+    void aValidApiserverCertificateDoesNotHideExpiredOnes() {
+        off("h1", "h2", "h3");
+        fleet.advance(Duration.ofDays(370));
+        Stream.of("h1", "h2", "h3").forEach(it -> fleet.boot(fleet.host(it)));
+        var parts = FleetParts.of(fleet);
+        var renew = List.of("kubeadm", "certs", "renew", "apiserver");
+        parts.changing(() -> assertTrue(
+                parts.runProgram(fleet.host("h1"), renew, new byte[0]).ok()));
+        kha.apply(kha.plan(CLUSTER)).orThrow();
+        assertTrue(kha.renew(CLUSTER).isUpToDate());
     }
 
     private void off(String... hosts) {

@@ -43,7 +43,8 @@ public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Roles.reads());
         needed(scope.cluster()).forEach(reads::add);
-        reads.addAll(List.of(ADMIN, NodeBack.AWAITED.read(), UNFINISHED.read()));
+        reads.addAll(List.of(ADMIN, NodeBack.AWAITED.read(), UNFINISHED.read(), KubeletExpired.CURRENT));
+        reads.addAll(KubeletExpired.READS);
         reads.addAll(Pending.MANIFESTS);
         return reads;
     }
@@ -51,9 +52,10 @@ public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        // A repaired master may have a new apiserver.crt, but the wait for it uses admin.conf.
+        // apiserver.crt may be valid, but the wait after a repair of files or of the kubelet uses admin.conf.
         var end = Expiry.passed(needed(cluster), seen, fleet).or(() -> Expiry.passed(Stream.of(ADMIN), seen, fleet)
-                .filter(any -> seen.get(NodeBack.AWAITED.read()).exists()));
+                .filter(any -> seen.get(NodeBack.AWAITED.read()).exists()
+                        || KubeletExpired.fault(seen, fleet).isPresent()));
         var reason = UNFINISHED.or(seen, end.map(Expiry::reason));
         if (reason.isEmpty() || !Roles.isMaster(seen)) {
             return Decision.satisfied();
