@@ -21,6 +21,7 @@ import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.transport.Read;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import java.util.List;
@@ -224,7 +225,7 @@ public final class Repairs {
         var cluster = fleet.cluster();
         var hosts = Where.withLeaving(cluster);
         var joined = having(seen -> seen.get(Roles.KUBELET).exists(), hosts, fleet);
-        var restoring = having(seen -> seen.file(Notes.RESTORE_BEGUN).exists(), hosts, fleet);
+        var restoring = having(seen -> seen.get(Read.text(Notes.RESTORE_BEGUN)).exists(), hosts, fleet);
         var candidates = joined.isEmpty() ? Where.nodes(cluster) : cluster.masters();
         var waiting = having(seen -> Roles.awaitsJoin(seen, cluster), candidates, fleet);
         return restoring.isEmpty() && !waiting.isEmpty();
