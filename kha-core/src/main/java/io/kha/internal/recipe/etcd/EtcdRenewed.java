@@ -87,8 +87,10 @@ public final class EtcdRenewed extends NamedStep {
                 Statement.of("etcd's certificates on this host need renewal (" + reason + ")")
                         .detail(
                                 ", ",
-                                "which waits until all other members are healthy, but these do not answer: " + absent),
-                Help.of("make these members reachable or replace them, then plan again"));
+                                "which waits until all other members are healthy, but these"
+                                        + Repairs.silence(absent, fleet) + ": " + absent),
+                Repairs.regainAccess(absent, fleet)
+                        .orElseGet(() -> Help.of("make these members reachable or replace them, then plan again")));
     }
 
     /** Certificates that this plan makes are new and need no renewal. */
