@@ -125,7 +125,7 @@ class PredictionTest {
         var planned = recording.done().stream()
                 .filter(done -> !HistoryWrites.is(done.op()))
                 .toList();
-        assertEquals(3, recording.done().size() - planned.size(), "beside the plan, each master gets the history");
+        assertEquals(5, recording.done().size() - planned.size(), "three histories, and two copies of kha-init.yaml");
         for (var done : planned) {
             var facts = Foretold.facts(done.op());
             var known =

@@ -33,7 +33,7 @@ class ResumedPlanTest {
         whole.apply().orThrow();
         var operations = new TreeMap<String, Integer>();
         whole.fleet.log().stream()
-                .filter(e -> !e.what().contains(HistoryWrites.FILE))
+                .filter(e -> !e.what().contains(HistoryWrites.FILE) && !e.what().contains(HistoryWrites.INIT_COPY))
                 .forEach(e -> operations.merge(e.host(), 1, Integer::sum));
         for (int run = 0; run < RUNS; run++) {
             goesOn(kind, operations, new Random(kind.ordinal() * 1000L + run), run % 2 == 0);

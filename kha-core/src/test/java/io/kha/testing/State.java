@@ -24,6 +24,7 @@ final class State {
                     .forEach((path, what) ->
                             all.put(host + " " + withoutTime(path), made(path) ? withoutDigest(what) : what));
             all.remove(host + " " + HistoryWrites.FILE); // it tells of the way, not of the state
+            all.remove(host + " " + HistoryWrites.INIT_COPY); // a failed write is left to the next apply
             // A set of names, to which each run of set-kubelet appends its own.
             all.computeIfPresent(
                     host + " " + FLAG_NAMES,

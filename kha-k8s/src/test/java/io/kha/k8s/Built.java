@@ -57,6 +57,11 @@ final class Built {
         return Kha.over(fleet, o -> o.executor(Runnable::run));
     }
 
+    /** Makes the hosts like those of a release that left kubeadm's configuration only on the first master. */
+    static void withoutInitCopies(SimulatedFleet fleet) {
+        fleet.hosts().forEach(host -> host.delete(HistoryWrites.INIT_COPY));
+    }
+
     /** Makes the hosts like those of a release that kept no history. */
     static void withoutHistory(SimulatedFleet fleet) {
         fleet.hosts().forEach(host -> host.delete(HistoryWrites.FILE));

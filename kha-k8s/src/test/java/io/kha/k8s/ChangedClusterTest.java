@@ -143,6 +143,7 @@ class ChangedClusterTest {
                 fleet.ask("GET", path, "", "").body().replace(field, "\\ncertificatesDir: /etc/kubernetes/pki" + field);
         var patched = fleet.ask("PATCH", path, "application/merge-patch+json", stored);
         assertTrue(patched.body().contains("certificatesDir"), patched::body);
+        Built.withoutInitCopies(fleet);
         fleet.host(masters.get(0).name()).delete("/etc/kubernetes/kha-init.yaml");
         assertEquals(List.of(), steps(cluster));
         refuses(kha.plan(cluster.with(c -> c.dnsDomain("other.local"))), "dnsDomain");

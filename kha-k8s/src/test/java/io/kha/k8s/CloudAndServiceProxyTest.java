@@ -167,6 +167,7 @@ class CloudAndServiceProxyTest extends WithSnapshots {
                 kha.plan(without, founder).errors());
 
         fleet.boot(host(0));
+        Built.withoutInitCopies(fleet);
         host(0).delete("/etc/kubernetes/kha-init.yaml");
         for (var version : List.of("1.35.6", "1.36.3")) {
             says(

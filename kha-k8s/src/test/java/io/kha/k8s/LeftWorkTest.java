@@ -286,6 +286,7 @@ class LeftWorkTest {
         var dropped = cluster.with(c -> c.system(InitLayout.WRITTEN.system()).kubeadm(Kubeadm.defaults()));
         says(ids(kha.restore(dropped, backup)), settings);
 
+        Built.withoutInitCopies(fleet);
         fleet.host("m3").delete("/var/lib/kha/settings/apiserver"); // as if only the lost founder knew the settings
         var survivor = Backup.at(folder.resolve("survivor"));
         kha.backup(cluster, survivor, "m3");

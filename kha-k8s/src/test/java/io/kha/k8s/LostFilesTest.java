@@ -123,6 +123,7 @@ class LostFilesTest {
 
     @Test
     void withoutAFounderARepairLeavesOtherKubeletsAlone() {
+        Built.withoutInitCopies(fleet);
         fleet.host("m1").delete(K8S + "kha-init.yaml");
         master.delete("/var/lib/kubelet/config.yaml");
         Converged.to(kha, CLUSTER);

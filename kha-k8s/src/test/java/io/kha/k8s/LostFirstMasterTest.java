@@ -6,15 +6,155 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Backup;
+import io.kha.ConfigFile;
+import io.kha.Hardening;
+import io.kha.Images;
+import io.kha.Kha;
+import io.kha.Kubeadm;
+import io.kha.Kubeadm.Component;
 import io.kha.Outcome;
+import io.kha.Secret;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.testing.Fault;
 import io.kha.transport.Op;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The first master has the only record of the former settings, and goes away while they change. */
+/** The first master goes away before or during the first change of settings. */
 class LostFirstMasterTest {
+    private static final String APISERVER = "/etc/kubernetes/manifests/kube-apiserver.yaml";
+    private static final String KUBELET = "/var/lib/kubelet/config.yaml";
+    private static final String LOGIN_CA = "/etc/ssl/certs/login.pem";
+
+    @TempDir
+    Path folder;
+
+    /** A cluster that was built with settings, so that no node has notes of them. */
+    private static CrossingSite configured() {
+        var layout = CrossingOperation.SETTINGS.home();
+        var plain = CrossingSite.bare(layout)
+                .definition
+                .with(c -> c.masters(named("m1 m2 m4"))
+                        .workers(named("w1"))
+                        .kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
+        var built = plain.with(c -> c.hardening(Hardening.cis())
+                .system(s -> s.file(LOGIN_CA, ConfigFile.text("a")))
+                .images(i -> i.mirror("registry.k8s.io", "https://mirror.example"))
+                .etcd(plain.etcd().extraArgs(Map.of("max-snapshots", "7")))
+                .kubeadm(k -> k.extraArgs(Component.APISERVER, Map.of("oidc-ca-file", LOGIN_CA))
+                        .extraVolumes(Component.APISERVER, List.of(new Kubeadm.Volume("/a", "/extra", true)))
+                        .certSans("api.example.org")));
+        var site = new CrossingSite(layout, Built.fleet(built, named("m1 m2 m4 m5 m6 w1")), built);
+        site.former = plain;
+        return site;
+    }
+
+    private static void interrupt(CrossingSite site, Kha kha, String host, String note) {
+        site.fleet.failAlways(
+                point -> point.host().equals(host)
+                        && point.op() instanceof Op.WriteFile file
+                        && file.path().equals(Notes.SETTINGS + note),
+                Fault.exit(1, "interrupted"));
+        assertInstanceOf(
+                Outcome.Failed.class, kha.apply(kha.plan(site.definition).orThrow()));
+        site.fleet.clearFailures();
+    }
+
+    private static void lacks(String text, String unwanted) {
+        assertEquals(-1, text.indexOf(unwanted), () -> unwanted + " in " + text);
+    }
+
+    @Test
+    void removalsReachTheOtherMasters_alsoInAnOlderCluster() {
+        var site = configured();
+        Built.withoutInitCopies(site.fleet);
+        site.edit(c -> c.kubeadm(site.former.kubeadm()));
+        try (var kha = Built.kha(site.fleet)) {
+            interrupt(site, kha, "m1", "apiserver");
+            site.lose(host("m1"));
+            site.leave(named("m1"));
+            site.keepMasters(named("m5"));
+            site.edit(c -> c.etcd(site.former.etcd()));
+            var plan = kha.plan(site.definition);
+            assertTrue(plan.diff().contains("certificate-names (api.example.org)"), plan::diff);
+            kha.apply(plan).orThrow();
+        }
+        var master = site.fleet.host("m2");
+        lacks(master.text(APISERVER), "oidc-ca-file");
+        lacks(master.text(APISERVER), "/extra");
+        lacks(master.text("/etc/kubernetes/manifests/etcd.yaml"), "max-snapshots");
+        assertTrue(site.fleet.host("m5").text(Names.INIT_COPY).contains("oidc-ca-file"));
+    }
+
+    @Test
+    void anEmptyPlanGivesAnOlderClusterItsCopies() {
+        var site = configured();
+        Built.withoutInitCopies(site.fleet);
+        try (var kha = Built.kha(site.fleet)) {
+            var plan = kha.plan(site.definition);
+            assertTrue(plan.isUpToDate(), plan::diff);
+            kha.apply(plan).orThrow();
+            assertEquals(new Outcome.Applied(0, 0), kha.apply(kha.plan(site.definition)));
+        }
+        assertEquals(
+                site.fleet.host("m1").text(Names.INIT_DOCUMENT),
+                site.fleet.host("m2").text(Names.INIT_COPY));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void settingsArePostponedWhileItIsAbsent(boolean older) {
+        var site = CrossingSite.running(CrossingOperation.SETTINGS.home());
+        if (older) {
+            Built.withoutInitCopies(site.fleet);
+        }
+        site.switchOff(host("m1"));
+        try (var kha = Built.kha(site.fleet)) {
+            lacks(kha.plan(site.definition, "m1").postponed().toString(), "a change of settings");
+            site.edit(c -> c.kubeadm(k -> k.extraArgs(Component.SCHEDULER, Map.of("v", "2"))));
+            var plan = kha.plan(site.definition, "m1").orThrow();
+            assertTrue(plan.postponed().toString().contains("a change of settings"), plan::summary);
+        }
+    }
+
+    @Test
+    void oneApplyDrainsForANewPolicy() {
+        var site = CrossingSite.running(CrossingOperation.KUBELET_STATE.home());
+        CrossingOperation.KUBELET_STATE.prepare(site);
+        site.fleet.host("m1").delete(Names.INIT_DOCUMENT);
+        site.run(CrossingCommand.APPLY);
+        assertTrue(site.fleet.host("w2").text(KUBELET).contains("cpuManagerPolicy"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"policy", "file", "registry"})
+    void aRestoreKnowsTheFormerSettings(String edit) {
+        var site = configured();
+        try (var kha = Built.kha(site.fleet)) {
+            var backup = Backup.at(folder.resolve("backup"));
+            kha.backup(site.definition, backup);
+            switch (edit) {
+                case "policy" -> {
+                    site.definition = site.former;
+                    CrossingOperation.KUBELET_STATE.prepare(site);
+                }
+                case "file" -> site.edit(c -> c.system(site.former.system()).kubeadm(site.former.kubeadm()));
+                default -> site.edit(c -> c.images(Images.pulled().repository("new.example/k8s")));
+            }
+            named("m1 m2").forEach(site::lose);
+            site.edit(c -> c.masters(named("m4 m5 m6")));
+            kha.apply(kha.restore(site.definition, backup)).orThrow();
+        }
+        lacks(site.fleet.host("m5").text(APISERVER), edit.equals("registry") ? "registry.k8s.io" : LOGIN_CA);
+    }
 
     @ParameterizedTest
     @CsvSource({
@@ -27,17 +167,11 @@ class LostFirstMasterTest {
             CrossingOperation operation, String stoppedOn, String note, String node, String path, String value) {
         var site = CrossingSite.running(operation.home());
         operation.prepare(site);
-        site.fleet.failAlways(
-                point -> point.host().equals(stoppedOn)
-                        && point.op() instanceof Op.WriteFile file
-                        && file.path().equals(Notes.SETTINGS + note),
-                Fault.exit(1, "interrupted"));
         try (var kha = Built.kha(site.fleet)) {
-            assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(site.definition)));
-            site.fleet.clearFailures();
+            interrupt(site, kha, stoppedOn, note);
 
             site.repair(named("m1"));
-            kha.plan(site.definition).errors().forEach(it -> assertEquals("outForRepair", it.where(), it::toString));
+            kha.plan(site.definition).errors().forEach(it -> assertTrue(it.what().contains("needs all nodes"), it::toString));
 
             site.lose(host("m1"));
             site.leave(named("m1"));

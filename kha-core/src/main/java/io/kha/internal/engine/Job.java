@@ -110,8 +110,8 @@ public interface Job {
 
     /** What a run leaves in the cluster's history. */
     interface Recording {
-        /** The write for each master that can keep the history by now. */
-        Map<Host, Op.WriteFile> writes(Fleet fleet, boolean ended);
+        /** The writes for each master that can keep the history by now. */
+        Map<Host, List<Op.WriteFile>> writes(Fleet fleet, boolean ended);
     }
 
     /** Binds a plan to the cluster that the hosts have. */

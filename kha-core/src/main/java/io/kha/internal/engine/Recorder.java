@@ -68,7 +68,7 @@ final class Recorder {
         recording = plan.updatesHistory() ? job.recording(fleet, changes, origin) : Optional.empty();
         if (changes && recording.isPresent()) {
             survey.complete(job.recordingReads(fleet));
-            recording.ifPresent(it -> it.writes(fleet, false).forEach((master, op) -> write(master, op, true)));
+            recording.ifPresent(it -> it.writes(fleet, false).forEach((master, ops) -> write(master, ops, true)));
             connections.tasks().drain();
         }
     }
@@ -78,9 +78,9 @@ final class Recorder {
         if (applied && recording.isPresent()) {
             survey.complete(job.recordingReads(fleet));
         }
-        recording.ifPresent(it -> it.writes(fleet, applied).forEach((master, op) -> {
+        recording.ifPresent(it -> it.writes(fleet, applied).forEach((master, ops) -> {
             if (applied || (!told.contains(master) && connections.leased(master) && !connections.lockLost(master))) {
-                write(master, op, applied);
+                write(master, ops, applied);
             }
         }));
         connections.tasks().drain();
@@ -104,32 +104,36 @@ final class Recorder {
         return new Outcome.Applied(0, connections.executions() - before);
     }
 
-    private void write(Host master, Op.WriteFile op, boolean again) {
+    private void write(Host master, List<Op.WriteFile> ops, boolean again) {
         told.add(master);
         var epoch = connections.epoch(master);
-        Consumer<String> failed = again ? why -> writeAgain(master, op) : why -> warn(master.name(), why);
+        Consumer<String> failed = again ? why -> writeAgain(master, ops) : why -> warn(master.name(), why);
         connections
                 .tasks()
-                .submit(master, new Tasks.Named<>(WRITE, () -> execute(master, op, epoch.run())), onFailure(failed));
+                .submit(master, new Tasks.Named<>(WRITE, () -> execute(master, ops, epoch.run())), onFailure(failed));
     }
 
     /** Locks the host anew, which may have rebooted. If only the answer was lost, nothing is written twice. */
-    private void writeAgain(Host master, Op.WriteFile op) {
+    private void writeAgain(Host master, List<Op.WriteFile> ops) {
         var retaken = connections.epochRetaken(master);
-        var file = Read.file(op.path());
+        var files = ops.stream().<Read<?>>map(op -> Read.file(op.path())).toList();
         Tasks.Work<OpResult> work = () -> {
             long epoch = retaken.run();
-            var found = connections.execute(master, Batch.reading(List.of(file)), Watch.NONE);
-            boolean arrived = found.answers().get(file) instanceof FileState there
-                    && there.sha256().equals(op.content().sha256());
-            return arrived ? new OpResult(0, "", "") : execute(master, op, epoch);
+            var found = connections.execute(master, Batch.reading(files), Watch.NONE);
+            var lost = ops.stream()
+                    .filter(op -> !(found.answers().get(Read.file(op.path())) instanceof FileState there
+                            && there.sha256().equals(op.content().sha256())))
+                    .toList();
+            return lost.isEmpty() ? new OpResult(0, "", "") : execute(master, lost, epoch);
         };
         survey.outages().submit(master, new Tasks.Named<>(WRITE, work), onFailure(why -> warn(master.name(), why)));
     }
 
-    private OpResult execute(Host master, Op op, long epoch) throws InterruptedException {
-        var reply = connections.execute(master, new Batch(List.of(op), List.of(), epoch), Watch.NONE);
-        return reply.results().stream().findFirst().orElse(new OpResult(-1, "", "the operation did not start"));
+    private OpResult execute(Host master, List<Op.WriteFile> ops, long epoch) throws InterruptedException {
+        var reply = connections.execute(master, new Batch(List.<Op>copyOf(ops), List.of(), epoch), Watch.NONE);
+        return reply.results().stream()
+                .reduce((earlier, later) -> earlier.ok() ? later : earlier)
+                .orElse(new OpResult(-1, "", "the operation did not start"));
     }
 
     private static Tasks.Done<OpResult> onFailure(Consumer<String> failed) {

@@ -20,7 +20,6 @@ import io.kha.internal.recipe.Reviews;
 import io.kha.internal.recipe.StandardRecipe;
 import io.kha.internal.recipe.WaitedFor;
 import io.kha.internal.recipe.drift.LostEdits;
-import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.ResetRecipe;
 import io.kha.internal.recipe.renewal.MissedRenewal;
@@ -281,7 +280,7 @@ public record ClusterJob(
 
     @Override
     public List<Read<?>> historyReads() {
-        return history().binds() ? History.READS : List.of();
+        return history().reads();
     }
 
     @Override

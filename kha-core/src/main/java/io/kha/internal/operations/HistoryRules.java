@@ -12,6 +12,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.History;
+import io.kha.internal.recipe.kubeadm.InitDocument;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.rotation.RotationAllowed;
 import io.kha.internal.recipe.state.Roles;
@@ -21,12 +22,14 @@ import io.kha.internal.step.Refusal;
 import io.kha.internal.step.Rewrite;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Build;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
+import io.kha.transport.Read;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,6 +59,11 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                 || has(StepId.DESTROY_CLUSTER)
                 || has(StepId.RESET_HOST)
                 || recipe.placements().stream().anyMatch(it -> it.step() instanceof RotationAllowed);
+    }
+
+    /** See {@link Job#historyReads}. */
+    List<Read<?>> reads() {
+        return records() ? Lists.concat(History.READS, InitDocument.READS) : binds() ? History.READS : List.of();
     }
 
     boolean has(StepId id) {
@@ -233,11 +241,16 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
         });
     }
 
-    private static Map<Host, Op.WriteFile> writes(History history, Fleet fleet) {
+    private static Map<Host, List<Op.WriteFile>> writes(History history, Fleet fleet) {
         var write = NeededOps.written(Notes.HISTORY, "0600", Content.of(history.packed()));
-        var writes = new LinkedHashMap<Host, Op.WriteFile>();
-        History.keepers(fleet).forEach(master -> writes.put(master, write));
+        var writes = new LinkedHashMap<Host, List<Op.WriteFile>>();
+        History.keepers(fleet).forEach(master -> writes.put(master, Lists.with(initCopy(master, fleet), write)));
         return writes;
+    }
+
+    private static List<Op.WriteFile> initCopy(Host master, Fleet fleet) {
+        return Known.orEmpty(() -> InitDocument.copyTo(fleet.seen(master), fleet)).stream()
+                .toList();
     }
 
     private NormalForm form(Fleet fleet) {
@@ -248,12 +261,13 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
         return history.newest().filter(it -> it.ended() && it.form().matches(form(fleet)));
     }
 
-    /** Whether each master has this definition as the newest, from an apply that has ended. */
+    /** Whether each master has this definition as the newest, from an apply that has ended, and the {@link InitDocument}. */
     private boolean isRecorded(Fleet fleet) {
         var newest = current(History.of(fleet), fleet);
         return newest.isPresent()
                 && History.keepers(fleet).stream()
                         .allMatch(master ->
-                                History.on(fleet.seen(master)).newest().equals(newest));
+                                History.on(fleet.seen(master)).newest().equals(newest)
+                                        && initCopy(master, fleet).isEmpty());
     }
 }

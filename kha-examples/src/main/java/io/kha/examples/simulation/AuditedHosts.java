@@ -7,7 +7,8 @@ import java.util.List;
 
 /** The hosts of one simulated cluster, with a record of who changed what. Thread-safe. */
 final class AuditedHosts {
-    private static final String HISTORY = "/var/lib/kha/settings/history.json.gz";
+    private static final List<String> HISTORY =
+            List.of("/var/lib/kha/settings/history.json.gz", "/etc/kubernetes/kha-init-copy.yaml");
 
     private final SimulatedFleet fleet;
     private final List<Journal.Entry> entries = new ArrayList<>();
@@ -21,7 +22,7 @@ final class AuditedHosts {
     }
 
     synchronized void changed(String writer, String host, Op op) {
-        if (op instanceof Op.WriteFile write && write.path().equals(HISTORY)) {
+        if (op instanceof Op.WriteFile write && HISTORY.contains(write.path())) {
             return; // like the lock, it is in no plan
         }
         var content = op.content();

@@ -44,6 +44,9 @@ public final class Names {
     /** The documents with which kubeadm has made the host a node. */
     public static final String INIT_DOCUMENT = "/etc/kubernetes/kha-init.yaml";
 
+    /** The same on the other masters. */
+    public static final String INIT_COPY = "/etc/kubernetes/kha-init-copy.yaml";
+
     public static final String JOIN_DOCUMENT = "/etc/kubernetes/kha-join.yaml";
     public static final String INIT_RUN = "kubeadm-init";
     public static final String JOIN_RUN = "kubeadm-join";

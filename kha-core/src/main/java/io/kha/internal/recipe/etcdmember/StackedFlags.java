@@ -6,12 +6,14 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,16 +29,23 @@ public final class StackedFlags {
     /** The names of the flags that definitions have set since the cluster was made. */
     private static final Read.File NOTE = Read.text(Notes.SETTINGS + "etcd-flags");
 
-    public static final List<Read<?>> READS = List.of(StackedEtcd.MANIFEST, NOTE, Read.text(Names.INIT_DOCUMENT));
+    public static final List<Read<?>> READS =
+            List.of(StackedEtcd.MANIFEST, NOTE, Read.text(Names.INIT_DOCUMENT), Read.text(Names.INIT_COPY));
 
     private StackedFlags() {}
 
     /** The flags that an earlier definition had, and this one has not. */
     public static SortedSet<String> dropped(Fleet fleet) {
         var names = new TreeSet<String>();
+        var documents = new HashSet<String>();
         for (var master : fleet.answering(fleet.cluster().masters())) {
             fleet.seen(master).text(NOTE.path()).lines().forEach(names::add);
-            YamlTrees.ifReadable(fleet.seen(master).text(Names.INIT_DOCUMENT))
+            var own = fleet.seen(master).text(Names.INIT_DOCUMENT);
+            documents.add(
+                    own.isEmpty() ? PlannedFleet.advisory(fleet).seen(master).text(Names.INIT_COPY) : own);
+        }
+        for (var document : documents) {
+            YamlTrees.ifReadable(document)
                     .forEach(made -> names.addAll(KubeadmSettings.arguments(made.at("/etcd/local/extraArgs"))
                             .keySet()));
         }

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.kubeadm;
 
-import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.HostScript;
@@ -53,6 +52,7 @@ public final class KubeadmInit extends NamedStep {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(KubeadmRun.INIT.reads());
         reads.add(Read.text(Names.JOIN_DOCUMENT));
+        reads.add(Read.text(Names.INIT_COPY));
         reads.add(Roles.ADMIN);
         reads.add(Read.text(Notes.RESTORE_BEGUN));
         if (Release.of(scope.cluster()).leavesSuperAdmin(scope.cluster().programs())) {
@@ -146,15 +146,16 @@ public final class KubeadmInit extends NamedStep {
     }
 
     /**
-     * Refuses settings that differ from those that the cluster was made with, which the first master's document tells. If the first
-     * master is gone or has joined again since, only the endpoint is known, from the administrator's kubeconfig.
+     * Refuses settings that differ from those that the cluster was made with, which the first master's document tells. Without it
+     * or a copy, only the endpoint is known, from the administrator's kubeconfig.
      */
     private static Optional<Decision> otherSettings(Seen seen, Fleet fleet) {
-        if (founded(seen)) {
+        if (InitDocument.isFounder(seen)) {
             return KubeadmRun.INIT.otherSettings(seen, fleet);
         }
         if (!Release.of(fleet.cluster()).joins() // there it has the address of its own master
-                || founder(fleet).isPresent()) {
+                || InitDocument.founder(fleet).isPresent()
+                || !InitDocument.text(fleet).isEmpty()) {
             return Optional.empty();
         }
         var wanted = fleet.cluster().endpoint().hostPort();
@@ -166,27 +167,13 @@ public final class KubeadmInit extends NamedStep {
                                 seen, fleet, List.of("endpoint (" + used + " -> " + wanted + ")"), Roles.ADMIN.path()));
     }
 
-    /** The server in a node's kubeconfig, unless it is the definition's endpoint. */
-    public static Optional<String> otherEndpoint(Seen node, Fleet fleet) {
-        var file = Roles.isMaster(node) ? Roles.ADMIN : Read.secret(Roles.KUBELET.path());
+    /** The server in a master's kubeconfig, unless it is the definition's endpoint. */
+    private static Optional<String> otherEndpoint(Seen master, Fleet fleet) {
         // A renewal in the same plan rewrites the file, but keeps its server.
         var kubeconfig =
-                PlannedFleet.advisory(fleet).seen(node.host()).get(file).secret();
+                PlannedFleet.advisory(fleet).seen(master.host()).get(Roles.ADMIN).secret();
         return Matches.of(SERVER, kubeconfig == null ? "" : kubeconfig.revealText())
                 .findFirst()
                 .filter(server -> !server.equals(fleet.cluster().endpoint().hostPort()));
-    }
-
-    /** The master that has the document with which the cluster was made. */
-    public static Optional<Host> founder(Fleet fleet) {
-        return fleet.answering(fleet.cluster().masters()).stream()
-                .filter(m -> founded(fleet.seen(m)))
-                .findFirst();
-    }
-
-    private static boolean founded(Seen seen) {
-        return Roles.isMaster(seen)
-                && seen.get(Read.text(Names.INIT_DOCUMENT)).isFile()
-                && !seen.get(Read.text(Names.JOIN_DOCUMENT)).exists();
     }
 }

@@ -79,9 +79,7 @@ public final class SettingNotes {
 
     private static String document(SettingGroup group, Seen seen, Fleet fleet) {
         if (group != SettingGroup.KUBELET_FLAGS) {
-            return KubeadmInit.founder(fleet)
-                    .map(founder -> fleet.seen(founder).text(Names.INIT_DOCUMENT))
-                    .orElse("");
+            return InitDocument.text(fleet);
         }
         var joined = seen.text(Names.JOIN_DOCUMENT);
         return joined.isEmpty() && fleet.cluster().masters().contains(seen.host())

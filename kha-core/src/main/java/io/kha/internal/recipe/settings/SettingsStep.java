@@ -4,6 +4,8 @@ import io.kha.Cluster;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.identity.History;
+import io.kha.internal.recipe.kubeadm.InitDocument;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -42,6 +44,10 @@ import java.util.stream.Stream;
 /** Puts changed groups of settings in force on a node of kubeadm, and notes them there. */
 public abstract class SettingsStep extends NamedStep implements MaintenanceStep {
     private static final Pattern DRIVER = Pattern.compile("(?m)^cgroupDriver: \"?(\\w+)");
+
+    /** The definition's keys that go into kubeadm's ConfigMaps. */
+    private static final String SHARED_KEYS = "(hardening|images\\.repository|kubeadm\\.(extraArgs\\.(?!kubelet)\\w+"
+            + "|extraVolumes|certSans|kubelet|kubeProxy|auditPolicy))\\b.*";
 
     private final List<SettingGroup> groups;
 
@@ -115,7 +121,9 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
             reason(group, seen, fleet, found).ifPresent(reason -> reasons.put(group, group + " (" + reason + ")"));
         }
         if (reasons.isEmpty()) {
-            return Decision.satisfied();
+            return groups.contains(SettingGroup.APISERVER) && hasUnseenEdit(fleet)
+                    ? ControlPlane.needsAll(fleet, "a change of settings")
+                    : Decision.satisfied();
         }
         var due = List.copyOf(reasons.keySet());
         var reason = "changes of " + String.join(", ", reasons.values());
@@ -155,6 +163,14 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
         return refusal(due, seen, fleet)
                 .orElseGet(() -> Decision.change(
                         reason, Lists.concat(before(due, seen, fleet), framed.apply(ops(due, seen, fleet)))));
+    }
+
+    /** Earlier releases made no copies of the {@link InitDocument}, so an absent master may have the only one. */
+    private static boolean hasUnseenEdit(Fleet fleet) {
+        return !ControlPlane.allAnswer(fleet)
+                && InitDocument.text(PlannedFleet.advisory(fleet)).isEmpty()
+                && History.of(fleet).pendingEdits(fleet).stream()
+                        .anyMatch(edit -> edit.subject().matches(SHARED_KEYS));
     }
 
     /** Whether a node has other settings than the definition, or may have after an interrupted change. */
