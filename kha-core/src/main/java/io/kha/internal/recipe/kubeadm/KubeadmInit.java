@@ -170,8 +170,10 @@ public final class KubeadmInit extends NamedStep {
     /** The server in a master's kubeconfig, unless it is the definition's endpoint. */
     private static Optional<String> otherEndpoint(Seen master, Fleet fleet) {
         // A renewal in the same plan rewrites the file, but keeps its server.
-        var kubeconfig =
-                PlannedFleet.advisory(fleet).seen(master.host()).get(Roles.ADMIN).secret();
+        var kubeconfig = PlannedFleet.advisory(fleet)
+                .seen(master.host())
+                .get(Roles.ADMIN)
+                .secret();
         return Matches.of(SERVER, kubeconfig == null ? "" : kubeconfig.revealText())
                 .findFirst()
                 .filter(server -> !server.equals(fleet.cluster().endpoint().hostPort()));
