@@ -134,7 +134,7 @@ final class Calls {
             var run = id + "-" + count.incrementAndGet();
             Consumer<Event> tell = it -> listener.offer(RunEvent.of(cluster, run, source.now(), Duration.ZERO, it));
             // Not to the apply's own listener, which the running apply may be calling too.
-            var queued = Heartbeat.queued(kind == Kind.PLANNING ? tell : event -> {});
+            Runnable queued = kind == Kind.PLANNING ? Heartbeat.queued(tell) : () -> {};
             return traced(call, tell, () -> inTurn(cluster, run, kind, own, queued, notBegun, work));
         } finally {
             running.remove(Thread.currentThread());

@@ -41,7 +41,7 @@ public final class Inventory {
         this.ofFiles = ofFiles;
         this.wording = wording;
         warnings = Lists.concat(ofFiles, roles.problems(wording));
-        requireValid(warnings);
+        InvalidClusterException.throwErrors("the inventory", warnings);
         roles.content().hosts().forEach(each -> hosts.put(each.host(), each));
     }
 
@@ -107,7 +107,7 @@ public final class Inventory {
      * @throws InvalidClusterException if no group gives masters, or the hosts do not fit the rest
      */
     public Conversion convert(Cluster defaults) {
-        requireValid(roles.lackOfMasters(wording));
+        InvalidClusterException.throwErrors("the inventory", roles.lackOfMasters(wording));
         var etcd = hasOwnEtcd() && defaults.etcd().isStacked() ? Etcd.external() : defaults.etcd();
         var kubespray = new Kubespray(roles);
         var cluster = kubespray.into(
@@ -185,10 +185,6 @@ public final class Inventory {
     @Override
     public String toString() {
         return "an inventory with masters " + hosts(roles.masters()) + " and workers " + hosts(roles.workers());
-    }
-
-    private static void requireValid(List<Diagnostic> found) {
-        InvalidClusterException.throwErrors("the inventory", Diagnostics.coded(ErrorCode.INVALID_DEFINITION, found));
     }
 
     private boolean hasOwnEtcd() {

@@ -54,7 +54,7 @@ class MessagesTest {
     void aSecretLeavesDetailsAndLines() {
         var what = Statement.of("it has the token").detail(" ", "abc123");
         var masked = Help.of("give the token ", Help.command("m1", "echo abc123"))
-                .to(what.error(""), Wording.COMMAND)
+                .to(what.at(""), Wording.COMMAND)
                 .redacted(text -> text.replaceAll("token .*", "token ***"));
         assertEquals("error: it has the token ***\n  help: give the token ***", Messages.of(List.of(masked)));
     }

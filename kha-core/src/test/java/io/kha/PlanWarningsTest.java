@@ -47,7 +47,7 @@ class PlanWarningsTest {
 
     @Test
     void aSavedPlanKeepsItsLayout() {
-        var what = Statement.of("old").aside("by a day").error("");
+        var what = Statement.of("old").aside("by a day").at("");
         var refused = plan.plus(List.of(Remedy.RENEW.run().to(what, Wording.COMMAND)));
         var read = Plan.read(CLUSTER, refused.toJson());
         assertEquals(refused.problems(), read.problems());

@@ -24,6 +24,7 @@ import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Op;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -59,6 +60,7 @@ class FollowedRemediesTest {
     private static final String PACKAGED = "{vip: 10.0.0.80, nginx: {mode: packaged}}";
     private static final String DIRECT = "endpoint: {existing: 10.0.0.11, port: 6443}";
     private static final String APT = "programs: {apt: {uri: 'https://packages.example.org/k8s'}}";
+    private static final String OLD_KUBELET = VIP + ", kubernetes: 1.22.17, runtime: containerd, " + APT;
     private static final String UNITS = "binaries: {}, etcd: {}, endpoint: null";
     private static final String CHART =
             "programs: present, addons: {install: [{name: a, chart: 'oci://registry.example.org/a', version: 1.0.0}]}";
@@ -158,6 +160,9 @@ class FollowedRemediesTest {
             bare("set mastersRunPods", "mastersRunPods: false"),
             bare("remove serviceProxy", "network: {none: 10.244.0.0/16}").after(site -> site.run(CrossingCommand.APPLY)).defining("serviceProxy", "none"),
             bare("remove downloads.versions.containerd", "kubernetes: 1.38.0, downloads: {versions: {containerd: 1.7.28}}"),
+            bare("set downloads.versions.containerd = 2.1.4", "kubernetes: 1.38.0, downloads: {versions: {containerd: 1.7.28}}"),
+            withContainerd2(),
+            bare("set kubernetes = 1.23.17", OLD_KUBELET).writing("/etc/os-release", "ID=ubuntu\nID_LIKE=debian\nVERSION_ID=22.04\n"),
             bare("remove programs", "programs: present"),
             bare("set network.mtu", "network: {bridge: 10.244.0.0/16, mtu: 9000}"),
             bare("remove network.mtu", "network: {bridge: 10.244.0.0/16, mtu: 9000}"),
@@ -232,6 +237,33 @@ class FollowedRemediesTest {
             var byHand = text.replace(",fd01::/56", ""); // the only manual action: "give one network here"
             assertDoesNotThrow(() -> Definition.parse(DefinitionEdits.apply(byHand, edit.id(), path, value)));
         }));
+    }
+
+    @Test
+    void anOlderContainerdIsAnAlternativeToANewerKubernetes() {
+        var row = withContainerd2();
+        var site = row.start().get();
+        row.events().forEach(event -> event.accept(site));
+        try (var kha = Built.kha(site.fleet)) {
+            var ways = PLAN.apply(kha, site).stream()
+                    .filter(it -> it.what().startsWith("containerd is 2.0 or later"))
+                    .flatMap(it -> CrossingAdvice.in(it).stream())
+                    .map(way -> way.stream().map(CrossingAdvice::name).toList());
+            assertEquals(List.of(List.of("manual", "retry"), List.of("set kubernetes")), ways.toList());
+            installContainerd(site, "1.7.28");
+            assertEquals(List.of(), kha.plan(site.definition).errors());
+        }
+    }
+
+    private static Row withContainerd2() {
+        return bare("set kubernetes = 1.23.17", OLD_KUBELET).after(site -> installContainerd(site, "2.1.4"));
+    }
+
+    private static void installContainerd(CrossingSite site, String version) {
+        for (var name : List.of("containerd", "containerd-shim-runc-v2", "runc")) {
+            var program = (name + " " + version).getBytes(StandardCharsets.UTF_8);
+            site.fleet.host("m1").write("/usr/local/bin/" + name, "0755", "root:root", program);
+        }
     }
 
     static Stream<Row> chosen() {

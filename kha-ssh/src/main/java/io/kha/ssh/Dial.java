@@ -165,7 +165,7 @@ final class Dial {
                     .aside(
                             "the first list is kha's and the second is sshd's, so update sshd, or allow an algorithm of the first list in sshd_config, or use "
                                     + Remedy.SYSTEM_SSH.in(settings.wording));
-            return new TransportException(Kind.REFUSED, what.error(host.name()), e);
+            return new TransportException(Kind.REFUSED, what.at(host.name()), e);
         }
         return unreachable(Statement.of(where + ": " + message), e);
     }
@@ -176,7 +176,7 @@ final class Dial {
                         ? ""
                         : ", or name your SSH configuration with " + Remedy.SSH_CONFIG.in(settings.wording));
         return new TransportException(
-                Kind.UNREACHABLE, what.detail(". ", otherWay).error(host.name()), cause);
+                Kind.UNREACHABLE, what.detail(". ", otherWay).at(host.name()), cause);
     }
 
     /** Whether the host took the connection and ended it before sshd said what it is. */

@@ -89,7 +89,7 @@ final class HostKeyCheck implements HostKeyVerifier {
         refusal = reason == null
                 ? null
                 : new TransportException(
-                        Kind.HOST_KEY, reason.detail(". ", "Nothing was sent.").error(host.name()), null);
+                        Kind.HOST_KEY, reason.detail(". ", "Nothing was sent.").at(host.name()), null);
         return reason == null;
     }
 

@@ -150,6 +150,6 @@ final class Login {
     }
 
     private TransportException refused(Statement why, Exception cause) {
-        return new TransportException(Kind.AUTHENTICATION, why.error(host.name()), cause);
+        return new TransportException(Kind.AUTHENTICATION, why.at(host.name()), cause);
     }
 }

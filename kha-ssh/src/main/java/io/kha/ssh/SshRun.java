@@ -160,7 +160,7 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
                         .detail(". ", said.substring(Math.max(0, said.length() - MOST_SHOWN))))
                 .aside(advice)
                 .detail(". Also, ", unused.orElse(""));
-        return new TransportException(kind, what.error(host.name()), null);
+        return new TransportException(kind, what.at(host.name()), null);
     }
 
     private String headline(Kind kind) {

@@ -14,7 +14,7 @@ final class TurnedAwayException extends TransportException {
                         .detail(
                                 ". ",
                                 "The likely cause is too many connections at once (MaxStartups in sshd_config), or a temporary block after failed authentication (PerSourcePenalties)")
-                        .error(host),
+                        .at(host),
                 cause);
     }
 }

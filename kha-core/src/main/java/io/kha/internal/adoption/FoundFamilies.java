@@ -3,6 +3,7 @@ package io.kha.internal.adoption;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Diagnostic;
 import io.kha.DualStack;
+import io.kha.ErrorCode;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Shown;
@@ -36,7 +37,7 @@ record FoundFamilies(List<String> pods, List<String> services, List<JsonNode> no
             return List.of(Statement.of("the pod network is " + Shown.plain(String.join(",", pods))
                             + " and the service network is " + Shown.plain(String.join(",", services)))
                     .detail(", ", "but kha needs both to have the same IP families in the same order")
-                    .error("kubeadm-config", "keep managing this cluster with kubeadm"));
+                    .error(ErrorCode.UNSUPPORTED, "kubeadm-config", "keep managing this cluster with kubeadm"));
         }
         var order = pods.get(0).contains(":") ? "IPV6,IPV4" : "IPV4,IPV6";
         return nodes.stream()
@@ -44,6 +45,7 @@ record FoundFamilies(List<String> pods, List<String> services, List<JsonNode> no
                 .map(node -> Statement.of("the node has the addresses " + FoundCluster.addresses(node))
                         .detail(", ", "but needs one of each IP family, in the order of the networks")
                         .error(
+                                ErrorCode.UNSUPPORTED,
                                 FoundCluster.host(node).name(),
                                 "give its kubelet the flag node-ip=" + order + " with the host's addresses"))
                 .toList();

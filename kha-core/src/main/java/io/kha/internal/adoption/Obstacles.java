@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
 import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.Ip;
@@ -21,6 +22,7 @@ public final class Obstacles {
             return List.of(
                     Statement.of("the ConfigMap is missing or has no ClusterConfiguration")
                             .error(
+                                    ErrorCode.UNSUPPORTED,
                                     CONFIG,
                                     "run `kubeadm init phase upload-config all --config FILE` (kha adopts only kubeadm clusters)"));
         }
@@ -28,22 +30,23 @@ public final class Obstacles {
         if (found.network("podSubnet").isEmpty()) {
             all.add(Statement.of("networking.podSubnet is not set")
                     .error(
+                            ErrorCode.UNSUPPORTED,
                             CONFIG,
                             "set it to the pod CIDR, and give controllerManager the flag allocate-node-cidrs=false"));
         }
         all.addAll(FoundFamilies.of(found).obstacles());
         if (found.runtimes().size() > 1 || !List.of("containerd", "docker").containsAll(found.runtimes())) {
             all.add(Statement.of("the container runtimes are " + String.join(", ", found.runtimes()))
-                    .error("nodes", "move all nodes to containerd"));
+                    .error(ErrorCode.UNSUPPORTED, "nodes", "move all nodes to containerd"));
         }
         if (found.hosts(true).isEmpty()) {
             all.add(Statement.of("no node has the label node-role.kubernetes.io/control-plane")
-                    .error("nodes", "label the masters (kha adopts Kubernetes 1.22 or later)"));
+                    .error(ErrorCode.UNSUPPORTED, "nodes", "label the masters (kha adopts Kubernetes 1.22 or later)"));
         }
         Stream.concat(found.hosts(true).stream(), found.hosts(false).stream())
                 .filter(host -> Ip.trouble(host.address()).isPresent())
                 .forEach(host -> all.add(Statement.of("the node has no usable InternalIP")
-                        .error(host.name(), "give its kubelet the flag node-ip")));
+                        .error(ErrorCode.UNSUPPORTED, host.name(), "give its kubelet the flag node-ip")));
         return all;
     }
 
@@ -59,7 +62,7 @@ public final class Obstacles {
             if (!missing.isEmpty()) {
                 all.add(Statement.of("these static pods have no readable manifest")
                         .detail(": ", String.join(", ", missing))
-                        .error(host.name(), "repair the master, or remove it from the cluster"));
+                        .error(ErrorCode.UNSUPPORTED, host.name(), "repair the master, or remove it from the cluster"));
                 continue;
             }
             var folder = found.certificatesDir();
@@ -68,6 +71,7 @@ public final class Obstacles {
                 all.add(Statement.of("the certificates are in " + folder)
                         .detail(", ", "and " + PkiFiles.USUAL + " is not a symlink to that directory")
                         .error(
+                                ErrorCode.UNSUPPORTED,
                                 host.name(),
                                 "on every node, move away whatever is at the symlink's path, and run `ln -s " + folder
                                         + " " + PkiFiles.USUAL + "`"));
@@ -77,6 +81,7 @@ public final class Obstacles {
                 all.add(
                         Statement.of("the apiserver's etcd endpoints differ from the endpoints in " + CONFIG)
                                 .error(
+                                        ErrorCode.UNSUPPORTED,
                                         host.name(),
                                         "make etcd.external.endpoints in the ConfigMap and --etcd-servers in the manifest the same"));
             }
@@ -84,12 +89,12 @@ public final class Obstacles {
             if (!Ip.canonical(advertised).equals(host.address())) {
                 all.add(Statement.of(
                                 "the node has the address " + host.address() + ", but its apiserver has " + advertised)
-                        .error(host.name(), "give its kubelet the flag node-ip=" + advertised));
+                        .error(ErrorCode.UNSUPPORTED, host.name(), "give its kubelet the flag node-ip=" + advertised));
             }
             if (StaticPod.of(master.seen(), "kube-apiserver").edits(found).contains("--encryption-provider-config")) {
                 all.add(Statement.of("the apiserver's --encryption-provider-config differs from the value in " + CONFIG)
                         .detail(", ", "so an upgrade would make Secrets unreadable")
-                        .error(host.name(), "add the flag and its volume to the ConfigMap"));
+                        .error(ErrorCode.UNSUPPORTED, host.name(), "add the flag and its volume to the ConfigMap"));
             }
         }
         if (masters.stream()
@@ -99,7 +104,7 @@ public final class Obstacles {
                         .count()
                 > 1) {
             all.add(Statement.of("the apiservers have different ports")
-                    .error("masters", "give all apiservers the same --secure-port"));
+                    .error(ErrorCode.UNSUPPORTED, "masters", "give all apiservers the same --secure-port"));
         }
         return all;
     }

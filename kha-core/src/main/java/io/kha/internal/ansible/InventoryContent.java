@@ -1,6 +1,7 @@
 package io.kha.internal.ansible;
 
 import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Problem;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedy;
@@ -32,7 +33,10 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
             content.fill(InventoryFiles.read(file, problems), problems);
         } catch (Limits.Exceeded e) {
             problems.add(Statement.of(String.valueOf(e.getMessage()))
-                    .error(content.where, "give kha an inventory with only this cluster's hosts and variables"));
+                    .error(
+                            ErrorCode.INVALID_DEFINITION,
+                            content.where,
+                            "give kha an inventory with only this cluster's hosts and variables"));
         }
         return content;
     }
@@ -46,7 +50,7 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
         if (!circles.isEmpty()) {
             problems.add(Statement.of("these groups contain each other")
                     .detail(": ", shown(circles))
-                    .error(where, "remove one of them from the other's children"));
+                    .error(ErrorCode.INVALID_DEFINITION, where, "remove one of them from the other's children"));
             return;
         }
         var hosts = new LinkedHashMap<String, InventoryHost>();
@@ -56,7 +60,8 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
                         name,
                         read.members(List.of(name)).stream().map(hosts::get).toList()));
         if (hosts.isEmpty() && problems.stream().noneMatch(problem -> problem.severity() == Problem.Severity.ERROR)) {
-            problems.add(Statement.of("the inventory has no host").error(where, "name the file that lists the hosts"));
+            problems.add(Statement.of("the inventory has no host")
+                    .error(ErrorCode.INVALID_DEFINITION, where, "name the file that lists the hosts"));
         }
         var unreadable = new TreeMap<String, Set<String>>();
         hosts().forEach(each -> each.unreadable().forEach(name -> unreadable

@@ -1,6 +1,7 @@
 package io.kha.internal.ansible;
 
 import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
@@ -107,7 +108,7 @@ final class InventoryFiles {
 
     private void error(Object where, String what, String remedy) {
         limits.errors.add(1);
-        problems.add(Statement.of(what).error(where.toString(), remedy));
+        problems.add(Statement.of(what).error(ErrorCode.INVALID_DEFINITION, where.toString(), remedy));
     }
 
     private Optional<String> text(boolean listsHosts) {

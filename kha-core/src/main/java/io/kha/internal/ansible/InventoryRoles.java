@@ -3,6 +3,7 @@ package io.kha.internal.ansible;
 import static io.kha.internal.ansible.InventoryContent.shown;
 
 import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Pool;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedy;
@@ -102,6 +103,7 @@ public record InventoryRoles(InventoryContent content, Map<Role, List<String>> n
                 if (members(group).isEmpty()) {
                     problems.add(Statement.of("no host is in a group " + Shown.quoted(group))
                             .error(
+                                    ErrorCode.INVALID_DEFINITION,
                                     content.where(),
                                     "choose the " + role + " from one of these groups: " + shown(filledGroups())));
                 } else if (!named.containsKey(role) && role.isGeneric(group)) {
@@ -133,7 +135,10 @@ public record InventoryRoles(InventoryContent content, Map<Role, List<String>> n
         return masters().isEmpty()
                 ? List.of(Statement.of("kha cannot tell which of these groups has the masters")
                         .detail(": ", shown(filledGroups()))
-                        .error(content.where(), "name the groups: " + Remedy.INVENTORY_GROUPS.in(wording)))
+                        .error(
+                                ErrorCode.INVALID_DEFINITION,
+                                content.where(),
+                                "name the groups: " + Remedy.INVENTORY_GROUPS.in(wording)))
                 : List.of();
     }
 

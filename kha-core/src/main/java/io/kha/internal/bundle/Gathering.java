@@ -173,13 +173,13 @@ public final class Gathering {
     /** A retry helps only if all problems can pass. */
     private void requireNoProblems() {
         if (!problems.isEmpty()) {
-            var error = Problems.error("no bundle was written", "", Problems.messages(problems));
+            var lasting = problems.stream().filter(it -> !it.retryable()).findFirst();
+            var code = lasting.map(KhaException::code).orElse(ErrorCode.DOWNLOAD_FAILED);
+            var error = Problems.error(code, "no bundle was written", "", Problems.messages(problems));
             var message = Problems.listed(error.headline(), Problems.messages(problems));
-            throw problems.stream()
-                    .filter(it -> !it.retryable())
-                    .findFirst()
-                    .map(lasting -> KhaException.about(error.withCode(lasting.code()), message, null))
-                    .orElseGet(() -> new DownloadFailedException(error, message, problems.get(0)));
+            throw lasting.isPresent()
+                    ? KhaException.about(error, message, null)
+                    : new DownloadFailedException(error, message, problems.get(0));
         }
     }
 

@@ -14,7 +14,7 @@ final class Problems {
     static void requireNone(ErrorCode code, String head, String remedy, List<String> problems) {
         if (!problems.isEmpty()) {
             var message = listed(remedy.isEmpty() ? head : head + "; " + remedy, problems);
-            throw KhaException.about(error(head, remedy, problems).withCode(code), message, null);
+            throw KhaException.about(error(code, head, remedy, problems), message, null);
         }
     }
 
@@ -32,8 +32,8 @@ final class Problems {
                 .toList();
     }
 
-    static Diagnostic error(String head, String remedy, List<String> problems) {
+    static Diagnostic error(ErrorCode code, String head, String remedy, List<String> problems) {
         var details = problems.stream().distinct().flatMap(String::lines).toList();
-        return Statement.of(head).error("", remedy).withText(head, details);
+        return Statement.of(head).error(code, "", remedy).withText(head, details);
     }
 }

@@ -52,7 +52,7 @@ final class Findings {
     }
 
     void error(String where, Statement what, Help help) {
-        problems.add(help.to(what.error(where), wording).withCode(ErrorCode.INVALID_DEFINITION));
+        problems.add(help.to(what.error(ErrorCode.INVALID_DEFINITION, where, ""), wording));
     }
 
     /** A file that an apply sends to hosts is missing or unusable. */

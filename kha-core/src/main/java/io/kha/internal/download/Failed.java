@@ -6,6 +6,7 @@ import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.RetryAfter;
 import java.io.IOException;
+import java.io.Serializable;
 import java.net.URI;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -19,24 +20,19 @@ import org.jspecify.annotations.Nullable;
 public final class Failed extends IOException {
     private static final long serialVersionUID = 1L;
 
-    private final transient Parts parts;
-    private final transient List<String> notes;
-    private final boolean passing;
-    private final Duration notBefore;
+    private final Reason reason;
+    private final List<String> notes;
+    private final Retry retry;
     private final @Nullable URI missing;
     private final EnumSet<Trait> traits = EnumSet.noneOf(Trait.class);
 
-    /**
-     * @param said what a program or a library has reported; may be empty
-     * @param status the server's HTTP status, or 0
-     */
-    private record Parts(String what, String said, int status, String remedy) {
+    /** The status is the server's HTTP status, or 0. */
+    private record Retry(int status, boolean helps, Duration notBefore) implements Serializable {}
+
+    /** {@code said} is what a program or a library has reported, and may be empty. */
+    record Reason(String what, String said, String remedy) implements Serializable {
         Statement statement() {
             return Statement.of(what).aside(said);
-        }
-
-        String text(List<String> notes) {
-            return String.join(". ", Lists.concat(List.of(statement().text() + ": " + remedy), notes));
         }
     }
 
@@ -50,18 +46,17 @@ public final class Failed extends IOException {
         REDIRECTED
     }
 
-    private Failed(Parts parts, List<String> notes, boolean passing, Duration notBefore, @Nullable URI missing) {
-        super(parts.text(notes));
-        this.parts = parts;
+    private Failed(Reason reason, List<String> notes, Retry retry, @Nullable URI missing) {
+        super(String.join(". ", Lists.concat(List.of(reason.statement().text() + ": " + reason.remedy), notes)));
+        this.reason = reason;
         this.notes = notes;
         this.missing = missing;
-        this.passing = passing;
-        this.notBefore = notBefore;
+        this.retry = retry;
     }
 
     /** One that another attempt would meet again. */
     public static Failed lasting(String what, String said, String remedy) {
-        return new Failed(new Parts(what, said, 0, remedy), List.of(), false, Duration.ZERO, null);
+        return new Failed(new Reason(what, said, remedy), List.of(), new Retry(0, false, Duration.ZERO), null);
     }
 
     static Failed lasting(String what, String remedy) {
@@ -69,14 +64,14 @@ public final class Failed extends IOException {
     }
 
     static Failed passing(String what, String said, String remedy) {
-        return new Failed(new Parts(what, said, 0, remedy), List.of(), true, Duration.ZERO, null);
+        return new Failed(new Reason(what, said, remedy), List.of(), new Retry(0, true, Duration.ZERO), null);
     }
 
-    /** This failure as a server's answer to a request for an address, with the wait that it asks for. */
-    Failed ofStatus(int status, Duration wait, URI address) {
+    /** A server's answer to a request for an address, with the wait that it asks for. */
+    static Failed ofStatus(Reason reason, int status, Duration wait, URI address) {
         var passes = Set.of(408, 429, 500, 502, 503, 504).contains(status) && wait.compareTo(RetryAfter.LONGEST) <= 0;
-        var all = new Parts(parts.what, parts.said, status, parts.remedy);
-        return new Failed(all, notes, passes, passes ? wait : Duration.ZERO, status == 404 ? address : null);
+        var retry = new Retry(status, passes, passes ? wait : Duration.ZERO);
+        return new Failed(reason, List.of(), retry, status == 404 ? address : null);
     }
 
     /** The address at which the server has nothing. */
@@ -86,17 +81,14 @@ public final class Failed extends IOException {
 
     /** Whether another route has got the same answer. */
     boolean isLike(Failed other) {
-        return parts.status == other.parts.status
-                && parts.said.equals(other.parts.said)
-                && passing == other.passing
-                && notBefore.equals(other.notBefore);
+        return retry.equals(other.retry) && reason.said.equals(other.reason.said);
     }
 
     /** Adds this failure to the details and remedies of an error. */
     Diagnostic addedTo(Diagnostic error, String prefix) {
         var details =
-                Lists.concat(error.details(), List.of(prefix + parts.statement().text()), notes);
-        var remedies = Lists.with(error.remedies(), Fix.of(parts.remedy, List.of())).stream()
+                Lists.concat(error.details(), List.of(prefix + reason.statement().text()), notes);
+        var remedies = Lists.with(error.remedies(), Fix.of(reason.remedy, List.of())).stream()
                 .distinct()
                 .toList();
         return error.withText(error.headline(), details)
@@ -123,17 +115,17 @@ public final class Failed extends IOException {
 
     /** The same failure with further sentences. */
     Failed adding(List<String> more) {
-        var longer = new Failed(parts, Lists.concat(notes, more), passing, notBefore, missing);
+        var longer = new Failed(reason, Lists.concat(notes, more), retry, missing);
         longer.traits.addAll(traits);
         longer.initCause(getCause());
         return longer;
     }
 
     boolean isPassing() {
-        return passing;
+        return retry.helps;
     }
 
     Duration notBefore() {
-        return notBefore;
+        return retry.notBefore;
     }
 }

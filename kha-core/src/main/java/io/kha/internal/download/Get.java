@@ -2,6 +2,7 @@ package io.kha.internal.download;
 
 import io.kha.HttpProxy;
 import io.kha.Secret;
+import io.kha.internal.download.Failed.Reason;
 import io.kha.internal.util.HttpAnswer;
 import io.kha.internal.util.RetryAfter;
 import io.kha.internal.util.Shown;
@@ -214,34 +215,33 @@ final class Get implements AutoCloseable {
         var wait = RetryAfter.of(answer::header);
         var later = "try again " + (wait.isZero() ? "later" : "in " + wait.toSeconds() + " s") + ", or use a mirror";
         var said = "status " + status;
-        var failed =
+        var reason =
                 switch (status) {
-                    case 401, 403 -> Failed.lasting(who + " refuses access", said, accessRemedy());
-                    case 404, 410 ->
-                        Failed.lasting(who + " has no such file", said, "check the version and the address");
+                    case 401, 403 -> new Reason(who + " refuses access", said, accessRemedy());
+                    case 404, 410 -> new Reason(who + " has no such file", said, "check the version and the address");
                     case 407 -> proxyRefusal(answer.header("proxy-authenticate"), said);
-                    case 429 -> Failed.lasting(who + " limits the rate of requests", said, later);
+                    case 429 -> new Reason(who + " limits the rate of requests", said, later);
                     default ->
-                        Failed.lasting(who + " answers with the " + said, status < 500 ? "check the address" : later);
+                        new Reason(who + " answers with the " + said, "", status < 500 ? "check the address" : later);
                 };
-        return failed.ofStatus(status, wait, first);
+        return Failed.ofStatus(reason, status, wait, first);
     }
 
-    private Failed proxyRefusal(String challenges, String said) {
+    private Reason proxyRefusal(String challenges, String said) {
         var schemes = Stream.of(challenges.replaceAll("\"[^\"]*\"", "").split(",", -1))
                 .map(challenge -> challenge.strip().split(" ", -1)[0])
                 .filter(word -> word.matches("[\\w-]{1,20}"))
                 .toList();
         if (!schemes.isEmpty() && schemes.stream().noneMatch("Basic"::equalsIgnoreCase)) {
-            return Failed.lasting(
+            return new Reason(
                     "the proxy accepts only " + String.join(" or ", schemes)
                             + " authentication, and kha supports only Basic",
                     said,
                     "use a local proxy that logs in for you, such as Px or Cntlm, or use a mirror");
         }
         return network.proxyFor(address).flatMap(HttpProxy::user).isPresent()
-                ? Failed.lasting("the proxy rejects the credentials", said, "check its user and password")
-                : Failed.lasting("the proxy requires credentials", said, "set its user and password");
+                ? new Reason("the proxy rejects the credentials", said, "check its user and password")
+                : new Reason("the proxy requires credentials", said, "set its user and password");
     }
 
     private String accessRemedy() {

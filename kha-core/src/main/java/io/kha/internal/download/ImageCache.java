@@ -113,7 +113,7 @@ public final class ImageCache {
         var failures = new Failed[servers.size()];
         for (int round = 1; ; round++) {
             var again = false;
-            var error = Statement.of("cannot pull " + name).error("");
+            var error = Statement.of("cannot pull " + name).error(ErrorCode.DOWNLOAD_REFUSED, "", "");
             var message = new StringBuilder(error.headline());
             for (int i = 0; i < failures.length; i++) {
                 if (round == 1 || failures[i].isPassing()) {
@@ -130,8 +130,8 @@ public final class ImageCache {
                 error = failures[i].addedTo(error, from);
             }
             if (!again || round == Network.ATTEMPTS) {
-                var code = again ? ErrorCode.DOWNLOAD_FAILED : ErrorCode.DOWNLOAD_REFUSED;
-                throw KhaException.about(error.withCode(code), message.toString(), null);
+                var last = again ? error.withCode(ErrorCode.DOWNLOAD_FAILED) : error;
+                throw KhaException.about(last, message.toString(), null);
             }
             Stop.pause(network.pauseAfter(round), watcher);
         }

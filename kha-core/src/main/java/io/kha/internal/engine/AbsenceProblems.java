@@ -59,7 +59,7 @@ final class AbsenceProblems {
                 ? AGAIN
                 : job.silentAdvice(host, lost, fleet, Remedies.canLeave(host, cluster, facts));
         var error = facts.helped(
-                facts.reports.add(why.error(host.name())),
+                facts.reports.add(why.at(host.name())),
                 job.keptOff(host, fleet).orElse(facts.remedy(host).and(instead)),
                 cluster.wording());
         errors.put(error, host);
@@ -67,7 +67,7 @@ final class AbsenceProblems {
     }
 
     private Optional<Problem> warning(Host host, Statement what, Help help) {
-        var it = help.to(what.error(""), cluster.wording());
+        var it = help.to(what.at(""), cluster.wording());
         return Optional.of(facts.reports.add(it.as(Problem.Severity.WARNING, host.name())));
     }
 

@@ -80,7 +80,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                     "name a master of the cluster")));
         }
         var found = FoundCluster.of(first.seen(Fleet.API));
-        require(Diagnostics.coded(ErrorCode.UNSUPPORTED, Obstacles.of(found)));
+        require(Obstacles.of(found));
         var masters = withPort(found.hosts(true));
         var workers = withPort(found.hosts(false));
         var hosts = Lists.concat(masters, workers);
@@ -114,7 +114,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         var ofMasters = nodes.stream()
                 .filter(node -> masters.contains(node.seen().host()))
                 .toList();
-        obstacles.addAll(Diagnostics.coded(ErrorCode.UNSUPPORTED, Obstacles.of(found, ofMasters)));
+        obstacles.addAll(Obstacles.of(found, ofMasters));
         require(obstacles);
         var claim = first.seen(master()).text(Ownership.CLAIM.path()).strip();
         if (!claim.isEmpty()) {

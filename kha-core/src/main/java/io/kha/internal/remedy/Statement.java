@@ -40,21 +40,21 @@ public record Statement(String text, String headline, List<String> details) {
         return problem.withText(text, headline, details);
     }
 
-    /** An error without a code or a remedy. */
-    public Diagnostic error(String where) {
-        return error(where, "");
+    /** Only the words, for a holder that has its own code, such as a symptom or a transport's exception. */
+    public Diagnostic at(String where) {
+        return error(ErrorCode.UNKNOWN, where, "");
     }
 
-    public Diagnostic error(String where, String remedy) {
-        return to(Diagnostic.of(ErrorCode.UNKNOWN, Problem.error(where, "", remedy)));
+    public Diagnostic error(ErrorCode code, String where, String remedy) {
+        return to(Diagnostic.of(code, Problem.error(where, "", remedy)));
     }
 
     public Diagnostic warning(String where, String remedy) {
-        return error(where, remedy).as(Problem.Severity.WARNING, where);
+        return to(Diagnostic.of(ErrorCode.UNKNOWN, Problem.warning(where, "", remedy)));
     }
 
     public KhaException exception(ErrorCode code) {
-        return KhaException.about(error("").withCode(code));
+        return KhaException.about(error(code, "", ""));
     }
 
     private Statement with(String more, String detail) {

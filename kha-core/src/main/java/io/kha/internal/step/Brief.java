@@ -52,7 +52,7 @@ public record Brief(
                 new Cause(finding.what(), ""),
                 finding.remedy(),
                 List.of(),
-                Statement.of(finding.what()).error(""),
+                Statement.of(finding.what()).at(""),
                 0);
     }
 

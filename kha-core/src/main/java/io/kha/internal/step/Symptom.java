@@ -63,7 +63,7 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
                 cause,
                 Brief.of(finding),
                 ErrorCode.UNKNOWN,
-                Statement.of(finding.what()).error(""));
+                Statement.of(finding.what()).at(""));
     }
 
     public Symptom(Finding finding) {

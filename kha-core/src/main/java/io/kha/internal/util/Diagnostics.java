@@ -50,10 +50,6 @@ public final class Diagnostics {
         return problems.stream().map(it -> Diagnostic.of(code, it)).toList();
     }
 
-    public static List<Diagnostic> coded(ErrorCode code, List<Diagnostic> all) {
-        return all.stream().map(it -> it.withCode(code)).toList();
-    }
-
     /** A diagnostic whose place is one of these hosts is about that host, unless it names others. */
     public static List<Diagnostic> withHosts(List<Diagnostic> all, Collection<Host> hosts) {
         var names = hosts.stream().map(Host::name).collect(Collectors.toSet());

@@ -12,10 +12,15 @@ import io.kha.HttpProxy;
 import io.kha.InvalidClusterException;
 import io.kha.RegistryLogin;
 import io.kha.Secret;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -56,6 +61,19 @@ class GetTest {
             assertEquals("content", read(network, store.at("/c")));
             assertEquals(List.of("", "", ""), store.headers("authorization"));
         }
+    }
+
+    @Test
+    void aFailureSurvivesSerialization() throws Exception {
+        var reason = new Failed.Reason("it is busy", "status 503", "wait");
+        var failed = Failed.ofStatus(reason, 503, Duration.ofSeconds(2), URI.create("https://example.org"));
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new ObjectOutputStream(bytes)) {
+            out.writeObject(failed.adding(List.of("One")));
+        }
+        var copy = (Failed) new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
+        assertTrue(copy.isPassing() && copy.isLike(failed));
+        assertEquals("it is busy (status 503): wait. One. Two", copy.adding(List.of("Two")).getMessage());
     }
 
     private static Cluster withManifest(URI url, HttpProxy proxy) {

@@ -127,12 +127,12 @@ public final class VersionSkew {
         }
         if (cluster.holdsVersion(seen.host())) { // its configuration follows the cluster's, and loses the cgroup driver
             return Release.of(cluster).runtimeTellsDriver()
-                    ? RuntimeCheck.version(seen, cluster).map(it -> Reported.refused(fleet, it))
+                    ? RuntimeCheck.version(seen, cluster).map(it -> it.refusal(seen, fleet))
                     : Optional.empty();
         }
         return NodeRequirements.ofVersion(seen, fleet)
                 .or(() -> cluster.runtime().engine() == Engine.DOCKER
                         ? Optional.empty()
-                        : RuntimeCheck.version(seen, cluster).map(it -> Reported.refused(fleet, it)));
+                        : RuntimeCheck.version(seen, cluster).map(it -> it.refusal(seen, fleet)));
     }
 }

@@ -1,10 +1,9 @@
 package io.kha.internal.recipe.runtime;
 
-import io.kha.Diagnostic;
 import io.kha.Finding;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.runtime.RuntimeCheck.Unfit;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.StepId;
@@ -38,14 +37,14 @@ public final class ContainerdCheck extends NamedCheck implements SymptomCheck {
         var cluster = fleet.cluster();
         var name = seen.host().name();
         var refusal = ContainerdNeed.refusal(seen, cluster);
-        var remedy = refusal.map(Help::of).orElse(Remedy.APPLY.as("apply a plan, which sends the binaries"));
+        var remedy = refusal.map(Unfit::help).orElse(Remedy.APPLY.as("apply a plan, which sends the binaries"));
         var sent = SentPrograms.of(seen);
         return Stream.of(RuntimeProject.values())
                 .flatMap(project -> sent.missing(project, seen).stream())
                 .findFirst()
                 .map(path -> error(fleet, name, path + " is missing, so the node may not start or stop pods", remedy))
                 .or(() -> ContainerdPlaced.damagedRunc(seen).map(what -> error(fleet, name, what, remedy)))
-                .or(() -> refusal.map(Diagnostic::what)
+                .or(() -> refusal.map(Unfit::what)
                         .or(() -> ContainerdPlaced.reason(seen, cluster))
                         .map(what -> warning(fleet, name, what, remedy)));
     }

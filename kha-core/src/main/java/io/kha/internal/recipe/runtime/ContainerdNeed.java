@@ -1,14 +1,13 @@
 package io.kha.internal.recipe.runtime;
 
 import static io.kha.internal.recipe.runtime.RuntimeCheck.byHand;
-import static io.kha.internal.recipe.runtime.RuntimeCheck.refused;
 
 import io.kha.Cluster;
-import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Version;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.runtime.RuntimeCheck.Unfit;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
@@ -130,7 +129,7 @@ public final class ContainerdNeed {
     }
 
     /** Why a host that {@link #isFromKha} cannot have the definition's containerd. */
-    static Optional<Diagnostic> refusal(Seen seen, Cluster cluster) {
+    static Optional<Unfit> refusal(Seen seen, Cluster cluster) {
         return (wasSent(seen)
                         ? incomplete(seen, cluster)
                         : ofDocker(seen, cluster).or(() -> ofOthers(seen, cluster)))
@@ -144,29 +143,26 @@ public final class ContainerdNeed {
                 : "containerd is too old for Kubernetes " + cluster.kubernetes();
     }
 
-    private static Optional<Diagnostic> ofDocker(Seen seen, Cluster cluster) {
+    private static Optional<Unfit> ofDocker(Seen seen, Cluster cluster) {
+        var help = byHand(seen, "install containerd " + oldest(cluster) + " or later from the same source as Docker")
+                .or("or, if nothing needs Docker, run ")
+                .and(Help.command(seen.host(), "systemctl disable --now docker.socket docker.service"));
         return DOCKER.stream()
                 .map(seen::unit)
                 .filter(unit -> unit.isActive() || unit.enabled().equals("enabled"))
                 .findFirst()
-                .map(
-                        unit -> refused(
-                                seen,
-                                lack(seen, cluster)
-                                        + ", and Docker on this host would use the containerd that kha sends",
-                                byHand(
-                                        seen,
-                                        "install containerd " + oldest(cluster)
-                                                + " or later from the same source as Docker; or, if nothing needs Docker, run `systemctl disable --now docker.socket docker.service`")));
+                .map(unit -> new Unfit(
+                        lack(seen, cluster) + ", and Docker on this host would use the containerd that kha sends",
+                        help));
     }
 
     /** What no package has brought is in the way of kha's files, or would hide them. */
-    private static Optional<Diagnostic> ofOthers(Seen seen, Cluster cluster) {
+    private static Optional<Unfit> ofOthers(Seen seen, Cluster cluster) {
         if (!seen.unit(SERVICE).exists() && hasProgram(seen)) {
-            return Optional.of(refused(
-                    seen,
+            return Optional.of(new Unfit(
                     "the host has the containerd binary, but no unit " + SERVICE,
-                    byHand(seen, "add the unit; or remove the binary, and kha installs containerd")));
+                    byHand(seen, "add the unit")
+                            .or(byHand(seen, "or remove the binary, and kha installs containerd"))));
         }
         var found = Stream.concat(
                         Stream.of(Read.file(ADMINISTRATORS_UNIT), Read.text(UNIT))
@@ -177,18 +173,14 @@ public final class ContainerdNeed {
                 .toList();
         return found.isEmpty()
                 ? Optional.empty()
-                : Optional.of(refused(
-                        seen,
+                : Optional.of(new Unfit(
                         lack(seen, cluster) + ", and kha does not replace files that others have installed: "
                                 + String.join(", ", found),
-                        byHand(
-                                seen,
-                                "install containerd " + oldest(cluster)
-                                        + " or later in the same way; or remove these files,"
-                                        + " and kha installs containerd")));
+                        byHand(seen, "install containerd " + oldest(cluster) + " or later in the same way")
+                                .or(byHand(seen, "or remove these files, and kha installs containerd"))));
     }
 
-    private static Optional<Diagnostic> incomplete(Seen seen, Cluster cluster) {
+    private static Optional<Unfit> incomplete(Seen seen, Cluster cluster) {
         var sent = SentPrograms.of(seen);
         var due = due(seen, cluster);
         return Stream.of(RuntimeProject.values())
@@ -197,8 +189,7 @@ public final class ContainerdNeed {
                 .findFirst()
                 .map(project -> {
                     var has = sent.version(project, seen).orElseThrow();
-                    return refused(
-                            seen,
+                    return new Unfit(
                             sent.missing(project, seen).get(0) + " is missing, and the definition's " + project + " "
                                     + project.wanted(cluster) + " is older than the host's " + has,
                             Remedy.DOWNLOAD_VERSION
@@ -213,29 +204,28 @@ public final class ContainerdNeed {
         return KubeadmDocuments.runtimeTellsDriver(cluster) ? "2.0" : "1.6";
     }
 
-    private static Optional<Diagnostic> downloadTooOld(Seen seen, Cluster cluster) {
+    private static Optional<Unfit> downloadTooOld(Seen seen, Cluster cluster) {
         var oldest = Version.parse(oldest(cluster) + ".0");
         var wanted = RuntimeProject.CONTAINERD.wanted(cluster);
         var has = SentPrograms.of(seen).version(RuntimeProject.CONTAINERD, seen);
         return Stream.concat(Stream.of(wanted), has.stream()).allMatch(version -> version.compareTo(oldest) < 0)
-                ? Optional.of(refused(
-                        seen,
+                ? Optional.of(new Unfit(
                         "the definition downloads containerd " + wanted + ", but Kubernetes " + cluster.kubernetes()
                                 + " needs " + oldest(cluster) + " or later",
                         Help.remove("downloads.versions.containerd")
-                                .as("remove containerd's version from the definition's downloads, or set a later one")))
+                                .as("remove containerd's version from the definition's downloads")
+                                .or("or set a later one", Help.set("downloads.versions.containerd"))))
                 : Optional.empty();
     }
 
-    private static Optional<Diagnostic> removedSetting(Seen seen, Cluster cluster) {
+    private static Optional<Unfit> removedSetting(Seen seen, Cluster cluster) {
         var wanted = RuntimeProject.CONTAINERD.wanted(cluster);
         return ONLY_VERSION_1
                 .matcher(seen.text(ContainerdConfig.PATH))
                 .results()
                 .filter(any -> wanted.major() >= 2 && due(seen, cluster).contains(RuntimeProject.CONTAINERD))
                 .findFirst()
-                .map(found -> refused(
-                        seen,
+                .map(found -> new Unfit(
                         ContainerdConfig.PATH + " has " + found.group(1) + ", which containerd " + wanted
                                 + " does not support",
                         byHand(

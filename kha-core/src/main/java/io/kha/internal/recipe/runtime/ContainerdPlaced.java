@@ -18,7 +18,6 @@ import io.kha.internal.render.LoginFiles;
 import io.kha.internal.render.Templates;
 import io.kha.internal.render.TomlText;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -86,7 +85,7 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
             return Decision.satisfied();
         }
         return ContainerdNeed.refusal(seen, cluster)
-                .<Decision>map(it -> Reported.refused(fleet, it))
+                .<Decision>map(it -> it.refusal(seen, fleet))
                 .or(() -> RuncOnKernel.refusal(seen, fleet))
                 .or(() -> reason(seen, cluster)
                         .filter(any -> !needsDrain(seen))

@@ -1,9 +1,6 @@
 package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
-import io.kha.Diagnostic;
-import io.kha.ErrorCode;
-import io.kha.Wording;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Where;
@@ -15,6 +12,8 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
+import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
@@ -41,9 +40,16 @@ public final class RuntimeCheck {
     private static final Pattern SANDBOX = Pattern.compile("(?m)^\\s*sandbox(?:_image)?\\s*=\\s*[\"']([^\"'\\s]+)");
     private static final Pattern API = Pattern.compile("1\\.(\\d{1,4})");
 
+    /** Why a runtime does not suit its node. Downloads ask this too, before there is a fleet to report to. */
+    public record Unfit(String what, Help help) {
+        public Decision.Refused refusal(Seen seen, Fleet fleet) {
+            return Reported.refused(fleet, seen.host().name(), what, help);
+        }
+    }
+
     private RuntimeCheck() {}
 
-    static Optional<Diagnostic> refusal(Seen seen, Fleet fleet) {
+    static Optional<Unfit> refusal(Seen seen, Fleet fleet) {
         if (!Where.isNode(fleet.cluster(), seen.host())) {
             return Optional.empty(); // no kubelet runs there
         }
@@ -59,17 +65,16 @@ public final class RuntimeCheck {
     }
 
     /** The file counts, also while containerd still runs with an earlier one. */
-    public static Optional<Diagnostic> ofNode(Seen seen) {
+    public static Optional<Unfit> ofNode(Seen seen) {
+        var restore = byHand(seen, "restore the node's earlier file, or copy the file from a similar node");
         return disabled(seen, seen.text(ContainerdConfig.PATH))
-                .map(it -> Help.of("restore the node's earlier file, or copy the file from a similar node; or ", it)
-                        .to(it, Wording.JAVA));
+                .map(it -> new Unfit(it.what, restore.or("or ", it.help)));
     }
 
-    private static Optional<Diagnostic> docker(Seen seen) {
+    private static Optional<Unfit> docker(Seen seen) {
         var oldest = API.matcher(seen.get(DOCKER_OLDEST).out().strip());
         return oldest.matches() && Integer.parseInt(oldest.group(1)) > DOCKERSHIM
-                ? Optional.of(refused(
-                        seen,
+                ? Optional.of(new Unfit(
                         "Docker accepts only clients of API " + oldest.group()
                                 + " and newer, but the kubelet uses an older one",
                         byHand(
@@ -80,11 +85,11 @@ public final class RuntimeCheck {
     }
 
     /** Refuses a containerd whose cri plugin is disabled, as in Docker's own package of containerd. */
-    private static Optional<Diagnostic> disabled(Seen seen) {
+    private static Optional<Unfit> disabled(Seen seen) {
         return disabled(seen, HostFiles.of(seen).getOrDefault(ContainerdConfig.PATH, ""));
     }
 
-    private static Optional<Diagnostic> disabled(Seen seen, String file) {
+    private static Optional<Unfit> disabled(Seen seen, String file) {
         var said = seen.get(CONTAINERD);
         var inFile = DISABLED.matcher(file);
         var inAll = DISABLED.matcher(said.ok() ? said.out() : file);
@@ -97,8 +102,7 @@ public final class RuntimeCheck {
                                 .lines()
                                 .count()
                 : "a file that " + ContainerdConfig.PATH + " imports";
-        return Optional.of(refused(
-                seen,
+        return Optional.of(new Unfit(
                 "containerd's plugin cri is disabled (" + where + "), but the kubelet needs it",
                 remedy(seen, "remove \"cri\" from disabled_plugins there")));
     }
@@ -107,10 +111,11 @@ public final class RuntimeCheck {
      * Refuses a containerd whose CRI version does not fit the kubelet. containerd has v1 from 1.6 on and v1alpha2 up to 1.7; kubelets use
      * only v1 from 1.26 on, and only v1alpha2 up to 1.22.
      */
-    public static Optional<Diagnostic> version(Seen seen, Cluster cluster) {
+    public static Optional<Unfit> version(Seen seen, Cluster cluster) {
         return ContainerdNeed.isFromKha(seen, cluster)
                 ? ContainerdNeed.refusal(seen, cluster)
-                : tooOld(seen, cluster).or(() -> tooNew(seen, cluster));
+                : tooOld(seen, cluster).or(() -> tooNew(seen, cluster, "containerd is 2.0 or later")
+                        .filter(any -> isVersion2(seen)));
     }
 
     /** Whether the containerd that the host has, or else that of its distribution, is too old for the kubelet. */
@@ -118,15 +123,14 @@ public final class RuntimeCheck {
         return tooOld(seen, cluster).isPresent();
     }
 
-    private static Optional<Diagnostic> tooOld(Seen seen, Cluster cluster) {
+    private static Optional<Unfit> tooOld(Seen seen, Cluster cluster) {
         var kubernetes = cluster.kubernetes();
         var dump = seen.get(CONTAINERD).out();
         var which = dump.isEmpty() ? "the distribution's containerd" : "containerd";
         if (kubernetes.atLeast(1, 26)
                 && (dump.contains("io.containerd.grpc.v1.cri") && !dump.contains("enable_unprivileged_ports")
                         || dump.isEmpty() && Distribution.of(seen).isDebianUpTo(11))) {
-            return Optional.of(refused(
-                    seen,
+            return Optional.of(new Unfit(
                     which + " is older than 1.6, the minimum for Kubernetes 1.26 and later",
                     byHand(
                                     seen,
@@ -136,8 +140,7 @@ public final class RuntimeCheck {
         if (KubeadmDocuments.runtimeTellsDriver(cluster)
                 && (dump.contains("io.containerd.grpc.v1.cri") && !isVersion2(seen)
                         || dump.isEmpty() && Distribution.of(seen).isDebianUpTo(13))) { // Debian 13 has containerd 1.7
-            return Optional.of(refused(
-                    seen,
+            return Optional.of(new Unfit(
                     which + " is older than 2.0 and cannot report its cgroup driver, which Kubernetes " + kubernetes
                             + " needs",
                     byHand(seen, "install containerd 2.0 or later on the host, and ")
@@ -146,26 +149,20 @@ public final class RuntimeCheck {
         return Optional.empty();
     }
 
-    private static Optional<Diagnostic> tooNew(Seen seen, Cluster cluster) {
-        if (!Release.of(cluster).worksWithContainerd2() && isVersion2(seen)) {
-            return Optional.of(refused(
-                    seen,
-                    "containerd is 2.0 or later, which kubelets up to 1.22 cannot use",
-                    Remedy.VERSION.as("install containerd 1.7 on the host, or use Kubernetes 1.23 or later")));
-        }
-        return Optional.empty();
+    private static Optional<Unfit> tooNew(Seen seen, Cluster cluster, String what) {
+        var help = byHand(seen, "install containerd 1.7 on the host, and ")
+                .and(Remedy.RETRY)
+                .or("or ", Remedy.VERSION.as("use Kubernetes 1.23 or later"));
+        return Release.of(cluster).worksWithContainerd2()
+                ? Optional.empty()
+                : Optional.of(new Unfit(what + ", which kubelets up to 1.22 cannot use", help));
     }
 
     /** Refuses to install a containerd that the kubelet could not use. Docker's repository has version 2 as well. */
-    static Optional<Diagnostic> tooNewToInstall(Seen seen, Cluster cluster, boolean fromDocker) {
+    static Optional<Unfit> tooNewToInstall(Seen seen, Cluster cluster, boolean fromDocker) {
         return Where.isNode(cluster, seen.host())
-                        && !Release.of(cluster).worksWithContainerd2()
                         && (fromDocker || Distribution.of(seen).hasContainerd2())
-                ? Optional.of(refused(
-                        seen,
-                        "the host's package manager would install containerd 2, which kubelets up to 1.22 cannot use",
-                        Remedy.VERSION.as(
-                                "install containerd 1.7 on the host and plan again, or use Kubernetes 1.23 or later")))
+                ? tooNew(seen, cluster, "the host's package manager would install containerd 2")
                 : Optional.empty();
     }
 
@@ -194,23 +191,15 @@ public final class RuntimeCheck {
 
     /** A removed package leaves its configuration behind, and there is nothing to restart then. */
     private static Help remedy(Seen seen, String edit) {
+        var delete = "containerd is not installed, so delete " + ContainerdConfig.PATH + ", and kha writes its own";
         return isAbsent(seen)
-                ? byHand(
-                                seen,
-                                "containerd is not installed, so delete " + ContainerdConfig.PATH
-                                        + ", and kha writes its own; or, to keep the file, " + edit + ". Then ")
-                        .and(Remedy.RETRY)
+                ? byHand(seen, delete).or(byHand(seen, "or, to keep the file, " + edit + ". Then "), Remedy.RETRY)
                 : byHand(seen, edit + ", run ")
                         .and(Help.command(seen.host(), "systemctl restart containerd"), ", and ", Remedy.RETRY);
     }
 
     static Help byHand(Seen seen, String words) {
         return Help.manual(words).on(seen.host());
-    }
-
-    /** These remedies read the same in each wording. */
-    static Diagnostic refused(Seen seen, String what, Help help) {
-        return help.error(ErrorCode.UNKNOWN, Wording.JAVA, seen.host().name(), what);
     }
 
     /** Whether the host is to get a containerd, and keeps a configuration that leaves the sandbox's image to that one's default. */
@@ -235,7 +224,7 @@ public final class RuntimeCheck {
     }
 
     /** Refuses a containerd that looks for CNI plugins in another folder. With Docker the kubelet finds them. */
-    public static Optional<Diagnostic> pluginFolder(Seen seen) {
+    public static Optional<Unfit> pluginFolder(Seen seen) {
         var all = LOOKED_IN
                 .matcher(configured(seen, LOOKED_IN))
                 .results()
@@ -243,8 +232,7 @@ public final class RuntimeCheck {
                 .toList();
         return all.isEmpty() || all.stream().anyMatch(l -> l.contains(PLUGINS))
                 ? Optional.empty()
-                : Optional.of(refused(
-                        seen,
+                : Optional.of(new Unfit(
                         "containerd looks for CNI plugins only in " + String.join(", ", all) + ", but they are in "
                                 + PLUGINS + ", so no pod would start",
                         remedy(

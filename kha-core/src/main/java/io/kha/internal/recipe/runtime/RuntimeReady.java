@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
-import io.kha.Diagnostic;
 import io.kha.Kubeadm;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Distribution;
@@ -16,7 +15,6 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.NamedStep;
-import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -223,7 +221,7 @@ public final class RuntimeReady extends NamedStep {
         var runtime = fleet.cluster().runtime();
         var unit = seen.unit(runtime.unit());
         var refusal = StoppedDocker.refusal(seen, fleet)
-                .or(() -> RuntimeCheck.refusal(seen, fleet).map(it -> Reported.refused(fleet, it)));
+                .or(() -> RuntimeCheck.refusal(seen, fleet).map(it -> it.refusal(seen, fleet)));
         if (refusal.isPresent()) {
             return refusal.get();
         }
@@ -248,9 +246,9 @@ public final class RuntimeReady extends NamedStep {
                     fleet.cluster().system().repositories().keySet());
             var tooNew = packages.contains("containerd")
                     ? RuntimeCheck.tooNewToInstall(seen, fleet.cluster(), !repository.isEmpty())
-                    : Optional.<Diagnostic>empty();
+                    : Optional.<RuntimeCheck.Unfit>empty();
             if (tooNew.isPresent()) {
-                return Reported.refused(fleet, tooNew.get());
+                return tooNew.get().refusal(seen, fleet);
             }
             ops.addAll(repository);
             ops.add(distribution.install(packages));
