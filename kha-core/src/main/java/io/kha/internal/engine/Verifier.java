@@ -100,10 +100,9 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var clean = withoutNewHosts(judged, asked, live).stream()
                 .map(found -> found.redacted(facts.redactor()::clean))
                 .toList();
-        var joined = explain.apply(clean);
-        var explained = causes(joined, asked).withLostFilesOnce(joined);
-        var causes = causes(explained, asked);
-        var shown = causes.causesFirst(explained);
+        var causes = causes(explain.apply(clean), asked);
+        var explained = causes.symptoms();
+        var shown = causes.causesFirst();
         var verdict = Optional.of(Verdict.of(live, this::hasJoined, clean, shown));
         var ids = new CheckIds(checks.stream().map(Check::id).toList(), causes, leaders, verdict, explained);
         return new Engine.Examined(new Report(ids, shown), live);

@@ -35,6 +35,7 @@ public final class RootCauses {
     // The released Report lists only Finding records, so their symptoms are looked up by value.
     private final Map<Finding, Symptom> known = new HashMap<>();
     private final Map<String, String> addresses = new HashMap<>();
+    private final List<Symptom> symptoms;
     private final List<String> central;
     private final Map<String, Boolean> dependent;
 
@@ -43,10 +44,16 @@ public final class RootCauses {
      * @param dependent the ids of the checks that look at what runs, and so find consequences; true for those that ask the API
      */
     public RootCauses(List<Symptom> symptoms, List<Host> hosts, List<Host> central, Map<String, Boolean> dependent) {
-        symptoms.forEach(symptom -> known.put(symptom.finding(), symptom));
         hosts.forEach(host -> addresses.put(host.name(), host.address()));
         this.central = Lists.with(central, Fleet.API).stream().map(Host::name).toList();
         this.dependent = Map.copyOf(dependent);
+        this.symptoms = withLostFilesOnce(symptoms);
+        this.symptoms.forEach(symptom -> known.put(symptom.finding(), symptom));
+    }
+
+    /** The symptoms that a report lists. */
+    public List<Symptom> symptoms() {
+        return symptoms;
     }
 
     /** The lines below a report's first. */
@@ -61,18 +68,18 @@ public final class RootCauses {
     }
 
     /** Makes what follows from a lost file a detail of that finding, because no other remedy would help. */
-    public List<Symptom> withLostFilesOnce(List<Symptom> symptoms) {
+    private List<Symptom> withLostFilesOnce(List<Symptom> symptoms) {
         var rest = new ArrayList<>(symptoms);
         for (var lost : symptoms.stream().filter(it -> it.is(Sign.LOST_FILE)).toList()) {
             var following = rest.stream().filter(it -> explains(lost, it)).toList();
             rest.removeAll(following);
             rest.set(rest.indexOf(lost), lost.explaining(following));
         }
-        return rest;
+        return List.copyOf(rest);
     }
 
     /** The findings in their order, except that a cause moves ahead of the first finding that it explains. */
-    public List<Finding> causesFirst(List<Symptom> symptoms) {
+    public List<Finding> causesFirst() {
         var ordered = new ArrayList<>(symptoms);
         for (var root : folded(symptoms.stream().map(Symptom::finding).toList())) {
             int at = ordered.indexOf(known.get(root.finding()));
