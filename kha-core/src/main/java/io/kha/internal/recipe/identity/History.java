@@ -13,17 +13,16 @@ import io.kha.internal.definition.Edits;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.state.HistoryFile;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -34,7 +33,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /**
@@ -54,7 +52,6 @@ public record History(List<Entry> entries) {
 
     static final int MOST_ENTRIES = 20;
     private static final int MOST_BYTES = 128 << 10;
-    private static final int MOST_UNPACKED = 16 << 20;
 
     /**
      * One apply. Later releases may add fields.
@@ -129,7 +126,7 @@ public record History(List<Entry> entries) {
     public static History of(Fleet planned) {
         var fleet = PlannedFleet.advisory(planned);
         return merged(keepers(fleet).stream()
-                .map(master -> bytes(fleet.seen(master)))
+                .map(master -> HistoryFile.on(fleet.seen(master)))
                 .flatMap(Optional::stream)
                 .distinct()
                 .map(History::unpacked)
@@ -165,21 +162,12 @@ public record History(List<Entry> entries) {
 
     /** What one host has. */
     public static History on(Seen seen) {
-        return bytes(seen).map(History::unpacked).orElse(NONE);
-    }
-
-    private static Optional<Secret> bytes(Seen seen) {
-        return Known.orEmpty(() -> Optional.ofNullable(seen.get(FILE).secret()));
+        return HistoryFile.on(seen).map(History::unpacked).orElse(NONE);
     }
 
     /** The reverse of {@link #packed}; none if the file is damaged. */
     public static History unpacked(Secret file) {
-        try (var in = new GZIPInputStream(new ByteArrayInputStream(file.reveal()))) {
-            var entries = JSON.readValue(in.readNBytes(MOST_UNPACKED), new TypeReference<List<Entry>>() {});
-            return entries == null || entries.contains(null) ? NONE : new History(entries);
-        } catch (IOException | DateTimeException e) {
-            return NONE;
-        }
+        return new History(HistoryFile.entries(file, new TypeReference<List<Entry>>() {}));
     }
 
     public Secret packed() {

@@ -21,7 +21,6 @@ import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import java.util.List;
@@ -217,21 +216,10 @@ public final class Repairs {
     public static Help startOver(List<Host> lost, Help edit, Fleet fleet) {
         var reset = lost.isEmpty() ? Remedy.RESET.run() : Remedy.RESET_WITHOUT.run(lost);
         return Help.of("if the first build never finished, ", reset, ", ", edit, ", then ", Remedy.APPLY.run())
-                .when(showsUnfinishedBuild(fleet));
+                .when(FirstBuild.isUnfinished(fleet));
     }
 
-    /** A joined kubelet proves a control plane. Workers can join before the other masters, so then only a master counts. */
-    private static boolean showsUnfinishedBuild(Fleet fleet) {
-        var cluster = fleet.cluster();
-        var hosts = Where.withLeaving(cluster);
-        var joined = having(seen -> seen.get(Roles.KUBELET).exists(), hosts, fleet);
-        var restoring = having(seen -> seen.get(Read.text(Notes.RESTORE_BEGUN)).exists(), hosts, fleet);
-        var candidates = joined.isEmpty() ? Where.nodes(cluster) : cluster.masters();
-        var waiting = having(seen -> Roles.awaitsJoin(seen, cluster), candidates, fleet);
-        return restoring.isEmpty() && !waiting.isEmpty();
-    }
-
-    private static List<Host> having(Predicate<Seen> role, List<Host> hosts, Fleet fleet) {
+    static List<Host> having(Predicate<Seen> role, List<Host> hosts, Fleet fleet) {
         return fleet.answering(hosts).stream()
                 .filter(host -> Known.orElse(
                         () -> role.test(PlannedFleet.advisory(fleet).seen(host)), false))
