@@ -1,6 +1,8 @@
 package io.kha.k8s;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Backup;
@@ -11,7 +13,10 @@ import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Kubeadm;
+import io.kha.Outcome;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.simulation.host.FleetParts;
+import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Connection;
 import io.kha.transport.ForwardingTransport;
@@ -85,12 +90,48 @@ class ExternalEtcdIncidentsTest {
         says(findings, "the running etcd has no such member");
         lacks(findings, "one more failure");
         lacks(findings, "to start the member");
+        says(findings, "first fix the etcd/health error, then apply");
     }
 
     @Test
     void theRemedyForALostQuorumRevertsAPendingUpgrade() {
         off("h1", "h2");
-        says(kha.verify(CLUSTER.with(c -> c.kubernetes("1.36.2"))), "change the definition to match the backup");
+        var report = kha.verify(CLUSTER.with(c -> c.kubernetes("1.36.2")));
+        says(report, "change the definition to match the backup");
+        says(report, "has 1.36.2: first fix the etcd/health error, then apply");
+    }
+
+    @Test
+    void anOldVersionIsCorrectedBeforeAnyApply() {
+        fleet.host("h1").delete("/etc/kubernetes/pki/apiserver.crt");
+        says(kha.verify(CLUSTER.with(c -> c.kubernetes("1.34.2"))), "first fix the control-plane/version error");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void onlyAFirstBuildStartsOver(boolean stacked, boolean first) {
+        var three = stacked ? CLUSTER.with(c -> c.etcd(Etcd.stacked())) : CLUSTER;
+        var wanted = first ? three : three.with(c -> c.masters(HOSTS.subList(0, 4)));
+        var hosts = first ? SimulatedFleet.of(three) : Built.fleet(three, HOSTS);
+        var last = first ? "h3" : "h4";
+        hosts.failAt(
+                at -> at.op() != null
+                        && at.host().equals(last)
+                        && at.op().describe().contains("kubeadm join"),
+                Fault.exit(1, "no room"));
+        try (var other = Built.kha(hosts)) {
+            assertInstanceOf(Outcome.Failed.class, other.apply(other.plan(wanted)));
+            var lost = HOSTS.stream().limit(first ? 2 : 3).map(Host::name).toArray(String[]::new);
+            Stream.of(lost).forEach(it -> hosts.crash(hosts.host(it)));
+            var errors = other.plan(wanted, lost).errors().toString();
+            assertEquals(first, errors.contains("resetCluster"), errors);
+
+            hosts.host(last).delete(Notes.HISTORY); // as after a killed run
+            hosts.advance(Duration.ofHours(stacked && !first ? 25 : 1));
+            errors = other.plan(wanted, lost).errors().toString();
+            says(errors, "kha.restore(");
+            assertEquals(first, errors.contains("resetCluster"), errors);
+        }
     }
 
     @Test
@@ -120,9 +161,9 @@ class ExternalEtcdIncidentsTest {
     @Test
     void aSurvivingDedicatedMemberIsNotReset() {
         var dedicated = CLUSTER.with(
-                c -> c.masters(HOSTS.subList(0, 1)).etcd(Etcd.external(e -> e.members(HOSTS.subList(1, 4)))));
+                c -> c.masters(HOSTS.subList(0, 1)).etcd(Etcd.external(e -> e.members(HOSTS.subList(0, 3)))));
         var hosts = Built.fleet(dedicated);
-        Stream.of("h1", "h2", "h3").forEach(it -> hosts.crash(hosts.host(it)));
+        Stream.of("h1", "h2").forEach(it -> hosts.crash(hosts.host(it)));
         try (var other = Built.kha(hosts)) {
             var findings = other.verify(dedicated).findings();
             says(findings, "you have a backup");
@@ -146,6 +187,8 @@ class ExternalEtcdIncidentsTest {
             var plan = other.plan(CLUSTER.with(c -> c.masters(HOSTS.subList(0, 4))));
             says(plan.errors(), "to be added, but h2 " + words);
             lacks(CombinedFaultsTest.advice(plan.diagnostics()), "move-hosts leaving");
+            off("h1", "h2");
+            says(other.verify(CLUSTER), "h2 " + words);
         }
     }
 

@@ -5,6 +5,8 @@ import io.kha.Finding;
 import io.kha.Report;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.recipe.certificates.ExpiredCertificates;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
@@ -14,6 +16,7 @@ import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.StatusPart;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -39,6 +42,33 @@ public final class Verification {
                             || symptom.finding().check().equals(StepId.SETTINGS_FILES.id())));
         }
         var expired = new ExpiredCertificates(symptoms, cluster, dependent);
-        return LostQuorum.explain(expired.explain(symptoms), expired);
+        var all = LostQuorum.explain(expired.explain(symptoms), expired);
+        return all.stream().map(it -> afterBlocker(it, all, cluster)).toList();
+    }
+
+    /** Advice to apply names the error for which that apply would be refused. */
+    private static Symptom afterBlocker(Symptom symptom, List<Symptom> all, Cluster cluster) {
+        if (!advisesApply(symptom)) {
+            return symptom;
+        }
+        return all.stream()
+                .filter(it -> it.finding().severity() == Finding.Severity.ERROR && !advisesApply(it))
+                .filter(it -> blocks(it, symptom))
+                .min(Comparator.comparing(it -> it.brief().rank()))
+                .map(it -> Help.of("first fix the " + it.finding().check() + " error, then ", symptom.diagnostic()))
+                .map(help -> symptom.helped(help, cluster.wording()))
+                .orElse(symptom);
+    }
+
+    /** A repair may be possible during an outage, or even end it. An edit of the definition has to wait. */
+    private static boolean blocks(Symptom error, Symptom other) {
+        boolean outage = error.is(Sign.NO_QUORUM)
+                || List.of(Rank.SILENT, Rank.DISK).contains(error.brief().rank());
+        return error.is(Sign.OLD_DEFINITION) || error.is(Sign.REMOVED_MEMBER) || (outage && other.is(Sign.DIFFERS));
+    }
+
+    private static boolean advisesApply(Symptom symptom) {
+        var fixes = symptom.remedies();
+        return !fixes.isEmpty() && fixes.get(0).actions().get(0).id().equals("apply");
     }
 }

@@ -28,7 +28,7 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
     public Symptom {
         if (code.equals(ErrorCode.UNKNOWN)) {
             code = switch (sign) {
-                case DIFFERS, OTHER_ENDPOINT -> ErrorCode.DRIFT;
+                case DIFFERS, OTHER_ENDPOINT, OLD_DEFINITION -> ErrorCode.DRIFT;
                 case UNBUILT -> ErrorCode.NOT_BUILT;
                 case NO_QUORUM -> ErrorCode.ETCD_QUORUM;
                 default -> ErrorCodes.usual(finding.check());
@@ -42,6 +42,10 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
         DIFFERS,
         /** A kind of {@link #DIFFERS}: something uses another endpoint than the definition's. */
         OTHER_ENDPOINT,
+        /** A kind of {@link #DIFFERS}: the cluster has etcd members or a version that an apply cannot take back. */
+        OLD_DEFINITION,
+        /** The definition has a member that etcd has removed. */
+        REMOVED_MEMBER,
         /** The host has no Node. If it has yet to join, nothing else that fails to run there is news. */
         NO_NODE,
         /** The hosts have no cluster yet. */
@@ -91,7 +95,7 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
     }
 
     public boolean is(Sign other) {
-        return sign == other || (sign == Sign.OTHER_ENDPOINT && other == Sign.DIFFERS);
+        return sign == other || ((sign == Sign.OTHER_ENDPOINT || sign == Sign.OLD_DEFINITION) && other == Sign.DIFFERS);
     }
 
     public Symptom coded(ErrorCode other) {

@@ -29,6 +29,7 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.Read;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,7 +75,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
         }
         var findings = new ArrayList<Finding>();
         var dataless = new ArrayList<Finding>();
-        var differences = new HashSet<Finding>();
+        var signs = new HashMap<Finding, Sign>();
         boolean otherData = false;
         Set<String> leaders = new HashSet<>();
         int healthy = 0;
@@ -87,7 +88,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
             if (!members.contains(host)) {
                 findings.add(
                         error(fleet, host.name(), "the host has not joined etcd yet", Remedy.APPLY.as("apply a plan")));
-                differences.add(findings.get(findings.size() - 1));
+                signs.put(findings.get(findings.size() - 1), Sign.DIFFERS);
                 continue;
             }
             var seen = fleet.seen(host);
@@ -101,6 +102,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
             var removed = EtcdDataChecked.removed(seen, fleet);
             if (removed.isPresent()) {
                 findings.add(IdentityCheck.finding(ID, removed.get(), fleet));
+                signs.put(findings.get(findings.size() - 1), Sign.REMOVED_MEMBER);
                 members.remove(host);
                 continue;
             }
@@ -113,7 +115,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                         host.name(),
                         "etcd has members that are not in the definition but count for the quorum: " + unknown.values(),
                         member.membership(seen).wayOut(fleet.cluster(), EtcdInstructions.strangers(unknown.values()))));
-                differences.add(findings.get(findings.size() - 1));
+                signs.put(findings.get(findings.size() - 1), Sign.OLD_DEFINITION);
             }
             var health = seen.get(member.healthRead());
             var status = EtcdStatus.of(seen.get(member.statusRead()));
@@ -179,8 +181,10 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
         }
         findings.addAll(alarms.findings(ID, fleet));
         var symptoms = new ArrayList<Symptom>();
-        findings.forEach(it -> symptoms.add(ranked(it, unhealthy.containsKey(it.host()), fleet)));
-        symptoms.replaceAll(it -> differences.contains(it.finding()) ? new Symptom(it.finding(), Sign.DIFFERS) : it);
+        for (var finding : findings) {
+            var it = new Symptom(finding, signs.getOrDefault(finding, Sign.NONE));
+            symptoms.add(it.is(Sign.DIFFERS) ? it : ranked(it, unhealthy.containsKey(finding.host()), fleet));
+        }
         if (healthy > 0 || !otherData) {
             var silent = Repairs.away(members, fleet);
             // While etcd works, a report tells this together with the silence that is its only cause.
@@ -201,8 +205,9 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
         return StartFault.ofMember(fleet.seen(fleet.cluster().host(member)), fleet);
     }
 
-    private static Symptom ranked(Finding finding, boolean down, Fleet fleet) {
-        var symptom = new Symptom(finding).root(Rank.COMPONENT);
+    private static Symptom ranked(Symptom found, boolean down, Fleet fleet) {
+        var finding = found.finding();
+        var symptom = found.root(Rank.COMPONENT);
         return down
                 ? fault(finding.host(), fleet)
                         .map(it -> symptom.root(

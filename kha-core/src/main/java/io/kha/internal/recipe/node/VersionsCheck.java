@@ -73,13 +73,15 @@ public final class VersionsCheck extends NamedCheck implements SymptomCheck {
     @Override
     public List<Symptom> symptoms(Fleet fleet) {
         var wanted = fleet.cluster().kubernetes();
-        return Symptom.differences(running(fleet).entrySet().stream()
+        boolean old = running(fleet).values().stream().anyMatch(it -> it.minor() > wanted.minor());
+        return running(fleet).entrySet().stream()
                 .filter(has -> !has.getValue().equals(wanted))
                 .map(has -> error(
                         fleet,
                         has.getKey().name(),
                         "the control plane has Kubernetes " + has.getValue() + ", but the definition has " + wanted,
                         remedy(fleet)))
-                .toList());
+                .map(it -> new Symptom(it, old ? Symptom.Sign.OLD_DEFINITION : Symptom.Sign.DIFFERS))
+                .toList();
     }
 }
