@@ -288,7 +288,8 @@ final class Planner {
                                 view(null),
                                 where(node),
                                 gates.get(0)
-                                        + " (a health check, named as step@host) must run before the next host is changed, but its host does not answer",
+                                        + " (a health check, named as step@host) must run before the next host is changed, but its host "
+                                        + (facts.refuses(gates.get(0).host()) ? "denies access" : "does not answer"),
                                 Remedies.reach(gates.get(0).host()).and(", then ", Remedy.RETRY)))
                         .map(it ->
                                 facts.coded(facts.trouble(gates.get(0).host()).code(), it));

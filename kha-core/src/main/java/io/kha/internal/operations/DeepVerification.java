@@ -18,6 +18,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.render.Kubeconfig;
@@ -133,7 +134,7 @@ public final class DeepVerification {
                 continue;
             }
             if (!fleet.answers(node) || !ready.contains(node.name())) {
-                notTried(node, fleet.answers(node) ? "it is not a Ready node" : "it does not answer");
+                notTried(node, fleet.answers(node) ? "it is not a Ready node" : "it" + Repairs.silence(node, fleet));
                 continue;
             }
             try {

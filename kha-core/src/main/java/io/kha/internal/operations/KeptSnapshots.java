@@ -57,7 +57,7 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
                     }
                 }
             }
-            var skipped = "the host does not answer or is left out, so its snapshots are not listed";
+            var skipped = "the host cannot be accessed or is left out, so its snapshots are not listed";
             hosts.stream()
                     .filter(host -> !fleet.answers(host))
                     .forEach(host ->

@@ -56,7 +56,7 @@ record RepairReview(Draft plan, Fleet fleet) {
                     "etcd has too few reachable members for a quorum while these hosts are out for repair: " + out,
                     Remedy.REACH
                             .on(silent)
-                            .as("bring back the members that do not answer")
+                            .as("bring back the members that" + Repairs.silence(silent, fleet))
                             .orAfter(
                                     ", ",
                                     "or remove a working host from ",

@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Machine;
+import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.ScriptText;
@@ -105,7 +106,10 @@ public record RehearsalHost(Host master, Cluster cluster, Inventory inventory) {
             return Optional.of(
                     cluster.outForRepair().contains(master)
                             ? "it is out for repair"
-                            : "it does not answer: start it, or check the connection to it");
+                            : "it" + Repairs.silence(master, fleet) + ": "
+                                    + Repairs.regainAccess(List.of(master), fleet)
+                                            .map(help -> help.text(cluster.wording()))
+                                            .orElse("start it, or check the connection to it"));
         }
         try {
             var look = fleet.seen(master).get(look());

@@ -183,7 +183,7 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
                                                 isEtcds(path)
                                                                 && !fleet.cluster().etcdMembers().stream()
                                                                         .allMatch(fleet::answers)
-                                                        ? ". While an etcd member does not answer, an apply postpones the renewal as long as it can"
+                                                        ? ". While kha cannot access an etcd member, an apply postpones the renewal as long as it can"
                                                         : "")),
                 renewed ? Sign.EXPIRED : Sign.NONE));
     }

@@ -1,12 +1,11 @@
 package io.kha.internal.recipe.etcd;
 
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.mapping;
 
 import io.kha.ErrorCode;
 import io.kha.Finding;
 import io.kha.Host;
+import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Repairs;
@@ -19,7 +18,7 @@ import io.kha.internal.step.Symptom.Sign;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
@@ -111,24 +110,34 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
     private String[] details(String margin) {
         var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
         var details = new ArrayList<>(List.of(margin));
-        dataless.stream()
-                .collect(groupingBy(Finding::what, LinkedHashMap::new, mapping(Finding::host, joining(", "))))
-                .forEach((cause, hosts) -> details.add("on " + hosts + " " + cause));
-        if (!silent.isEmpty()) {
+        alike().forEach(same -> details.add(on(same) + " " + same.get(0).what()));
+        if (Repairs.regainAccess(silent, fleet).isPresent()) {
+            details.add(Repairs.absence(silent, fleet));
+        } else if (!silent.isEmpty()) {
             details.add("no answer from " + silent.stream().map(Host::name).collect(joining(", ")));
         }
-        unhealthy.keySet().stream()
-                .collect(groupingBy(unhealthy::get, LinkedHashMap::new, joining(", ")))
-                .forEach((cause, hosts) -> details.add("not healthy on " + hosts + " (" + cause + ")"));
+        // The key is etcdctl's own output, which is all that kha knows of the cause.
+        Lists.grouped(List.copyOf(unhealthy.keySet()), unhealthy::get)
+                .forEach((said, hosts) -> details.add("not healthy on " + String.join(", ", hosts) + " (" + said + ")"));
         return details.toArray(String[]::new);
+    }
+
+    /** Members without any data form one group. Wrong data has a remedy for its own host. */
+    private Collection<List<Finding>> alike() {
+        var cluster = fleet.cluster();
+        return Lists.grouped(
+                        dataless, it -> EtcdData.exists(fleet.seen(cluster.host(it.host())), cluster) ? it.host() : "")
+                .values();
+    }
+
+    private static String on(List<Finding> same) {
+        return same.stream().map(Finding::host).collect(joining(", ", "on ", ""));
     }
 
     private Help help() {
         if (!dataless.isEmpty()) { // no advice to restore where a mount may do
-            return Lists.grouped(dataless, Finding::remedy).values().stream()
-                    .map(same -> Help.of(
-                            same.stream().map(Finding::host).collect(joining(", ", "on ", ": ")),
-                            Reported.help(fleet, same.get(0))))
+            return alike().stream()
+                    .map(same -> Help.of(on(same) + ": ", Reported.help(fleet, same.get(0))))
                     .reduce(Help.NONE, Help::or);
         }
         var faults = StartFault.ofMembers(fleet).keySet();

@@ -78,7 +78,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
         if (!ControlPlane.allAnswer(fleet) || !fleet.answers(Fleet.API)) {
             return Decision.refused(
                     host.name(),
-                    "the node is to be adopted, but a master or the API does not answer",
+                    "the node is to be adopted, but kha cannot access a master or the API",
                     "repair the cluster, then plan again");
         }
         var master = cluster.masters().contains(host);

@@ -75,7 +75,8 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                     Statement.of(WOULD_FAIL + "on these hosts")
                             .detail(
                                     ", ",
-                                    "which do not answer and so get no serving certificate: "
+                                    "which" + Repairs.silence(Where.nodes(fleet.cluster()), fleet)
+                                            + " and so get no serving certificate: "
                                             + String.join(", ", absent)),
                     Repairs.wayBackAmong(Where.nodes(fleet.cluster()), fleet));
         }
