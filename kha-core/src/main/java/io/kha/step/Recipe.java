@@ -15,11 +15,12 @@ import io.kha.internal.util.Libraries;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -78,15 +79,17 @@ public final class Recipe {
         return standard(api);
     }
 
-    /** Returns a recipe with these steps, in this order. */
+    /** Returns a recipe with these steps, in this order. Waits for missing standard steps are treated as by {@link #without}. */
     public static Recipe of(List<Placement> placements) {
-        var ids = placements.stream().map(p -> p.step().id()).collect(Collectors.toSet());
-        var all = new ArrayList<>(placements);
-        // A selection of the standard steps must keep working when one of them gets further waits.
-        all.replaceAll(p -> Trait.DROPS_WAITS.isOf(p.step().id()) && !ids.containsAll(p.after())
-                ? waiting(p, p.step(), id -> ids.contains(id) || StepId.of(id).isEmpty())
-                : p);
-        return new Recipe(all, null);
+        var missing = new HashSet<String>();
+        placements.forEach(p -> missing.addAll(p.after()));
+        placements.forEach(p -> missing.remove(p.step().id()));
+        missing.removeIf(id -> StepId.of(id).isEmpty());
+        return new Recipe(
+                missing.isEmpty()
+                        ? placements
+                        : lacking(placements, missing, StandardRecipe.placements(Libraries.clusterApi())),
+                null);
     }
 
     /** The client for the Kubernetes API that this recipe was created with. */
@@ -140,19 +143,25 @@ public final class Recipe {
      */
     public Recipe without(String id) {
         var next = new ArrayList<>(placements);
-        var removed = next.remove(index(id)).step();
-        // Programs that leave out a step must go on to work when kha gets further steps.
-        next.replaceAll(p -> p.step() instanceof MaintenanceStep
-                        || removed instanceof MaintenanceStep
-                        || Trait.DROPS_WAITS.isOf(p.step().id())
-                ? waiting(p, Drains.fitted(p.step(), next), other -> !other.equals(id))
-                : p);
-        return new Recipe(next, api);
+        next.remove(index(id));
+        return new Recipe(lacking(next, Set.of(id), placements), api);
     }
 
-    private static Placement waiting(Placement p, Step step, Predicate<String> kept) {
-        var after = p.after().stream().filter(kept).collect(Collectors.toSet());
-        return new Placement(step, p.where(), after, p.rolling(), p.gate());
+    /** Drops the optional waits for missing steps, so that programs keep working when kha gets further steps or waits. */
+    private static List<Placement> lacking(List<Placement> kept, Set<String> missing, List<Placement> whole) {
+        var optional = whole.stream()
+                .filter(p -> p.step() instanceof MaintenanceStep)
+                .map(p -> p.step().id())
+                .collect(Collectors.toSet());
+        var next = new ArrayList<Placement>();
+        for (var p : kept) {
+            var step = p.step() instanceof MaintenanceStep ? Drains.fitted(p.step(), kept) : p.step();
+            boolean drops = step instanceof MaintenanceStep || Trait.DROPS_WAITS.isOf(step.id());
+            var after = new HashSet<>(p.after());
+            after.removeIf(id -> missing.contains(id) && (drops || optional.contains(id)));
+            next.add(new Placement(step, p.where(), after, p.rolling(), p.gate()));
+        }
+        return next;
     }
 
     private Recipe insert(Placement p, Anchored where) {

@@ -83,7 +83,8 @@ class LostFirstMasterTest {
             site.edit(c -> c.etcd(site.former.etcd()));
             var plan = kha.plan(site.definition);
             assertTrue(plan.diff().contains("certificate-names (api.example.org)"), plan::diff);
-            kha.apply(plan).orThrow();
+            assertInstanceOf(Outcome.Cancelled.class, kha.apply(plan)); // etcd restarts once it has three members
+            kha.apply(kha.plan(site.definition)).orThrow();
         }
         var master = site.fleet.host("m2");
         lacks(master.text(APISERVER), "oidc-ca-file");
@@ -105,6 +106,24 @@ class LostFirstMasterTest {
         assertEquals(
                 site.fleet.host("m1").text(Names.INIT_DOCUMENT),
                 site.fleet.host("m2").text(Names.INIT_COPY));
+    }
+
+    @Test
+    void aFailedCopyLeavesTheHistoryWritten_andTheNextApplyMakesIt() {
+        var site = configured();
+        var master = site.fleet.host("m2");
+        List.of(Names.INIT_COPY, Notes.HISTORY).forEach(master::delete);
+        site.fleet.failAlways(
+                point -> point.op() instanceof Op.WriteFile file && file.path().equals(Names.INIT_COPY),
+                Fault.exit(1, "no room"));
+        try (var kha = Built.kha(site.fleet)) {
+            kha.apply(kha.plan(site.definition)).orThrow();
+            assertTrue(master.file(Notes.HISTORY).exists());
+            site.fleet.clearFailures();
+            kha.apply(kha.plan(site.definition)).orThrow();
+        }
+        assertEquals("0600", master.file(Names.INIT_COPY).mode());
+        lacks(master.text(Names.INIT_COPY), "A".repeat(43));
     }
 
     @ParameterizedTest
@@ -163,21 +182,31 @@ class LostFirstMasterTest {
     })
     void theChangeReachesTheOtherNodes(
             CrossingOperation operation, String stoppedOn, String note, String node, String path, String value) {
+        for (boolean older : List.of(false, true)) {
+            var text = finishedWithoutIt(operation, stoppedOn, note, older).fleet.host(node).text(path);
+            assertTrue(text.contains(value), node + " lacks " + value + (older ? " in an older cluster" : ""));
+        }
+    }
+
+    private static CrossingSite finishedWithoutIt(
+            CrossingOperation operation, String stoppedOn, String note, boolean older) {
         var site = CrossingSite.running(operation.home());
         operation.prepare(site);
         try (var kha = Built.kha(site.fleet)) {
             interrupt(site, kha, stoppedOn, note);
+            if (older) {
+                Built.withoutInitCopies(site.fleet);
+            }
 
             site.repair(named("m1"));
-            kha.plan(site.definition)
-                    .errors()
-                    .forEach(it -> assertTrue(it.what().contains("needs all nodes"), it::toString));
+            var where = older ? "outForRepair" : "endpoint";
+            kha.plan(site.definition).errors().forEach(it -> assertEquals(where, it.where(), it::toString));
 
             site.lose(host("m1"));
             site.leave(named("m1"));
             kha.apply(kha.plan(site.definition)).orThrow();
-            assertTrue(site.fleet.host(node).text(path).contains(value), node + " lacks " + value);
             assertTrue(kha.plan(site.definition).isUpToDate());
         }
+        return site;
     }
 }

@@ -150,6 +150,6 @@ final class Recorder {
         listener.accept(new Event.Warned(
                 host,
                 STEP,
-                "the apply is not recorded in this host's history, and the next apply tries again: " + why));
+                "the apply is not recorded in full on this host, and the next apply tries again: " + why));
     }
 }

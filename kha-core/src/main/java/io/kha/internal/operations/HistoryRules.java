@@ -206,7 +206,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
         }
         var history = history(fleet);
         if (!changes && current(history, fleet).isPresent()) { // a master has missed it
-            return Optional.of((now, ended) -> writes(history, now));
+            return Optional.of((now, ended) -> writes(history, now, true));
         }
         boolean builds = history.newest()
                 .map(last -> last.operation().equals(BUILD) && !last.ended())
@@ -237,14 +237,19 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                     .map(it -> it.with(it.ended(), text -> !secret.getOrDefault(text, false)));
             return writes(
                     new History(earlier.toList()).with(entry.with(ended, text -> !secret.getOrDefault(text, true))),
-                    now);
+                    now,
+                    // A restore may rebuild the first master, and its plan did not count on copies.
+                    ended || Restore.by(recipe).isEmpty());
         });
     }
 
-    private static Map<Host, List<Op.WriteFile>> writes(History history, Fleet fleet) {
+    private static Map<Host, List<Op.WriteFile>> writes(History history, Fleet fleet, boolean copies) {
         var write = NeededOps.written(Notes.HISTORY, "0600", Content.of(history.packed()));
         var writes = new LinkedHashMap<Host, List<Op.WriteFile>>();
-        History.keepers(fleet).forEach(master -> writes.put(master, Lists.with(initCopy(master, fleet), write)));
+        for (var master : History.keepers(fleet)) {
+            // The history comes first, because a failed write ends the batch.
+            writes.put(master, Lists.concat(List.of(write), copies ? initCopy(master, fleet) : List.of()));
+        }
         return writes;
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
+import io.kha.internal.recipe.identity.History;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmSettings;
@@ -64,12 +65,14 @@ public final class StackedFlagsStored extends FixedReadsStep implements Maintena
                         Map.of(CONFIG, new ApiAnswer(200, after.toString()))));
     }
 
-    /** The same plan may bring the API back. Until then, only the members' manifests show that the flags are new. */
+    /** The same plan may bring the API back. Until then, only the history and the members' manifests show that the flags are new. */
     private static Decision withoutApi(Fleet fleet) {
         var now = PlannedFleet.advisory(fleet);
         boolean due = !PlannedFleet.leavesEdits(fleet, Fleet.API)
-                && FullEtcd.members(fleet).stream().anyMatch(host -> !StackedFlags.changes(now.seen(host), now)
-                        .isEmpty());
+                && (FullEtcd.members(fleet).stream().anyMatch(host -> !StackedFlags.changes(now.seen(host), now)
+                                .isEmpty())
+                        || History.of(now).pendingEdits(now).stream()
+                                .anyMatch(edit -> edit.subject().startsWith("etcd.extraArgs")));
         return due
                 ? Reported.postponed(
                         fleet,

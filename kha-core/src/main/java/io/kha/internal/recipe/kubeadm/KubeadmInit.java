@@ -167,13 +167,12 @@ public final class KubeadmInit extends NamedStep {
                                 seen, fleet, List.of("endpoint (" + used + " -> " + wanted + ")"), Roles.ADMIN.path()));
     }
 
-    /** The server in a master's kubeconfig, unless it is the definition's endpoint. */
-    private static Optional<String> otherEndpoint(Seen master, Fleet fleet) {
+    /** The server in a node's kubeconfig, unless it is the definition's endpoint. */
+    public static Optional<String> otherEndpoint(Seen node, Fleet fleet) {
+        var file = Roles.isMaster(node) ? Roles.ADMIN : Read.secret(Roles.KUBELET.path());
         // A renewal in the same plan rewrites the file, but keeps its server.
-        var kubeconfig = PlannedFleet.advisory(fleet)
-                .seen(master.host())
-                .get(Roles.ADMIN)
-                .secret();
+        var kubeconfig =
+                PlannedFleet.advisory(fleet).seen(node.host()).get(file).secret();
         return Matches.of(SERVER, kubeconfig == null ? "" : kubeconfig.revealText())
                 .findFirst()
                 .filter(server -> !server.equals(fleet.cluster().endpoint().hostPort()));

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.settings;
 
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.kubeadm.InitDocument;
 import io.kha.internal.recipe.kubeadm.KubeadmRun;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
@@ -24,6 +25,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -58,24 +60,27 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
         if (!Roles.isNode(seen)
                 || !ControlPlane.allAnswer(fleet)
                 || ControlPlane.existing(fleet).isEmpty()
-                || InitDocument.founder(fleet).isPresent()
-                || Pending.upgrade(fleet)
-                || !fleet.answers(Fleet.API)) {
+                || InitDocument.founder(fleet).isPresent()) {
             return Decision.satisfied();
         }
-        var text = configMaps(fleet);
+        var text = "";
+        if (!Pending.upgrade(fleet) && fleet.answers(Fleet.API)) {
+            // A restore finishes a move of the endpoint, and has no API yet.
+            text = new MissedSettings(SettingGroup.ENDPOINT, fleet).showMove()
+                    ? Known.asked(() -> configMaps(fleet)).orElse("")
+                    : configMaps(fleet);
+        }
         var lasting = cluster.masters().contains(seen.host())
                 ? KubeadmSettings.changed(text, cluster, seen.host())
                 : List.<String>of();
         if (!lasting.isEmpty()) {
             return KubeadmRun.settingsRefusal(seen, fleet, lasting, "the ConfigMap kubeadm-config");
         }
-        return SettingLines.in(text, cluster)
-                .filter(stored -> !stored.lines(SettingGroup.ENDPOINT).isEmpty())
-                .map(stored -> Decision.of(
-                        "the master that bootstrapped the cluster is gone, and the settings in effect differ from the definition",
-                        notes(stored, seen, fleet)))
-                .orElse(Decision.satisfied());
+        var stored = SettingLines.in(text, cluster)
+                .filter(lines -> !lines.lines(SettingGroup.ENDPOINT).isEmpty());
+        return Decision.of(
+                "the master that bootstrapped the cluster is gone, and the settings in effect differ from the definition",
+                notes(stored, seen, fleet));
     }
 
     /** The same plan may bring the API back; the next plan then compares. */
@@ -95,7 +100,7 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
                 ApiLists.value(fleet, ApiLists.configMap("kube-proxy"), "config.conf"));
     }
 
-    private static List<Op> notes(SettingLines stored, Seen seen, Fleet fleet) {
+    private static List<Op> notes(Optional<SettingLines> stored, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var definition = SettingNotes.wanted(fleet);
         var ops = new ArrayList<Op>();
@@ -108,15 +113,19 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
             if (!original.orElse(wanted).equals(wanted)) {
                 continue; // the change is known, and the ConfigMaps may be ahead of this node
             }
+            boolean guessed = original.isEmpty() && stored.isPresent();
             var named = wanted.stream().map(SettingLines::name).toList();
             // These two ConfigMaps have every default, so only fields that the definition names can be compared.
             var filled = group == SettingGroup.KUBELET || group == SettingGroup.KUBE_PROXY;
-            var lines = stored.lines(group).stream()
+            var missed = new MissedSettings(group, fleet);
+            var lines = stored.orElse(definition).lines(group).stream()
                     .filter(line -> named.contains(SettingLines.name(line))
                             || (!ADDED.contains(line) && (!filled || line.startsWith("imageRepository="))))
+                    .filter(line -> !guessed || !wanted.contains(line) || !missed.contains(line))
+                    .map(line -> original.isEmpty() ? missed.withEndpointOf(seen, line) : line)
                     .collect(Collectors.toSet());
             if (group == SettingGroup.KUBELET
-                    && original.isEmpty()
+                    && guessed
                     && lines.equals(wanted)
                     && Apiservers.existing(fleet).stream()
                             .anyMatch(master -> SettingNotes.isNoted(group, fleet.seen(master)))) {
