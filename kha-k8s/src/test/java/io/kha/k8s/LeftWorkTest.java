@@ -189,6 +189,17 @@ class LeftWorkTest {
     }
 
     @Test
+    void flagsThatOnlyTheConfigMapLacksArePostponedWhileTheApiIsDown() {
+        define(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("snapshot-count", "5000"))));
+        failAt("set etcd's flags in the ConfigMap", kha.plan(cluster));
+        cluster.masters().forEach(master -> fleet.host(master.name()).delete(APISERVER));
+        var plan = kha.plan(cluster).orThrow();
+        says(plan.postponed(), "cannot be stored in kubeadm-config");
+        assertInstanceOf(Outcome.Cancelled.class, kha.apply(plan));
+        says(ids(kha.plan(cluster)), "stacked/flags-stored");
+    }
+
+    @Test
     void thePlanThatFinishesAFailedRestoreAppliesTheEdits_beforeMastersJoin() {
         var backup = backUp();
         loseQuorum();

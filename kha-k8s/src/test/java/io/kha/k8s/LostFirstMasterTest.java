@@ -14,6 +14,7 @@ import io.kha.Kha;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Outcome;
+import io.kha.Plan;
 import io.kha.Secret;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
@@ -106,6 +107,19 @@ class LostFirstMasterTest {
         assertEquals(
                 site.fleet.host("m1").text(Names.INIT_DOCUMENT),
                 site.fleet.host("m2").text(Names.INIT_COPY));
+    }
+
+    @Test
+    void aSavedPlanResumesAfterItsRunMadeTheCopies() {
+        var site = configured();
+        Built.withoutInitCopies(site.fleet);
+        site.edit(c -> c.kubeadm(site.former.kubeadm()).etcd(site.former.etcd()));
+        try (var kha = Built.kha(site.fleet)) {
+            var saved = kha.plan(site.definition).toJson();
+            interrupt(site, kha, "m1", "apiserver");
+            assertTrue(site.fleet.host("m2").file(Names.INIT_COPY).exists());
+            kha.apply(Plan.read(site.definition, saved)).orThrow();
+        }
     }
 
     @Test

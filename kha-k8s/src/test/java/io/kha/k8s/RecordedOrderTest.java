@@ -1,6 +1,7 @@
 package io.kha.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.kha.Addons;
 import io.kha.Binaries;
@@ -146,14 +147,19 @@ class RecordedOrderTest {
     private static List<String> leftOut(Recipe recipe) {
         var result = new ArrayList<String>();
         for (var id : OrderText.ids(recipe)) {
+            var others = recipe.placements().stream()
+                    .filter(it -> !it.step().id().equals(id))
+                    .toList();
             Recipe rest;
             try {
                 rest = recipe.without(id);
             } catch (IllegalArgumentException e) {
+                assertThrows(IllegalArgumentException.class, () -> Recipe.of(others), id);
                 result.add(id + ": refused");
                 continue;
             }
             assertEquals(waits(recipe, id), waits(rest, ""), "without " + id);
+            assertEquals(waits(rest, ""), waits(Recipe.of(others), ""), "all but " + id);
             long waiting = recipe.placements().stream()
                     .map(Placement::after)
                     .filter(after -> after.contains(id))
