@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,7 +135,11 @@ public final class EtcdClusters {
     }
 
     private Optional<Running> member(SimulatedHost host, EtcdSettings settings, List<Running> sofar) {
+        // The simulated manifest of a stacked member does not name its certificates.
+        boolean stacked = settings.certificates().isEmpty() && settings.peerUrl().startsWith("https:");
+        var own = Stream.of(Trust.PKI + "etcd/server.crt", Trust.PKI + "etcd/peer.crt");
         if (settings.shadowed()
+                || (stacked && own.anyMatch(HostParts.of(host).validity::expired))
                 || !Disks.canWrite(host, settings.database())
                 || !settings.certificates().stream()
                         .allMatch(c -> host.file(c).isFile()
