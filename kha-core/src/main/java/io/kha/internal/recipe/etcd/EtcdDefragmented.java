@@ -2,9 +2,11 @@ package io.kha.internal.recipe.etcd;
 
 import io.kha.Wording;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -30,6 +32,17 @@ public final class EtcdDefragmented extends NamedStep implements MaintenanceStep
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var host = seen.host();
+        if (fleet.cluster().etcd().isStacked()
+                && FullEtcd.learns(host, fleet)
+                && FullEtcd.isFull(fleet)
+                && FullEtcd.status(host, fleet).size() > FullEtcd.limit(FullEtcd.quota(seen, fleet.cluster()))) {
+            return Reported.refused(
+                    fleet,
+                    host.name(),
+                    "etcd is full, and this member cannot be defragmented, because its join never finished",
+                    Help.of("move the host to ", Remedy.LEAVING.on(host.name()), ", and add it again afterwards")
+                            .or("or set a larger " + FullEtcd.QUOTA + " in etcd's extraArgs"));
+        }
         if (!FullEtcd.needsRoom(host, fleet)) {
             return Decision.satisfied();
         }

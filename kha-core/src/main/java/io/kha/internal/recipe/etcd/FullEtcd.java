@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
@@ -11,6 +12,7 @@ import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Advice;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -57,8 +59,13 @@ public final class FullEtcd {
     /** The members that can be worked on. Earlier steps have started the external ones. */
     static List<Host> members(Fleet fleet) {
         return fleet.answering(fleet.cluster().etcdMembers()).stream()
-                .filter(host -> !fleet.cluster().etcd().isStacked() || willRun(fleet.seen(host)))
+                .filter(host -> !fleet.cluster().etcd().isStacked() || (willRun(fleet.seen(host)) && !learns(host, fleet)))
                 .toList();
+    }
+
+    /** A learner refuses health checks, defragmentation and changes of alarms. */
+    static boolean learns(Host host, Fleet fleet) {
+        return Known.orElse(() -> status(host, PlannedFleet.advisory(fleet)).learner(), false);
     }
 
     /** Whether the host's member has the alarm NOSPACE. For a member that did not run when it was asked, the others tell. */

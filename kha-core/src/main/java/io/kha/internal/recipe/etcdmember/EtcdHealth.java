@@ -41,11 +41,23 @@ public final class EtcdHealth {
 
     /** Waits for the members in etcd's own list, because members that the definition lacks count for the quorum too. */
     public static Op.Await awaitListed(EtcdMember member) {
-        return new Op.Await(
-                "all members in etcd's member list are healthy",
-                Awaiting.ETCD.by(of(member.local("endpoint", "health", "--cluster"))),
-                Duration.ofMinutes(3),
-                Duration.ofSeconds(1));
+        return await("all members in etcd's member list are healthy", member.local("endpoint", "health", "--cluster"));
+    }
+
+    /** The same without learners, which never answer as healthy. */
+    public static Op.Await awaitVoters(EtcdMember member, EtcdMembership list) {
+        if (list.learners().isEmpty()) {
+            return awaitListed(member);
+        }
+        var port = ":" + member.cluster().etcd().clientPort();
+        var urls = list.voters().stream().map(peer -> peer.replaceFirst(":\\d+$", port));
+        var health = Etcdctl.of(member.cluster(), member.inventory())
+                .command(String.join(",", urls.toList()), "endpoint", "health");
+        return await("all voting members of etcd are healthy", health);
+    }
+
+    private static Op.Await await(String what, List<String> health) {
+        return new Op.Await(what, Awaiting.ETCD.by(of(health)), Duration.ofMinutes(3), Duration.ofSeconds(1));
     }
 
     /** Asks from a member's host whether voters are healthy, by their names: those that the definition lacks, and those of these hosts. */

@@ -34,7 +34,8 @@ public record EtcdStatus(
         long used,
         String revision,
         Set<String> full,
-        Set<String> corrupt) {
+        Set<String> corrupt,
+        boolean learner) {
     /** From 3.7 on, the number of blanks differs from build to build. */
     private static final Pattern ALARM = Pattern.compile("memberID:\\s*(\\d+)\\s+alarm:\\s*(\\w+)");
 
@@ -56,7 +57,8 @@ public record EtcdStatus(
                 status.path("dbSizeInUse").asLong(),
                 status.at("/header/revision").asText(),
                 alarmed(status, "NOSPACE"),
-                alarmed(status, "CORRUPT"));
+                alarmed(status, "CORRUPT"),
+                status.path("isLearner").asBoolean());
     }
 
     /** The version; empty if the member has not answered. */

@@ -11,6 +11,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.StaticPods;
+import io.kha.internal.recipe.etcd.EtcdJoined;
 import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
@@ -21,6 +22,7 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.render.Patches;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -93,7 +95,8 @@ public final class StackedFlagsSet extends FixedReadsStep implements Maintenance
                     "the flag " + FullEtcd.QUOTA + " is not a number",
                     "give the quota in bytes, such as 4294967296");
         }
-        var healthy = EtcdHealth.awaitListed(EtcdMember.of(seen.host(), fleet));
+        var list = EtcdJoined.membership(fleet.answering(cluster.masters()), PlannedFleet.advisory(fleet));
+        var healthy = EtcdHealth.awaitVoters(EtcdMember.of(seen.host(), fleet), list);
         var script = patched
                 ? SettingsStep.script("etcd-patches", seen, cluster)
                 : StaticPods.withFlags(

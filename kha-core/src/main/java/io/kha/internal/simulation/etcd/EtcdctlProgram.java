@@ -148,6 +148,7 @@ public final class EtcdctlProgram implements Program {
                 status.put("version", EtcdReleases.of(r.host()))
                         .put("dbSize", r.member().bytes)
                         .put("leader", leader)
+                        .put("isLearner", r.member().learner)
                         .put("raftIndex", 100)
                         .put("raftTerm", r.cluster().term())
                         .put("raftAppliedIndex", 100)
