@@ -174,7 +174,6 @@ class DamagedHostsTest {
     @Test
     void aRuntimeRestartIsPostponedUntilExpiredMembersAreBack() {
         fleet.advance(Duration.ofDays(370));
-        answer("h1", "etcd-health", new CommandAnswer(1, "", "x509: certificate has expired"));
         var plan = kha.plan(WITH_PROXY);
         says(plan.postponed(), "the etcd member on h1 is down");
         says(plan.steps(), "kubeadm/expired");
@@ -186,8 +185,7 @@ class DamagedHostsTest {
         takesTwoApplies(WITH_PROXY, "the etcd member on h2 is down");
     }
 
-    @Test
-    void etcdFlagsArePostponedUntilALearnerHasJoinedOrLeft() {
+    private Cluster withLearner() {
         var grown = CLUSTER.with(c -> c.masters(hosts(1, 2, 3, 5)));
         var cut = new Effects(fleet, at -> EtcdClusters.in(fleet).running().stream()
                 .filter(it -> it.host().name().equals("h5"))
@@ -199,6 +197,46 @@ class DamagedHostsTest {
             assertInstanceOf(Outcome.Failed.class, first.apply(first.plan(grown)));
         }
         fleet.boot(fleet.host("h5"));
+        return grown;
+    }
+
+    @Test
+    void aFullEtcdGetsALargerQuotaBesideALearner() {
+        var grown = withLearner();
+        Internals.fillEtcd(fleet, 2048L << 20, 1024L << 20, true);
+        says(kha.plan(grown).errors(), "its join never finished", "quota-backend-bytes");
+        var larger = grown.with(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("quota-backend-bytes", "4294967296"))));
+        var outcome = kha.apply(kha.plan(larger));
+        assertEquals(Map.of(), EtcdClusters.in(fleet).running().get(0).cluster().alarms, outcome::toString);
+    }
+
+    @Test
+    void aFullEtcdGetsItsFlagsWhileALearnerLeaves() {
+        withLearner();
+        Internals.fillEtcd(fleet, 2048L << 20, 1024L << 20, true);
+        kha.apply(kha.plan(WITH_FLAG.with(c -> c.leaving(hosts(5))))).orThrow();
+        assertTrue(kha.plan(WITH_FLAG).isUpToDate());
+    }
+
+    @Test
+    void anExpiredAdminConfIsRenewedWithoutARestart() {
+        var path = "/etc/kubernetes/admin.conf";
+        var old = fleet.host("h1").text(path);
+        fleet.advance(Duration.ofDays(350));
+        kha.apply(kha.renew(CLUSTER)).orThrow();
+        fleet.advance(Duration.ofDays(20));
+        Stream.of("h1", "h2", "h3").forEach(it -> fleet.host(it).write(path, old));
+        lacks(kha.renew(CLUSTER).diff(), "restart");
+        fleet.host("h2").delete("/var/lib/kubelet/kubeadm-flags.env");
+        var plan = kha.plan(CLUSTER);
+        lacks(plan.diff(), "restart the control plane");
+        kha.apply(plan).orThrow();
+        assertTrue(kha.renew(CLUSTER).isUpToDate());
+    }
+
+    @Test
+    void etcdFlagsArePostponedUntilALearnerHasJoinedOrLeft() {
+        var grown = withLearner();
         says(kha.plan(grown.with(c -> c.etcd(WITH_FLAG.etcd()))).postponed(), "etcd has a learner");
         takesTwoApplies(WITH_FLAG.with(c -> c.leaving(hosts(5))), "etcd has a learner");
     }

@@ -200,6 +200,19 @@ class DuringRotationTest {
     }
 
     @Test
+    void aLostCertificateIsSignedAfterAStopBetweenKeyAndBundle() {
+        rotateUpTo(Rotation.ISSUE_NEW);
+        interrupt(stage(Rotation.ISSUE_NEW), m3, PKI + "rotation/signer.crt");
+        fleet.host(m3.name()).delete(PKI + "apiserver.crt");
+        var plan = kha.plan(cluster);
+        assertTrue(plan.diff().matches("(?s).*first in its bundle.*write its lost files.*"), plan::diff);
+        assertEquals(List.of(), plan.destroys());
+        apply(plan).orThrow();
+        assertTrue(text(m3, PKI + "ca.crt").startsWith(text(m3, PKI + "rotation/cluster-ca-new.pem")));
+        apply(stage(Rotation.ISSUE_NEW)).orThrow();
+    }
+
+    @Test
     void expiredCertificatesAreRenewedBetweenStages() {
         rotateUpTo(Rotation.ISSUE_NEW);
         fleet.advance(Duration.ofDays(370));

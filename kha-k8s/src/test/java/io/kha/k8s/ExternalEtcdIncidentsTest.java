@@ -55,6 +55,7 @@ class ExternalEtcdIncidentsTest {
     @Test
     void oneApplyReplacesALostCertificateAndExpiredOnes() {
         fleet.host("h1").delete("/etc/kubernetes/pki/apiserver.crt");
+        fleet.host("h2").delete("/etc/kubernetes/pki/apiserver.key");
         fleet.advance(Duration.ofDays(370));
         kha.apply(kha.plan(CLUSTER)).orThrow();
         assertTrue(kha.renew(CLUSTER).isUpToDate());

@@ -93,6 +93,24 @@ class LostFilesTest {
     }
 
     @Test
+    void etcdGetsItsManifestDuringAnUpgradeOfItsMinorVersion() {
+        var hosts = Built.fleet(CLUSTER.with(c -> c.kubernetes("1.33.5")));
+        hosts.failAt(
+                point -> point.op() != null && point.op().describe().contains("kubeadm upgrade node"),
+                Fault.exit(1, "stopped"));
+        try (var other = Built.kha(hosts)) {
+            says(other.apply(other.plan(CLUSTER)), "stopped");
+            var first = hosts.host("m1");
+            var text = first.text(ETCD) + "      image: registry.k8s.io/etcd:";
+            Stream.of("m2", "m3").forEach(it -> hosts.host(it).delete(ETCD));
+            first.write(ETCD, text + "3.7.0-0\n");
+            says(other.plan(CLUSTER).errors(), "which another member does not run");
+            first.write(ETCD, text + "3.6.5-0\n");
+            Converged.to(other, CLUSTER);
+        }
+    }
+
+    @Test
     void aManifestThatWasMovedAwayStaysAway() {
         master.write("/root/kube-scheduler.yaml", master.text(SCHEDULER));
         master.delete(SCHEDULER);

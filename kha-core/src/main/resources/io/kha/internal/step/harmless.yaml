@@ -84,7 +84,7 @@
     binaries/control-plane-set, binaries/node-set, kubeadm/expired, kubeadm/renewed, kubelet/certificate, kubelet/expired, settings/kubelet,
     settings/kubelet-state]
   ops: [write /etc/kubernetes/pki/*, remove /etc/kubernetes/pki/*.crt, write */pki/kubelet*,
-    remove */pki/kubelet*, script kubeconfig, script renew, script renew-kubelet]
+    remove */pki/kubelet*, script kubeconfig, script renew, script renew-admin, script renew-kubelet, script signer-first]
 - why: a rotation drops a key only after its proof that nothing uses it, and keeps a snapshot with the old keys
   steps: [stage/begun, stage/cluster-ca, stage/front-proxy-ca, stage/etcd-ca, stage/service-accounts, stage/signing, stage/certificates,
     stage/tokens, stage/etcd, stage/control-plane, stage/nodes, stage/objects, stage/done, stage/cleared, stage/over, rotation/joined]
@@ -120,7 +120,7 @@
     remove /etc/kubernetes/*, remove /var/lib/kubelet/*, remove /var/lib/kha/control-plane, remove /var/lib/kha/node]
 - why: only files are written that are missing or damaged, and the other half of such a certificate's pair
   steps: [node/configs, node/rewritten, upgrade/control-plane, upgrade/kubelet]
-  ops: [script write-again, script renew-kubelet, write /var/lib/kubelet/*, write /etc/kubernetes/kubelet.conf, write /etc/kubernetes/pki/ca.crt,
+  ops: [script write-again, script signer-first, script renew-kubelet, write /var/lib/kubelet/*, write /etc/kubernetes/kubelet.conf, write /etc/kubernetes/pki/ca.crt,
     write /etc/containerd/config.toml]
 - why: the settings follow from the definition, and a program that fails with them gets its former ones back
   steps: [settings/addons, settings/address, settings/control-plane, settings/endpoint, settings/files, settings/kubelet,

@@ -3,23 +3,29 @@ package io.kha.internal.recipe.certificates;
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Expiry;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
+import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -29,7 +35,8 @@ import java.util.stream.Stream;
 public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
     private static final Unfinished UNFINISHED = new Unfinished("expired-control-plane");
     private static final Read.Certificates APISERVER = new Read.Certificates(PkiFiles.FOLDER + "apiserver.crt");
-    private static final Read.Certificates ADMIN = new Read.Certificates(Roles.ADMIN.path());
+    private static final Read.Certificates MANAGER = new Read.Certificates("/etc/kubernetes/controller-manager.conf");
+    static final Read.Certificates ADMIN = new Read.Certificates(Roles.ADMIN.path());
 
     public KubeadmExpired() {
         super(StepId.KUBEADM_EXPIRED, "the control plane's certificates have not expired");
@@ -39,12 +46,20 @@ public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
         return Stream.concat(Stream.of(APISERVER), StackedEtcd.certificates(cluster));
     }
 
+    /** Keeps the renewal due if new certificates at these paths would hide that the control plane has expired. */
+    public static List<Op> beforeWriting(Set<String> paths, Seen seen, Fleet fleet) {
+        var all = Stream.concat(needed(fleet.cluster()), Stream.of(MANAGER));
+        return needed(fleet.cluster()).anyMatch(it -> paths.contains(it.path()))
+                        && Expiry.passed(all, seen, fleet).isPresent()
+                ? List.of(UNFINISHED.begin())
+                : List.of();
+    }
+
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Roles.reads());
         needed(scope.cluster()).forEach(reads::add);
-        reads.addAll(List.of(ADMIN, NodeBack.AWAITED.read(), UNFINISHED.read(), KubeletExpired.CURRENT));
-        reads.addAll(KubeletExpired.READS);
+        reads.addAll(List.of(ADMIN, RotationNote.READ, UNFINISHED.read()));
         reads.addAll(Pending.MANIFESTS);
         return reads;
     }
@@ -52,19 +67,31 @@ public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        // apiserver.crt may be valid, but the wait after a repair of files or of the kubelet uses admin.conf.
-        var end = Expiry.passed(needed(cluster), seen, fleet).or(() -> Expiry.passed(Stream.of(ADMIN), seen, fleet)
-                .filter(any -> seen.get(NodeBack.AWAITED.read()).exists()
-                        || KubeletExpired.fault(seen, fleet).isPresent()));
-        var reason = UNFINISHED.or(seen, end.map(Expiry::reason));
-        if (reason.isEmpty() || !Roles.isMaster(seen)) {
+        var reason =
+                UNFINISHED.or(seen, Expiry.passed(needed(cluster), seen, fleet).map(Expiry::reason));
+        var admin = Expiry.passed(Stream.of(ADMIN), seen, fleet);
+        if ((reason.isEmpty() && admin.isEmpty()) || !Roles.isMaster(seen)) {
             return Decision.satisfied();
+        }
+        var ops = RotationNote.beforeSigning(seen, cluster);
+        if (reason.isEmpty()) {
+            return Decision.change(Expiry.reason(admin.orElseThrow()), Lists.with(ops, renewAdmin(seen, fleet)));
         }
         var changed = new ArrayList<>(KubeadmRenewed.CHANGED);
         StackedEtcd.certificates(cluster).forEach(changed::add);
         var renew = new StaticPods(cluster)
                 .renew(seen.host(), KubeadmRenewed.running(seen, fleet), true)
                 .detached(Duration.ofMinutes(15), ApiLists.disturbedAnd(changed));
-        return Decision.change(reason.get(), UNFINISHED.around(List.of(NodeBack.AWAITED.begin(), renew)));
+        return Decision.change(reason.get(), UNFINISHED.around(Lists.with(ops, NodeBack.AWAITED.begin(), renew)));
+    }
+
+    /** Later steps reach the API with admin.conf. No component reads it, so nothing restarts. */
+    private static Op renewAdmin(Seen seen, Fleet fleet) {
+        var command = KubeadmRenewed.running(seen, fleet).renewCertificate().split(" ");
+        return HostScript.of("renew-admin", command)
+                .restarting(seen.host(), fleet.cluster())
+                .attached(
+                        Duration.ofMinutes(5),
+                        Map.of(ADMIN, Op.Unsettled.UNSETTLED, Roles.ADMIN, Op.Unsettled.UNSETTLED));
     }
 }

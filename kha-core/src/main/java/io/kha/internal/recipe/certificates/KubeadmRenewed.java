@@ -158,7 +158,11 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
     private static Optional<Instant> dueEnd(Seen master, Fleet fleet) {
         var cluster = fleet.cluster();
         var due = fleet.now().plus(Collections.min(List.of(cluster.pki().renewBefore(), EARLIEST)));
+        // KubeadmExpired renews an expired admin.conf, without a restart.
+        var admin =
+                Settled.get(master, KubeadmExpired.ADMIN).flatMap(Expiry::of).filter(fleet.now()::isBefore);
         return certificates(cluster)
+                .filter(file -> admin.isPresent() || !file.equals(KubeadmExpired.ADMIN))
                 .flatMap(file -> Expiry.of(master.get(file)).stream())
                 .min(Comparator.naturalOrder())
                 .filter(due::isAfter);

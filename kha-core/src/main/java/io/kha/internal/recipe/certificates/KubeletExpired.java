@@ -37,7 +37,7 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
     private static final Unfinished UNFINISHED = new Unfinished("expired-kubelet");
     public static final List<Read.Certificates> CLIENT = List.of(
             new Read.Certificates(PKI + "kubelet-client-current.pem"), new Read.Certificates(Roles.KUBELET.path()));
-    static final Read.File CURRENT = Read.file(CLIENT.get(0).path());
+    private static final Read.File CURRENT = Read.file(CLIENT.get(0).path());
     private static final Read.Certificates SERVER = new Read.Certificates(PKI + "kubelet-server-current.pem");
     private static final Read.Certificates SELF_SIGNED = new Read.Certificates(PKI + "kubelet.crt");
 
@@ -74,7 +74,9 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var reason = UNFINISHED.or(seen, fault(seen, fleet));
+        var reason = UNFINISHED.or(
+                seen,
+                Expiry.passed(CLIENT.stream(), seen, fleet).map(Expiry::reason).or(() -> damaged(seen)));
         if (reason.isEmpty() || !Roles.isNode(seen) || unrepaired.stops(seen.host(), fleet)) {
             return Decision.satisfied();
         }
@@ -97,11 +99,6 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
         ops.add(script.restarting(seen.host(), fleet.cluster())
                 .attached(Duration.ofMinutes(3), ApiLists.disturbedAnd(CLIENT)));
         return Decision.change(reason.get(), UNFINISHED.around(ops));
-    }
-
-    /** Why the kubelet needs a new certificate. */
-    static Optional<String> fault(Seen seen, Fleet fleet) {
-        return Expiry.passed(CLIENT.stream(), seen, fleet).map(Expiry::reason).or(() -> damaged(seen));
     }
 
     /** The kubelet does not flush a certificate that it has rotated. */

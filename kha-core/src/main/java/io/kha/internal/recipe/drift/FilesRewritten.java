@@ -10,10 +10,12 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.certificates.KubeadmExpired;
 import io.kha.internal.recipe.certificates.NodeBack;
 import io.kha.internal.recipe.components.KubeletCertificates;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.EtcdData;
+import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.pki.CaFiles;
@@ -108,19 +110,30 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                 return refusal.get();
             } else if (file.kind() == NodeFile.Kind.KUBELET) {
                 ops.addAll(ofKubelet(file.path(), seen, fleet));
+            } else if (file.name().equals("etcd") && upgradesEtcd(now.seen(seen.host()), now)) {
+                ops.add(kubeadm(now.seen(seen.host()), fleet.cluster())
+                        .with(List.of(file.path()))
+                        .attached(Duration.ofMinutes(5), ApiLists.disturbedAnd(List.of())));
             } else {
                 phases.add(file.path().replaceFirst("\\.key$", ".crt"));
             }
         }
-        var script = HostScript.of("write-again").restarting(seen.host(), fleet.cluster());
+        ops.addAll(KubeadmExpired.beforeWriting(phases, seen, fleet));
         if (!phases.isEmpty()) {
-            script = SettingsStep.script("write-again", now.seen(seen.host()), running(now.seen(seen.host()), now))
-                    .defining("has_data", List.of("compgen", "-G", EtcdFolder.path(fleet.cluster()) + "/wal/*.wal"));
+            ops.addAll(RotationNote.beforeSigning(seen, fleet.cluster()));
         }
+        var script = phases.isEmpty()
+                ? HostScript.of("write-again").restarting(seen.host(), fleet.cluster())
+                : kubeadm(now.seen(seen.host()), running(now.seen(seen.host()), now));
         var changed = phases.contains(Roles.ADMIN.path()) ? List.of(Roles.ADMIN) : List.<Read.File>of();
         ops.add(script.with(phases).attached(Duration.ofMinutes(5), ApiLists.disturbedAnd(changed)));
         return Decision.change(
                 "missing or damaged: " + lost.stream().map(NodeFile::path).collect(Collectors.joining(", ")), ops);
+    }
+
+    private static HostScript kubeadm(Seen seen, Cluster cluster) {
+        return SettingsStep.script("write-again", seen, cluster)
+                .defining("has_data", List.of("compgen", "-G", EtcdFolder.path(cluster) + "/wal/*.wal"));
     }
 
     /** The definition with the version that the master runs: a repair must not upgrade it. */
@@ -182,11 +195,18 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                         .anyMatch(it -> fleet.seen(it).get(search).ok());
     }
 
-    /** kubeadm upgrades etcd first, so the other manifests tell its minor version only if the upgrade keeps that. */
-    private static boolean mayHaveNewerEtcd(Seen seen, Fleet fleet) {
-        var minor = Release.of(running(seen, fleet)).stackedEtcd();
+    /** kubeadm upgrades etcd first, so the data may be of either minor version. Only the newer etcd reads both. */
+    private static boolean upgradesEtcd(Seen seen, Fleet fleet) {
         return seen.get(Pending.UPGRADE.read()).exists()
-                && !minor.equals(Release.of(fleet.cluster()).stackedEtcd());
+                && StackedEtcd.version(fleet.cluster()).isGreaterThan(StackedEtcd.version(running(seen, fleet)));
+    }
+
+    /** Whether a master's etcd has a minor version that neither its Kubernetes nor its upgrade brings. */
+    private static boolean hasOtherEtcd(Seen master, Fleet fleet) {
+        var next = Release.of(fleet.cluster()).stackedEtcd();
+        return Matches.of(ETCD_MINOR, master.text(StackedEtcd.MANIFEST.path()))
+                .filter(it -> !it.equals(Release.of(running(master, fleet)).stackedEtcd()))
+                .anyMatch(it -> !(it.equals(next) && upgradesEtcd(master, fleet)));
     }
 
     private static Stream<Seen> masters(Fleet fleet) {
@@ -221,14 +241,12 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
             return Optional.of(Reported.refused(fleet, host, what, Help.of("first ", Remedy.WITHOUT_CHANGE)));
         }
         if (file.kind() == NodeFile.Kind.MANIFEST
-                && (file.name().equals("etcd")
-                        ? mayHaveNewerEtcd(seen, fleet)
-                        : Pending.imageVersions(seen).findAny().isEmpty()
-                                && masters(fleet)
-                                        .flatMap(Pending::imageVersions)
-                                        .anyMatch(it -> !it.equals(running(seen, fleet)
-                                                .kubernetes()
-                                                .toString())))) {
+                && !file.name().equals("etcd")
+                && Pending.imageVersions(seen).findAny().isEmpty()
+                && masters(fleet)
+                        .flatMap(Pending::imageVersions)
+                        .anyMatch(it ->
+                                !it.equals(running(seen, fleet).kubernetes().toString()))) {
             return refused.apply(
                     "an upgrade has not finished, so its version is unknown",
                     copy.and(
@@ -241,9 +259,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                 return Optional.of(trouble.get());
             }
             var minor = Release.of(running(seen, fleet)).stackedEtcd();
-            if (masters(fleet)
-                    .flatMap(it -> Matches.of(ETCD_MINOR, it.text(file.path())))
-                    .anyMatch(it -> !it.equals(minor))) {
+            if (masters(fleet).anyMatch(it -> hasOtherEtcd(it, fleet))) {
                 return refused.apply(
                         "kubeadm would write it with etcd " + minor + ", which another member does not run", copy);
             }

@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Problem;
 import io.kha.Rotation;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.remedy.Help;
@@ -20,9 +21,11 @@ import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -94,6 +97,15 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
     /** Whether some masters may sign and serve with the old keys, and others with the new. */
     public boolean hasTwoSigners() {
         return stage == Rotation.ISSUE_NEW && !done;
+    }
+
+    /** kubeadm pairs a CA's key with the first certificate of its bundle, and a stage can stop between the two files. */
+    public static List<Op> beforeSigning(Seen master, Cluster cluster) {
+        return of(master).filter(RotationNote::hasTwoSigners).isEmpty()
+                ? List.of()
+                : List.of(HostScript.of("signer-first")
+                        .restarting(master.host(), cluster)
+                        .attached(Duration.ofMinutes(1), Map.of()));
     }
 
     public String state(Fleet fleet) {

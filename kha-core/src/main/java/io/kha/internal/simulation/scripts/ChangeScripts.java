@@ -201,6 +201,21 @@ record ChangeScripts(SimulatedHost host) {
         manifest(script, "kube-controller-manager");
     }
 
+    void signerFirst() {
+        for (var ca : List.of("ca", "front-proxy-ca", "etcd/ca")) {
+            var aside = Trust.PKI + "rotation/" + (ca.equals("ca") ? "cluster-ca" : ca.replace('/', '-'));
+            var old = host.text(aside + "-old.pem");
+            var next = host.text(aside + "-new.pem");
+            boolean signs = host.text(Trust.PKI + ca + ".key").equals(host.text(aside + "-new.key"));
+            if (!old.isEmpty() && !next.isEmpty()) {
+                var path = Trust.PKI + ca + ".crt";
+                var bundle = (signs ? next + old : old + next).getBytes(StandardCharsets.UTF_8);
+                host.write(path, host.file(path).mode(), "root:root", bundle);
+            }
+        }
+        HostParts.of(host).files.flush();
+    }
+
     void rotateJoined(String signer) {
         KUBECONFIGS.subList(0, 3).forEach(this::trust);
         var path = StaticPods.FOLDER + "/kube-controller-manager.yaml";

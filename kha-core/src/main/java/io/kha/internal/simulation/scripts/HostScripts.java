@@ -79,6 +79,10 @@ final class HostScripts implements Program {
                 KubeadmCertificates.renew(host, List.of("renew", "all"));
                 HostParts.of(host).files.flush();
             }
+            case "renew-admin" -> {
+                KubeadmCertificates.renew(host, List.of("renew", "admin.conf"));
+                HostParts.of(host).files.flush();
+            }
             case "renew-kubelet" -> Kubelet.renewed(host, arguments);
             case "leave-docker" -> {
                 new ChangeScripts(host)
@@ -123,6 +127,7 @@ final class HostScripts implements Program {
             case "rotate-control-plane" ->
                 new KubeadmFiles(host).guarded(() -> new ChangeScripts(host)
                         .rotateControlPlane(!arguments.get(0).isEmpty(), input));
+            case "signer-first" -> new ChangeScripts(host).signerFirst();
             case "rotate-etcd" -> new ChangeScripts(host).rotateEtcd(arguments.get(0));
             case "rotate-joined" -> new ChangeScripts(host).rotateJoined(arguments.get(0));
             case "rotate-kubelet" -> new ChangeScripts(host).rotateKubelet();

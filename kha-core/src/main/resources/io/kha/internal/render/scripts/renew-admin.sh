@@ -1,0 +1,8 @@
+# plan: $1.. admin.conf
+change() {
+  "$@" admin.conf
+  [ -e /var/lib/kha/rotation ] || return 0
+  trusted=$(trusting)
+  edit /etc/kubernetes/admin.conf "$trusted" # kubeadm takes only the first CA of a bundle
+}
+guarded change "$@"
