@@ -197,7 +197,10 @@ class LostFirstMasterTest {
     void theChangeReachesTheOtherNodes(
             CrossingOperation operation, String stoppedOn, String note, String node, String path, String value) {
         for (boolean older : List.of(false, true)) {
-            var text = finishedWithoutIt(operation, stoppedOn, note, older).fleet.host(node).text(path);
+            var text = finishedWithoutIt(operation, stoppedOn, note, older)
+                    .fleet
+                    .host(node)
+                    .text(path);
             assertTrue(text.contains(value), node + " lacks " + value + (older ? " in an older cluster" : ""));
         }
     }

@@ -86,8 +86,8 @@ public final class Failed extends IOException {
 
     /** Adds this failure to the details and remedies of an error. */
     Diagnostic addedTo(Diagnostic error, String prefix) {
-        var details =
-                Lists.concat(error.details(), List.of(prefix + reason.statement().text()), notes);
+        var details = Lists.concat(
+                error.details(), List.of(prefix + reason.statement().text()), notes);
         var remedies = Lists.with(error.remedies(), Fix.of(reason.remedy, List.of())).stream()
                 .distinct()
                 .toList();

@@ -148,8 +148,6 @@ final class Recorder {
 
     private void warn(String host, String why) {
         listener.accept(new Event.Warned(
-                host,
-                STEP,
-                "the apply is not recorded in full on this host, and the next apply tries again: " + why));
+                host, STEP, "the apply is not recorded in full on this host, and the next apply tries again: " + why));
     }
 }

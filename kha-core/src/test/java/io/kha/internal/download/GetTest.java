@@ -73,7 +73,9 @@ class GetTest {
         }
         var copy = (Failed) new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
         assertTrue(copy.isPassing() && copy.isLike(failed));
-        assertEquals("it is busy (status 503): wait. One. Two", copy.adding(List.of("Two")).getMessage());
+        assertEquals(
+                "it is busy (status 503): wait. One. Two",
+                copy.adding(List.of("Two")).getMessage());
     }
 
     private static Cluster withManifest(URI url, HttpProxy proxy) {

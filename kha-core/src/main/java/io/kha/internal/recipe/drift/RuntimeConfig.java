@@ -33,7 +33,8 @@ final class RuntimeConfig implements Comparison {
         }
         var unfit = RuntimeCheck.ofNode(seen).or(() -> RuntimeCheck.pluginFolder(seen));
         if (unfit.isPresent()) {
-            return broken("does not suit a node: " + unfit.get().what(), unfit.get().help());
+            return broken(
+                    "does not suit a node: " + unfit.get().what(), unfit.get().help());
         }
         if (ConfigsRewritten.podsUseSystemd(seen)
                 && RuntimeReady.kubeletAsksRuntime(seen, cluster)

@@ -59,7 +59,8 @@ public final class FullEtcd {
     /** The members that can be worked on. Earlier steps have started the external ones. */
     static List<Host> members(Fleet fleet) {
         return fleet.answering(fleet.cluster().etcdMembers()).stream()
-                .filter(host -> !fleet.cluster().etcd().isStacked() || (willRun(fleet.seen(host)) && !learns(host, fleet)))
+                .filter(host ->
+                        !fleet.cluster().etcd().isStacked() || (willRun(fleet.seen(host)) && !learns(host, fleet)))
                 .toList();
     }
 

@@ -118,7 +118,8 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
         }
         // The key is etcdctl's own output, which is all that kha knows of the cause.
         Lists.grouped(List.copyOf(unhealthy.keySet()), unhealthy::get)
-                .forEach((said, hosts) -> details.add("not healthy on " + String.join(", ", hosts) + " (" + said + ")"));
+                .forEach(
+                        (said, hosts) -> details.add("not healthy on " + String.join(", ", hosts) + " (" + said + ")"));
         return details.toArray(String[]::new);
     }
 

@@ -136,7 +136,8 @@ public final class EtcdClusters {
 
     private Optional<Running> member(SimulatedHost host, EtcdSettings settings, List<Running> sofar) {
         // The simulated manifest of a stacked member does not name its certificates.
-        boolean stacked = settings.certificates().isEmpty() && settings.peerUrl().startsWith("https:");
+        boolean stacked =
+                settings.certificates().isEmpty() && settings.peerUrl().startsWith("https:");
         var own = Stream.of(Trust.PKI + "etcd/server.crt", Trust.PKI + "etcd/peer.crt");
         if (settings.shadowed()
                 || (stacked && own.anyMatch(HostParts.of(host).validity::expired))
