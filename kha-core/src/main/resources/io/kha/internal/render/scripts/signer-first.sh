@@ -5,7 +5,7 @@ for ca in cluster-ca:ca front-proxy-ca:front-proxy-ca etcd-ca:etcd/ca; do
   ca=$pki/${ca#*:}
   [[ -s $aside-old.pem && -s $aside-new.pem && -s $aside-new.key && -s $ca.key && -s $ca.crt ]] || continue
   order=("$aside"-{old,new}.pem)
-  ! cmp -s "$ca.key" "$aside-new.key" || order=("$aside"-{new,old}.pem)
+  [[ $(sha256sum <"$ca.key") != "$(sha256sum <"$aside-new.key")" ]] || order=("$aside"-{new,old}.pem)
   rewrite "$ca.crt" awk 1 "${order[@]}"
   [[ $ca != "$pki/ca" || ! -e $pki/rotation/signer.crt ]] || rewrite "$pki/rotation/signer.crt" sed '/-END CERT/q' "$ca.crt"
 done
