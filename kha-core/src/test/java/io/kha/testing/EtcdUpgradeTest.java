@@ -9,6 +9,7 @@ import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.ContainerRuntime;
 import io.kha.Etcd;
+import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.PlannedStep;
 import io.kha.internal.simulation.etcd.EtcdClusters;
@@ -149,6 +150,22 @@ class EtcdUpgradeTest {
         assertEquals(List.of(), raftSnapshots());
         define(c -> c.kubernetes("1.34.3"));
         assertEquals(List.of("upgrade/control-plane"), raftSnapshots());
+        lab.apply().orThrow();
+        lab.isDone();
+    }
+
+    @Test
+    void newFlagsInAnInterruptedUpgradeKeepTheRaftSnapshot() {
+        build(c -> c.kubernetes("1.33.4").etcd(Etcd.stacked()).masters("10.0.0.1", "10.0.0.2", "10.0.0.3"));
+        define(c -> c.kubernetes("1.34.3"));
+        lab.fleet.failAt(
+                p -> p.host().equals(lab.cluster.masters().get(2).name()) && String.valueOf(p.op()).contains("etcd-raft-snapshot"),
+                Failure.exit(1, "ended"));
+        says("upgrade/control-plane", lab.apply());
+        for (var component : Kubeadm.Component.values()) {
+            define(c -> c.kubeadm(k -> k.extraArgs(component, Map.of("v", "3"))));
+            assertEquals(List.of("upgrade/control-plane"), raftSnapshots(), "with a new flag of " + component);
+        }
         lab.apply().orThrow();
         lab.isDone();
     }

@@ -25,6 +25,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
@@ -197,7 +198,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
 
     /** kubeadm upgrades etcd first, so the data may be of either minor version. Only the newer etcd reads both. */
     private static boolean upgradesEtcd(Seen seen, Fleet fleet) {
-        return seen.get(Pending.UPGRADE.read()).exists()
+        return ControlPlaneUpgraded.kubeadmHasStarted(seen)
                 && StackedEtcd.version(fleet.cluster()).isGreaterThan(StackedEtcd.version(running(seen, fleet)));
     }
 

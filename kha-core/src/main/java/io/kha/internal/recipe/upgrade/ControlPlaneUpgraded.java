@@ -103,12 +103,12 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
         changed.addAll(AddonScripts.CHANGED); // older releases write them anew
 
         var ops = new ArrayList<Op>();
-        if (first && !seen.get(Pending.UPGRADE.read()).exists()) {
+        if (first && !kubeadmHasStarted(seen)) {
             ops.addAll(flagChecks(cluster));
             ops.addAll(gateChecks(fleet));
         }
         // After an interruption the member may be down, and has its snapshot.
-        if (bringsEtcd36(cluster, has) && !seen.get(Pending.UPGRADE.read()).exists()) {
+        if (bringsEtcd36(cluster, has) && !kubeadmHasStarted(seen)) {
             ops.add(RaftSnapshot.afterChanges(EtcdMember.of(seen.host(), fleet)));
         }
         var work = new ArrayList<>(List.of(AddonsUpgraded.DUE.begin()));
@@ -124,11 +124,18 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
         return Decision.change(reason.get(), ops);
     }
 
+    /** Whether kubeadm's upgrade has started here. New settings also write the first of these notes. */
+    public static boolean kubeadmHasStarted(Seen seen) {
+        return seen.get(Pending.UPGRADE.read()).exists()
+                && seen.get(AddonsUpgraded.DUE.read()).exists();
+    }
+
     private static boolean bringsEtcd36(Cluster cluster, Optional<String> running) {
         return cluster.etcd().isStacked()
                 && Release.of(cluster).stackedEtcd().equals("3.6")
                 && running.map(version -> new Release(Version.parse(version)).stackedEtcd())
-                        .equals(Optional.of("3.5"));
+                        .orElse("3.5") // new settings have replaced all manifests that showed the version
+                        .equals("3.5");
     }
 
     private static Optional<Decision> refusal(Seen seen, Fleet fleet) {
