@@ -52,6 +52,27 @@ class CombinedFaultsTest {
     }
 
     @Test
+    void oneApplyEndsARepairAndWritesTheFileThatARenewalLacks() {
+        var site = CrossingSite.running(Layout.INIT);
+        CrossingOperation.RENEW_DAMAGED.prepare(site);
+        site.switchOff(host("m3"));
+        site.repair(named("m3"));
+        new CrossingOperator(site, CrossingCommand.RENEW, Integer.MAX_VALUE, new StringBuilder()).recover();
+        assertEquals(List.of(), site.definition.outForRepair());
+    }
+
+    @Test
+    void oneApplyEndsTheRepairsOfAllWorkers() {
+        var site = CrossingSite.running(Layout.INIT);
+        site.repair(named("w1"));
+        interrupt(site, point -> String.valueOf(point.op()).contains("remove kha's readiness annotation"));
+        site.switchOff(host("w2"));
+        site.repair(named("w2"));
+        recover(site);
+        assertEquals(List.of(), site.definition.outForRepair());
+    }
+
+    @Test
     void aBuildIsNeverToldToKeepTwoExternalMembers() {
         var site = CrossingSite.bare(Layout.EXTERNAL);
         site.lose(host("m1"));

@@ -184,13 +184,12 @@ final class CrossingOperator {
     private void follow(List<Diagnostic> problems, CrossingCommand again) {
         problems.forEach(it -> log.append("\n> %s: %s %s".formatted(it.where(), it.headline(), CrossingAdvice.in(it))));
         CrossingTruth.requireNoNeedlessLoss(site, problems);
-        var advice = problems.stream()
+        var ways = problems.stream()
                 .flatMap(problem -> choose(problem).stream())
                 .sorted(Comparator.comparing(
                         way -> way.stream().anyMatch(it -> it.command().isPresent())))
-                .flatMap(List::stream)
-                .distinct()
                 .toList();
+        var advice = merged(ways);
         assertFalse(advice.isEmpty(), () -> "no remedy can be followed: " + problems);
         requireNoMilderWay(advice);
         var next = new ArrayList<Task>();
@@ -222,6 +221,18 @@ final class CrossingOperator {
         tasks.removeIf(task -> task.advice().isEmpty() && has(next, task.command()));
         Collections.reverse(next);
         next.forEach(tasks::push);
+    }
+
+    /** Remedies that end in the same command share one run of it, which comes after the edits of all of them. */
+    private static List<CrossingAdvice> merged(List<List<CrossingAdvice>> ways) {
+        var all = new ArrayList<CrossingAdvice>();
+        for (var way : ways) {
+            var calls = way.stream().filter(it -> it.command().isPresent()).toList();
+            var last = way.get(way.size() - 1);
+            int shared = calls.equals(List.of(last)) ? all.indexOf(last) : -1;
+            all.addAll(shared < 0 ? all.size() : shared, way);
+        }
+        return all.stream().distinct().toList();
     }
 
     private static boolean has(List<Task> tasks, CrossingCommand command) {
