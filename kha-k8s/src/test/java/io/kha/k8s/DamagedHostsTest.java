@@ -143,6 +143,25 @@ class DamagedHostsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"out for repair, 1", "leaving, 1", "stalled, 0"})
+    void aFullEtcdIsRepairedBesideAMemberWhoseHostIsLeftOut(String state, int defragmentations) {
+        Internals.fillEtcd(fleet, 2048L << 20, 1024L << 20, true);
+        if (state.equals("stalled")) {
+            Disks.stall(fleet.host("h1"));
+        }
+        var cluster = state.equals("leaving")
+                ? CLUSTER.with(c -> c.masters(hosts(2, 3)).leaving(hosts(1)))
+                : CLUSTER.with(c -> c.outForRepair("h1"));
+        kha.apply(Plan.read(cluster, kha.plan(cluster).toJson())).orThrow();
+        assertEquals(
+                defragmentations,
+                fleet.log("h2").stream()
+                        .filter(it -> String.valueOf(it).contains("database of etcd's member h1"))
+                        .count());
+        assertTrue(kha.plan(cluster).isUpToDate());
+    }
+
     @Test
     void aDefragmentationIsPostponedUntilTheMembersHaveChanged() {
         Internals.fillEtcd(fleet, 400L << 20, 100L << 20, false);

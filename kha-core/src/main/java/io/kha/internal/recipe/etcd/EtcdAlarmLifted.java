@@ -1,13 +1,17 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.Host;
+import io.kha.internal.recipe.etcdmember.EtcdHealth;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
+import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -38,25 +42,48 @@ public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep 
         }
         var ops =
                 new ArrayList<>(List.of(EtcdMember.of(host, fleet).awaitHealthy(), FullEtcd.script(host, fleet, LIFT)));
+        ops.addAll(1, forOtherMembers(seen, fleet));
         if (fleet.cluster().etcd().isStacked()) {
-            ops.addAll(1, withoutLeavingLearners(fleet));
             ops.add(Apiservers.awaitReady(
                     host, fleet.cluster())); // it has only this member, which may just have restarted
         }
         return Decision.change("etcd has the alarm NOSPACE", ops);
     }
 
-    /** Such a learner keeps its full database and its quota, so it would raise the alarm again. */
-    private static List<Op> withoutLeavingLearners(Fleet fleet) {
+    /**
+     * A member would raise the alarm again if it runs on a leaving or absent host, or without its kubelet. A voter is
+     * defragmented through its client port. A learner refuses that, so a leaving one is removed.
+     */
+    private static List<Op> forOtherMembers(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var voters = FullEtcd.members(fleet);
-        return cluster.leaving().stream()
-                .filter(host -> {
-                    var list = EtcdJoined.membership(voters, PlannedFleet.advisory(fleet));
-                    var peer = EtcdMembership.peer(host, cluster);
-                    return list.peers().containsKey(peer) && !list.voters().contains(peer);
-                })
-                .map(host -> Etcdctl.of(cluster, fleet.inventory()).change("remove", host, voters))
-                .toList();
+        var members = FullEtcd.members(fleet);
+        var now = PlannedFleet.advisory(fleet);
+        var etcdctl = Etcdctl.of(cluster, fleet.inventory());
+        var ops = new ArrayList<Op>();
+        var others = new ArrayList<>(Lists.concat(cluster.leaving(), cluster.etcdMembers()));
+        others.removeAll(members);
+        for (var host : others) {
+            var list = EtcdJoined.membership(members, now);
+            var peer = EtcdMembership.peer(host, cluster);
+            if (list.voters().contains(peer)) {
+                if (sizeIfHealthy(host, now.seen(seen.host()), etcdctl)
+                        > FullEtcd.limit(FullEtcd.quota(seen, cluster))) {
+                    ops.add(EtcdShrunk.defragment(host, etcdctl));
+                }
+            } else if (cluster.etcd().isStacked()
+                    && cluster.leaving().contains(host)
+                    && list.peers().containsKey(peer)) {
+                ops.add(etcdctl.change("remove", host, members));
+            }
+        }
+        return ops;
+    }
+
+    /** A member whose disk hangs still reports its size, but cannot be defragmented. */
+    private static long sizeIfHealthy(Host member, Seen asking, Etcdctl etcdctl) {
+        var health = etcdctl.command(Etcdctl.url(member.address(), etcdctl.cluster()), "endpoint", "health");
+        return asking.get(Read.passing(EtcdHealth.of(health).toArray(String[]::new))).ok()
+                ? EtcdStatus.of(asking.get(EtcdShrunk.status(member, etcdctl))).size()
+                : 0;
     }
 }

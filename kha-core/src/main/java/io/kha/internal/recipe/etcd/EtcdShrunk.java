@@ -165,10 +165,16 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
         return EtcdHealth.of(EtcdMember.of(seen.host(), fleet).local("endpoint", "health", "--cluster"));
     }
 
-    private static Read.Command status(Host member, Etcdctl etcdctl) {
+    static Read.Command status(Host member, Etcdctl etcdctl) {
         var url = Etcdctl.url(member.address(), etcdctl.cluster());
         return Read.passing(
                 etcdctl.command(url, "endpoint", "status", "-w", "json").toArray(String[]::new));
+    }
+
+    static Op defragment(Host member, Etcdctl etcdctl) {
+        return HostScript.of("etcd-defragment", member.name())
+                .defining("etcdctl", etcdctl.command(Etcdctl.url(member.address(), etcdctl.cluster())))
+                .attached(Duration.ofMinutes(21), Map.of(status(member, etcdctl), Op.Unsettled.UNSETTLED));
     }
 
     /** Asks all members again from this host, because only its answers are read anew after its operations. */
@@ -195,10 +201,7 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
                 Duration.ofSeconds(1));
         var ops = new ArrayList<Op>(List.of(wait));
         for (var each : due) {
-            var url = Etcdctl.url(each.getKey().address(), cluster);
-            ops.add(HostScript.of("etcd-defragment", each.getKey().name())
-                    .defining("etcdctl", etcdctl.command(url))
-                    .attached(Duration.ofMinutes(21), Map.of(status(each.getKey(), etcdctl), Op.Unsettled.UNSETTLED)));
+            ops.add(defragment(each.getKey(), etcdctl));
             ops.add(wait);
         }
         return Decision.change(
