@@ -153,7 +153,11 @@ class DamagedHostsTest {
         var cluster = state.equals("leaving")
                 ? CLUSTER.with(c -> c.masters(hosts(2, 3)).leaving(hosts(1)))
                 : CLUSTER.with(c -> c.outForRepair("h1"));
-        kha.apply(Plan.read(cluster, kha.plan(cluster).toJson())).orThrow();
+        var plan = kha.plan(cluster);
+        if (state.equals("out for repair")) {
+            says(plan.summary(), "defragments etcd on h1");
+        }
+        kha.apply(Plan.read(cluster, plan.toJson())).orThrow();
         assertEquals(
                 defragmentations,
                 fleet.log("h2").stream()

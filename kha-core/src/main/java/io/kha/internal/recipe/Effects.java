@@ -114,15 +114,19 @@ final class Effects {
                             ? new Act("compare", act.object())
                             : act)
                     .forEach(act -> found.computeIfAbsent(act, any -> new LinkedHashSet<>())
-                            .addAll(affected(act, placement, host)));
+                            .addAll(affected(act, placement, host, ops)));
         }
         found.forEach((act, where) -> {
             places.computeIfAbsent(act, any -> new LinkedHashSet<>()).addAll(where);
-            atOnce.merge(act, Math.min(where.size(), atOnce(placement)), Math::max);
+            int most = act.verb().equals("defragment") ? 1 : atOnce(placement);
+            atOnce.merge(act, Math.min(where.size(), most), Math::max);
         });
     }
 
-    private List<String> affected(Act act, @Nullable Placement placement, Host host) {
+    private List<String> affected(Act act, @Nullable Placement placement, Host host, List<Op> ops) {
+        if (act.verb().equals("defragment")) {
+            return HostScript.subjects("etcd-defragment", ops); // one host does it for the others
+        }
         return act.verb().equals("drain") && placement != null && placement.step() instanceof Destructive step
                 ? step.drained(host, plan.fleet()).stream()
                         .filter(node -> !hasLeft(node))
