@@ -132,7 +132,8 @@ final class Snapshots {
                         .map(node -> node.at("/metadata/name").asText() + "\n")
                         .sorted()
                         .collect(Collectors.joining()));
-        var all = Json.object();
+        // A real database has the members' IDs, so a restored etcd never gives the snapshot that it was made from.
+        var all = Json.object().put("cluster", cluster.id);
         all.putObject("objects").setAll(cluster.objects.all());
         cluster.keys.forEach(all.putObject("keys")::put);
         var alarms = all.putObject("alarms");
