@@ -446,6 +446,33 @@ class UndoRestoreTest {
     }
 
     @Test
+    void aSurvivorsBackupStartsANewRestore_evenIfNothingWasWrittenSinceTheSwap() {
+        layout("init");
+        var backup = backedUp();
+        stopAt("restore-config", hosts, kha.restore(cluster, backup));
+        fleet.crash(host(0));
+        fleet.crash(host(2));
+        var saved = Backup.at(folder.resolve("survivor"));
+        kha.backup(cluster, saved, hosts.get(1).name());
+        cluster = cluster.with(c -> c.masters(hosts.get(1)).leaving(List.of(hosts.get(0), hosts.get(2))));
+        says(ids(applied(kha.restore(cluster, saved))), "restore/swapped");
+    }
+
+    @Test
+    void withNothingToUndoAndNoQuorum_theRemedyIsASurvivorsBackup() {
+        layout("init");
+        backedUp();
+        fleet.crash(host(1));
+        fleet.crash(host(2));
+        var actions = kha.undoRestore(cluster).diagnostics().stream()
+                .flatMap(problem -> problem.remedies().stream())
+                .flatMap(fix -> fix.actions().stream())
+                .toList();
+        says(actions, "call backup-survivor", "call restore");
+        lacks(actions, "call apply");
+    }
+
+    @Test
     void aWorkerCanBeLeftOut() {
         cluster = cluster.with(c -> c.workers(hosts.subList(3, 5)));
         var backup = backedUp();

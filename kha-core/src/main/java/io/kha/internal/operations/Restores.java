@@ -9,6 +9,7 @@ import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.Job;
 import io.kha.internal.model.SameCluster;
+import io.kha.internal.recipe.etcd.EtcdQuorum;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.restore.RestoreFinished;
@@ -67,8 +68,10 @@ public final class Restores implements AutoCloseable {
         if (restore.isPresent()) {
             return plan(restore.get(), members, apply);
         }
-        // A member that does not answer may have the only note.
-        var notes = Recipe.of(List.of(Placement.on(Cluster::etcdMembers, new RestoreFinished())));
+        // A member that does not answer may have the only note. The remedy for it depends on the quorum.
+        var notes = Recipe.of(List.of(
+                Placement.on(Cluster::etcdMembers, new RestoreFinished()),
+                Placement.on(Cluster::etcdMembers, new EtcdQuorum())));
         var plan = engine.plan(cluster, ClusterJob.apply(notes, apply.inventory(), apply.absent()));
         return plan.errors().isEmpty() ? with(plan, members, List.of(RestoreWarnings.nothingToUndo(members))) : plan;
     }
