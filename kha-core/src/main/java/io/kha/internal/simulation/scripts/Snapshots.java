@@ -57,13 +57,12 @@ final class Snapshots {
 
     /** {@code snapshot-replay FOLDER DATA ..}. All members share their objects, so one that fell behind gives those of the others. */
     static void replay(SimulatedHost host, List<String> arguments) {
-        save(
-                host,
-                arguments.get(0),
-                EtcdClusters.in(host.fleet())
-                        .onDisk(host, arguments.get(1) + "/member")
-                        .orElseThrow(() ->
-                                new OpFailure(1, "etcd does not start on a copy of " + arguments.get(1) + "/member")));
+        var member = arguments.get(1) + "/member";
+        var cluster = EtcdClusters.in(host.fleet())
+                .onDisk(host, member)
+                .orElseThrow(() -> new OpFailure(1, "etcd does not start on a copy of " + member));
+        // A real database has its members' IDs, so this one differs from a backup that it was restored from.
+        save(host, arguments.get(0), cluster, Json.object().put("cluster", cluster.id));
     }
 
     /** {@code snapshot-keep FOLDER OPERATION PREFIX ABOUT OLD OPTIONAL MEMBERS KEY..}. */
@@ -125,6 +124,10 @@ final class Snapshots {
     }
 
     static void save(SimulatedHost host, String folder, EtcdCluster cluster) {
+        save(host, folder, cluster, Json.object());
+    }
+
+    private static void save(SimulatedHost host, String folder, EtcdCluster cluster, ObjectNode all) {
         host.write(
                 folder + "/nodes",
                 cluster.objects.all().values().stream()
@@ -132,8 +135,6 @@ final class Snapshots {
                         .map(node -> node.at("/metadata/name").asText() + "\n")
                         .sorted()
                         .collect(Collectors.joining()));
-        // A real database has the members' IDs, so a restored etcd never gives the snapshot that it was made from.
-        var all = Json.object().put("cluster", cluster.id);
         all.putObject("objects").setAll(cluster.objects.all());
         cluster.keys.forEach(all.putObject("keys")::put);
         var alarms = all.putObject("alarms");
