@@ -473,6 +473,16 @@ class UndoRestoreTest {
     }
 
     @Test
+    void theApplyThatFinishesARestoreOnARepairedMasterUncordonsIt() {
+        layout("init");
+        var backup = backedUp();
+        stopAt("restore-write", hosts.subList(2, 3), kha.restore(cluster, backup));
+        applied(kha.plan(cluster.with(c -> c.outForRepair(hosts.get(2).name()))));
+        says(ids(applied(kha.plan(cluster))), "restore/done", "repair/ended");
+        has();
+    }
+
+    @Test
     void aWorkerCanBeLeftOut() {
         cluster = cluster.with(c -> c.workers(hosts.subList(3, 5)));
         var backup = backedUp();
