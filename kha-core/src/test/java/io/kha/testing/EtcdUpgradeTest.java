@@ -159,7 +159,8 @@ class EtcdUpgradeTest {
         build(c -> c.kubernetes("1.33.4").etcd(Etcd.stacked()).masters("10.0.0.1", "10.0.0.2", "10.0.0.3"));
         define(c -> c.kubernetes("1.34.3"));
         lab.fleet.failAt(
-                p -> p.host().equals(lab.cluster.masters().get(2).name()) && String.valueOf(p.op()).contains("etcd-raft-snapshot"),
+                p -> p.host().equals(lab.cluster.masters().get(2).name())
+                        && String.valueOf(p.op()).contains("etcd-raft-snapshot"),
                 Failure.exit(1, "ended"));
         says("upgrade/control-plane", lab.apply());
         for (var component : Kubeadm.Component.values()) {

@@ -82,7 +82,8 @@ public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep 
     /** A member whose disk hangs still reports its size, but cannot be defragmented. */
     private static long sizeIfHealthy(Host member, Seen asking, Etcdctl etcdctl) {
         var health = etcdctl.command(Etcdctl.url(member.address(), etcdctl.cluster()), "endpoint", "health");
-        return asking.get(Read.passing(EtcdHealth.of(health).toArray(String[]::new))).ok()
+        return asking.get(Read.passing(EtcdHealth.of(health).toArray(String[]::new)))
+                        .ok()
                 ? EtcdStatus.of(asking.get(EtcdShrunk.status(member, etcdctl))).size()
                 : 0;
     }
