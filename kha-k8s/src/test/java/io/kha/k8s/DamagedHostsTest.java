@@ -166,6 +166,20 @@ class DamagedHostsTest {
         assertTrue(kha.plan(cluster).isUpToDate());
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, keep h1 in the cluster", "false, remove h1 from .outForRepair"})
+    void aLargerQuotaIsRefusedWhileAFullMemberWouldKeepItsOldOne(boolean leaving, String remedy) {
+        Internals.fillEtcd(fleet, 2048L << 20, 2048L << 20, true);
+        var larger = CLUSTER.with(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("quota-backend-bytes", "4294967296"))));
+        var without = leaving
+                ? larger.with(c -> c.masters(hosts(2, 3)).leaving(hosts(1)))
+                : larger.with(c -> c.outForRepair("h1"));
+        says(kha.plan(without).errors(), "would keep its old quota", remedy);
+        kha.apply(kha.plan(larger)).orThrow();
+        kha.apply(kha.plan(without)).orThrow();
+        assertTrue(kha.plan(without).isUpToDate());
+    }
+
     @Test
     void aDefragmentationIsPostponedUntilTheMembersHaveChanged() {
         Internals.fillEtcd(fleet, 400L << 20, 100L << 20, false);

@@ -7,9 +7,12 @@ import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.remedy.Help;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -22,11 +25,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Lifts the alarm NOSPACE once the members have room, also that of a member which no longer exists. The first member does it for all. */
-public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep {
+public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep, NamedStep.Restoring {
     public static final String LIFT = "lift the alarm NOSPACE";
 
+    private final boolean restoring;
+
     public EtcdAlarmLifted() {
+        this(false);
+    }
+
+    private EtcdAlarmLifted(boolean restoring) {
         super(StepId.ETCD_WRITABLE, "etcd accepts writes");
+        this.restoring = restoring;
+    }
+
+    /** A restore replaces the members, so their present quotas are no obstacle. */
+    @Override
+    public EtcdAlarmLifted inRestore() {
+        return new EtcdAlarmLifted(true);
     }
 
     @Override
@@ -40,6 +56,18 @@ public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep 
         if (FullEtcd.members(fleet).indexOf(host) != 0 || !FullEtcd.isAlarmed(host, fleet)) {
             return Decision.satisfied();
         }
+        for (var other : others(fleet)) {
+            if (!restoring && keepsFullQuota(other, seen, fleet)) {
+                var back = fleet.cluster().leaving().contains(other)
+                        ? Help.manual("keep " + other + " in the cluster until the larger quota is applied")
+                        : Repairs.back(List.of(other), fleet.cluster());
+                return Reported.refused(
+                        fleet,
+                        other.name(),
+                        "etcd is full, and this member would keep its old quota and raise the alarm NOSPACE again",
+                        back.or("or first apply with the old " + FullEtcd.QUOTA + ", which compacts etcd"));
+            }
+        }
         var ops =
                 new ArrayList<>(List.of(EtcdMember.of(host, fleet).awaitHealthy(), FullEtcd.script(host, fleet, LIFT)));
         ops.addAll(1, forOtherMembers(seen, fleet));
@@ -48,6 +76,30 @@ public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep 
                     host, fleet.cluster())); // it has only this member, which may just have restarted
         }
         return Decision.change("etcd has the alarm NOSPACE", ops);
+    }
+
+    private static List<Host> others(Fleet fleet) {
+        var cluster = fleet.cluster();
+        var others = new ArrayList<>(Lists.concat(cluster.leaving(), cluster.etcdMembers()));
+        others.removeAll(FullEtcd.members(fleet));
+        return others;
+    }
+
+    /** Whether a running voter needs a larger quota that it will not get. For an absent host, the others' files tell. */
+    private static boolean keepsFullQuota(Host other, Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
+        var now = PlannedFleet.advisory(fleet);
+        var wanted = Math.min(FullEtcd.definedQuota(cluster), FullEtcd.quota(seen, cluster));
+        var etcdctl = Etcdctl.of(cluster, fleet.inventory());
+        var members = FullEtcd.members(fleet);
+        var asked = fleet.answers(other) ? List.of(other) : members;
+        return asked.stream()
+                .flatMap(host -> FullEtcd.configuredQuota(now.seen(host), cluster).stream())
+                .filter(old -> old < wanted)
+                .anyMatch(old -> members.stream()
+                        .filter(host -> !FullEtcd.status(host, now).member().isEmpty())
+                        .limit(1)
+                        .anyMatch(host -> sizeIfHealthy(other, now.seen(host), etcdctl) > FullEtcd.limit(old)));
     }
 
     /**
@@ -60,9 +112,7 @@ public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep 
         var now = PlannedFleet.advisory(fleet);
         var etcdctl = Etcdctl.of(cluster, fleet.inventory());
         var ops = new ArrayList<Op>();
-        var others = new ArrayList<>(Lists.concat(cluster.leaving(), cluster.etcdMembers()));
-        others.removeAll(members);
-        for (var host : others) {
+        for (var host : others(fleet)) {
             var list = EtcdJoined.membership(members, now);
             var peer = EtcdMembership.peer(host, cluster);
             if (list.voters().contains(peer)) {

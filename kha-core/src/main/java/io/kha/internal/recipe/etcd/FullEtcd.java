@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Advice;
 import io.kha.internal.step.PlannedFleet;
@@ -23,12 +24,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** What is known of an etcd that has reached its quota. */
 public final class FullEtcd {
     public static final String QUOTA = "quota-backend-bytes";
 
     private static final long DEFAULT_QUOTA = 2L << 30;
+    private static final Pattern QUOTA_FLAG = Pattern.compile("(?im)^[^#\\n]*quota.backend.bytes=\"?(-?\\d+)");
 
     private FullEtcd() {}
 
@@ -100,6 +103,16 @@ public final class FullEtcd {
                 .orElseGet(() -> cluster.etcd().isStacked()
                         ? StaticPod.of(seen, "etcd").flags().getOrDefault(QUOTA, "0")
                         : "0"));
+    }
+
+    /** The quota in the member's manifest or unit. Empty if it has neither, as in a Docker container. */
+    static Optional<Long> configuredQuota(Seen seen, Cluster cluster) {
+        var paths = cluster.etcd().isStacked() ? List.of(StackedEtcd.MANIFEST.path()) : EtcdUnit.paths(cluster);
+        return Known.asked(
+                        () -> String.join("\n", paths.stream().map(seen::text).toList()))
+                .filter(text -> !text.isBlank())
+                .map(QUOTA_FLAG::matcher)
+                .map(flag -> bytes(flag.find() ? flag.group(1) : "0"));
     }
 
     /** The definition's quota in bytes. */
