@@ -148,11 +148,13 @@ public final class EtcdctlProgram implements Program {
                 status.put("version", EtcdReleases.of(r.host()))
                         .put("dbSize", r.member().bytes)
                         .put("leader", leader)
-                        .put("isLearner", r.member().learner)
                         .put("raftIndex", 100)
                         .put("raftTerm", r.cluster().term())
                         .put("raftAppliedIndex", 100)
                         .put("dbSizeInUse", r.cluster().liveBytes + r.cluster().historyBytes);
+                if (r.member().learner) { // etcd leaves the field out for a voter
+                    status.put("isLearner", true);
+                }
                 r.cluster().alarms.forEach((id, alarm) -> status.withArray("/errors")
                         .add("memberID:" + id + " alarm:" + alarm + " "));
             });
