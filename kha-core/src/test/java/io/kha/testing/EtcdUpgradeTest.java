@@ -1,5 +1,6 @@
 package io.kha.testing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -13,16 +14,20 @@ import io.kha.Kubeadm;
 import io.kha.Outcome;
 import io.kha.PlannedStep;
 import io.kha.internal.simulation.etcd.EtcdClusters;
+import io.kha.transport.Op;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An etcd that would not start is refused before a member gets it. */
@@ -154,20 +159,48 @@ class EtcdUpgradeTest {
         lab.isDone();
     }
 
+    private void stopBeforeTheLastRaftSnapshot() {
+        var last = lab.cluster.masters().get(2).name();
+        lab.fleet.failAt(
+                p -> p.host().equals(last) && String.valueOf(p.op()).contains("etcd-raft-snapshot"),
+                Failure.exit(1, "ended"));
+        says("upgrade/control-plane", lab.apply());
+    }
+
     @Test
     void newFlagsInAnInterruptedUpgradeKeepTheRaftSnapshot() {
         build(c -> c.kubernetes("1.33.4").etcd(Etcd.stacked()).masters("10.0.0.1", "10.0.0.2", "10.0.0.3"));
         define(c -> c.kubernetes("1.34.3"));
-        lab.fleet.failAt(
-                p -> p.host().equals(lab.cluster.masters().get(2).name())
-                        && String.valueOf(p.op()).contains("etcd-raft-snapshot"),
-                Failure.exit(1, "ended"));
-        says("upgrade/control-plane", lab.apply());
+        stopBeforeTheLastRaftSnapshot();
         for (var component : Kubeadm.Component.values()) {
             define(c -> c.kubeadm(k -> k.extraArgs(component, Map.of("v", "3"))));
             assertEquals(List.of("upgrade/control-plane"), raftSnapshots(), "with a new flag of " + component);
         }
         lab.apply().orThrow();
+        lab.isDone();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, v1.34.3", "2, v1.33.4"})
+    void aManifestThatIsLostThenComesBackWithTheEtcdOfItsData(int master, String version) {
+        build(c -> c.kubernetes("1.33.4").etcd(Etcd.stacked()).masters("10.0.0.1", "10.0.0.2", "10.0.0.3"));
+        define(c -> c.kubernetes("1.34.3"));
+        stopBeforeTheLastRaftSnapshot();
+        for (var component : Kubeadm.Component.values()) {
+            define(c -> c.kubeadm(k -> k.extraArgs(component, Map.of("v", "3"))));
+        }
+        stopBeforeTheLastRaftSnapshot();
+        lab.fleet.host(lab.cluster.masters().get(master).name()).delete(MANIFEST);
+        var written = new HashSet<String>();
+        lab.fleet.failAt(at -> {
+            if (at.op() instanceof Op.Exec exec && exec.argv().contains("write-again") && exec.argv().contains(MANIFEST)) {
+                new String(exec.input().inline(), UTF_8).lines().filter(it -> it.contains("kubernetesVersion")).forEach(written::add);
+            }
+            return false;
+        }, Failure.exit(1, "never"));
+        lab.apply().orThrow();
+        assertEquals(1, written.size(), written::toString);
+        says(version, written);
         lab.isDone();
     }
 

@@ -25,6 +25,7 @@ import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Restarts;
+import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.CommandAnswer;
@@ -181,6 +182,22 @@ class DamagedHostsTest {
     }
 
     @Test
+    void soItIsAfterTheOtherMembersGotIt() {
+        Internals.fillEtcd(fleet, 2048L << 20, 2048L << 20, true);
+        var larger = CLUSTER.with(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("quota-backend-bytes", "4294967296"))));
+        fleet.failAt(
+                point -> point.host().equals("h3")
+                        && point.op() != null
+                        && fleet.host("h2").text(HandEdit.manifest("etcd")).contains("4294967296"),
+                Fault.exit(1, "ended"));
+        assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(larger)));
+        fleet.clearFailures();
+        lacks(fleet.host("h3").text(HandEdit.manifest("etcd")), "4294967296");
+        says(kha.plan(larger.with(c -> c.outForRepair("h3"))).errors(), "would keep its old quota");
+        kha.apply(kha.plan(larger)).orThrow();
+    }
+
+    @Test
     void aDefragmentationIsPostponedUntilTheMembersHaveChanged() {
         Internals.fillEtcd(fleet, 400L << 20, 100L << 20, false);
         says(kha.plan(CLUSTER.with(c -> c.masters(hosts(5, 1, 2, 3)))).postponed(), "(waiting: etcd)");
@@ -321,20 +338,34 @@ class DamagedHostsTest {
 
     @Test
     void aChangedHostKeyIsNoWrongLogin() {
-        Stream.of("h1", "h2").forEach(it -> fleet.crash(fleet.host(it)));
+        giveAddressesAway(hosts(1, 2));
+        var findings = verified(CLUSTER).findings();
+        says(findings, "which machine answers as h1", "reinstallation");
+        lacks(findings, "SSH login");
+    }
+
+    @Test
+    void aLostMasterLeavesAlthoughAnotherMachineHasItsAddress() {
+        giveAddressesAway(hosts(1));
+        fleet.advance(Duration.ofMinutes(2));
+        var replaced = CLUSTER.with(c -> c.masters(hosts(2, 3, 5)).leaving(hosts(1)));
+        says(kha.plan(replaced).errors(), "another machine has its address, plan without it: plan(cluster, \"h1\")");
+        kha.apply(kha.plan(replaced, "h1")).orThrow();
+        assertEquals(List.of(), kha.verify(replaced.with(c -> c.leaving(List.<Host>of()))).findings());
+    }
+
+    private void giveAddressesAway(List<Host> lost) {
+        lost.forEach(it -> fleet.crash(fleet.host(it.name())));
         kha.close();
         kha = Kha.over(new ForwardingTransport(fleet) {
             @Override
             public Connection connect(Host host, Cluster of) throws InterruptedException {
-                if (hosts(1, 2).contains(host)) {
+                if (lost.contains(host)) {
                     throw new TransportException(TransportException.Kind.HOST_KEY, host.name(), "another host key");
                 }
                 return super.connect(host, of);
             }
         });
-        var findings = verified(CLUSTER).findings();
-        says(findings, "which machine answers as h1", "reinstallation");
-        lacks(findings, "SSH login");
     }
 
     @Test
@@ -454,6 +485,16 @@ class DamagedHostsTest {
         var margin = report.diagnostics().stream().filter(it -> it.what().startsWith("one more failure"));
         assertEquals(
                 List.of(ErrorCode.ETCD_PROBLEM), margin.map(Diagnostic::code).toList());
+    }
+
+    @Test
+    void aMemberThatIsAlreadyLeavingOnlyNeedsAnApply() {
+        var replaced = CLUSTER.with(c -> c.masters(hosts(2, 3, 5)).leaving(hosts(1)));
+        var findings = verified(replaced).findings();
+        says(findings, "the etcd members of leaving hosts still count for the quorum: [h1]");
+        lacks(findings, "first fix", "name them in");
+        kha.apply(kha.plan(replaced)).orThrow();
+        assertEquals(List.of(), kha.verify(replaced).findings());
     }
 
     @Test

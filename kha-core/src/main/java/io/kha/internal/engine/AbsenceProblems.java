@@ -56,7 +56,7 @@ final class AbsenceProblems {
                 .filter(member -> facts.silence(member) != null && !facts.refuses(member))
                 .toList();
         var instead = facts.refuses(host)
-                ? AGAIN
+                ? AGAIN.and(ifGone(host).when(cluster.leaving().contains(host)))
                 : job.silentAdvice(host, lost, fleet, Remedies.canLeave(host, cluster, facts));
         var error = facts.helped(
                 facts.reports.add(why.at(host.name())),
@@ -64,6 +64,14 @@ final class AbsenceProblems {
                 cluster.wording());
         errors.put(error, host);
         return Optional.of(facts.coded(facts.trouble(host).code(), error));
+    }
+
+    /** The address of a leaving host may already belong to somebody else's machine. */
+    private static Help ifGone(Host host) {
+        return Help.alternative(
+                "; ",
+                "if the host is gone and another machine has its address, plan without it: ",
+                Remedy.PLAN_WITHOUT.of(List.of(host)));
     }
 
     private Optional<Problem> warning(Host host, Statement what, Help help) {

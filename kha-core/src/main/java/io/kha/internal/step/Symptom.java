@@ -42,7 +42,7 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
         DIFFERS,
         /** A kind of {@link #DIFFERS}: something uses another endpoint than the definition's. */
         OTHER_ENDPOINT,
-        /** A kind of {@link #DIFFERS}: the cluster has etcd members or a version that an apply cannot take back. */
+        /** A kind of {@link #DIFFERS}: the cluster has a version that an apply cannot take back. */
         OLD_DEFINITION,
         /** The definition has a member that etcd has removed. */
         REMOVED_MEMBER,

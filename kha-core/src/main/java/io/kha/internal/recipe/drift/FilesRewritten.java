@@ -111,8 +111,8 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                 return refusal.get();
             } else if (file.kind() == NodeFile.Kind.KUBELET) {
                 ops.addAll(ofKubelet(file.path(), seen, fleet));
-            } else if (file.name().equals("etcd") && upgradesEtcd(now.seen(seen.host()), now)) {
-                ops.add(kubeadm(now.seen(seen.host()), fleet.cluster())
+            } else if (file.name().equals("etcd") && etcdLagsOrLeads(now.seen(seen.host()), now)) {
+                ops.add(kubeadm(now.seen(seen.host()), forEtcd(now.seen(seen.host()), now))
                         .with(List.of(file.path()))
                         .attached(Duration.ofMinutes(5), ApiLists.disturbedAnd(List.of())));
             } else {
@@ -202,12 +202,26 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                 && StackedEtcd.version(fleet.cluster()).isGreaterThan(StackedEtcd.version(running(seen, fleet)));
     }
 
+    /** The definition with the version whose etcd may open the master's data. */
+    private static Cluster forEtcd(Seen seen, Fleet fleet) {
+        var running = running(seen, fleet);
+        // New settings can bring the next version's manifests before the Raft snapshot that its etcd needs.
+        if (seen.get(Pending.UPGRADE.read()).exists() && !ControlPlaneUpgraded.kubeadmHasStarted(seen)) {
+            return running.with(
+                    c -> c.kubernetes(LostFiles.kubelet(seen, running).version().toString()));
+        }
+        return upgradesEtcd(seen, fleet) ? fleet.cluster() : running;
+    }
+
+    private static boolean etcdLagsOrLeads(Seen seen, Fleet fleet) {
+        return !forEtcd(seen, fleet).kubernetes().equals(running(seen, fleet).kubernetes());
+    }
+
     /** Whether a master's etcd has a minor version that neither its Kubernetes nor its upgrade brings. */
     private static boolean hasOtherEtcd(Seen master, Fleet fleet) {
-        var next = Release.of(fleet.cluster()).stackedEtcd();
         return Matches.of(ETCD_MINOR, master.text(StackedEtcd.MANIFEST.path()))
-                .filter(it -> !it.equals(Release.of(running(master, fleet)).stackedEtcd()))
-                .anyMatch(it -> !(it.equals(next) && upgradesEtcd(master, fleet)));
+                .anyMatch(it -> Stream.of(running(master, fleet), forEtcd(master, fleet))
+                        .noneMatch(known -> it.equals(Release.of(known).stackedEtcd())));
     }
 
     private static Stream<Seen> masters(Fleet fleet) {
@@ -259,7 +273,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
             if (trouble.isPresent()) {
                 return Optional.of(trouble.get());
             }
-            var minor = Release.of(running(seen, fleet)).stackedEtcd();
+            var minor = Release.of(forEtcd(seen, fleet)).stackedEtcd();
             if (masters(fleet).anyMatch(it -> hasOtherEtcd(it, fleet))) {
                 return refused.apply(
                         "kubeadm would write it with etcd " + minor + ", which another member does not run", copy);

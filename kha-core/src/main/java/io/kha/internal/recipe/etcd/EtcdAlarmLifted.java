@@ -23,6 +23,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Lifts the alarm NOSPACE once the members have room, also that of a member which no longer exists. The first member does it for all. */
 public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep, NamedStep.Restoring {
@@ -85,21 +86,16 @@ public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep,
         return others;
     }
 
-    /** Whether a running voter needs a larger quota that it will not get. For an absent host, the others' files tell. */
+    /** Whether a running voter needs a larger quota that it will not get. For an absent host, the others' files and the history tell. */
     private static boolean keepsFullQuota(Host other, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var now = PlannedFleet.advisory(fleet);
         var wanted = Math.min(FullEtcd.definedQuota(cluster), FullEtcd.quota(seen, cluster));
-        var etcdctl = Etcdctl.of(cluster, fleet.inventory());
         var members = FullEtcd.members(fleet);
         var asked = fleet.answers(other) ? List.of(other) : members;
-        return asked.stream()
-                .flatMap(host -> FullEtcd.configuredQuota(now.seen(host), cluster).stream())
-                .filter(old -> old < wanted)
-                .anyMatch(old -> members.stream()
-                        .filter(host -> !FullEtcd.status(host, now).member().isEmpty())
-                        .limit(1)
-                        .anyMatch(host -> sizeIfHealthy(other, now.seen(host), etcdctl) > FullEtcd.limit(old)));
+        var quotas = asked.stream().flatMap(host -> FullEtcd.configuredQuota(now.seen(host), cluster).stream());
+        return Stream.concat(quotas, fleet.answers(other) ? Stream.empty() : FullEtcd.appliedQuota(now).stream())
+                .anyMatch(old -> old < wanted && sizeIfHealthy(other, fleet) > FullEtcd.limit(old));
     }
 
     /**
@@ -116,8 +112,7 @@ public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep,
             var list = EtcdJoined.membership(members, now);
             var peer = EtcdMembership.peer(host, cluster);
             if (list.voters().contains(peer)) {
-                if (sizeIfHealthy(host, now.seen(seen.host()), etcdctl)
-                        > FullEtcd.limit(FullEtcd.quota(seen, cluster))) {
+                if (sizeIfHealthy(host, fleet) > FullEtcd.limit(FullEtcd.quota(seen, cluster))) {
                     ops.add(EtcdShrunk.defragment(host, etcdctl));
                 }
             } else if (cluster.etcd().isStacked()
@@ -130,6 +125,16 @@ public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep,
     }
 
     /** A member whose disk hangs still reports its size, but cannot be defragmented. */
+    private static long sizeIfHealthy(Host member, Fleet fleet) {
+        var now = PlannedFleet.advisory(fleet);
+        // A stacked etcdctl needs the host's own member, which the plan may have yet to start.
+        return FullEtcd.members(fleet).stream()
+                .filter(host -> !FullEtcd.status(host, now).member().isEmpty())
+                .findFirst()
+                .map(host -> sizeIfHealthy(member, now.seen(host), Etcdctl.of(fleet.cluster(), fleet.inventory())))
+                .orElse(0L);
+    }
+
     private static long sizeIfHealthy(Host member, Seen asking, Etcdctl etcdctl) {
         var health = etcdctl.command(Etcdctl.url(member.address(), etcdctl.cluster()), "endpoint", "health");
         return asking.get(Read.passing(EtcdHealth.of(health).toArray(String[]::new)))

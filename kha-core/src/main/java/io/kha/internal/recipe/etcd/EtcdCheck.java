@@ -110,12 +110,8 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
             unknown.keySet().removeAll(strangers.keySet());
             if (!unknown.isEmpty()) {
                 strangers.putAll(unknown);
-                findings.add(error(
-                        fleet,
-                        host.name(),
-                        "etcd has members that are not in the definition but count for the quorum: " + unknown.values(),
-                        member.membership(seen).wayOut(fleet.cluster(), EtcdInstructions.strangers(unknown.values()))));
-                signs.put(findings.get(findings.size() - 1), Sign.OLD_DEFINITION);
+                findings.add(strangers(host, member.membership(seen), fleet));
+                signs.put(findings.get(findings.size() - 1), Sign.DIFFERS);
             }
             var health = seen.get(member.healthRead());
             var status = EtcdStatus.of(seen.get(member.statusRead()));
@@ -144,10 +140,12 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                 } else if (strangers.containsValue(stranger.getKey())) {
                     var what =
                             "etcd's member " + stranger.getKey() + " is not healthy, and still counts for the quorum";
-                    var remove = Help.of(
-                            "or name it in ",
-                            Remedy.LEAVING.on(stranger.getKey()),
-                            Remedy.APPLY.as(" and apply a plan"));
+                    var remove = member.membership(seen).forgotten(fleet.cluster()).contains(stranger.getKey())
+                            ? Help.of(
+                                    "or name it in ",
+                                    Remedy.LEAVING.on(stranger.getKey()),
+                                    Remedy.APPLY.as(" and apply a plan"))
+                            : Remedy.APPLY.as("or apply a plan, which removes it");
                     findings.add(error(fleet, "", what, Help.of("start it").or(remove)));
                 }
             }
@@ -199,6 +197,21 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                     .ifPresent(symptoms::add);
         }
         return symptoms;
+    }
+
+    private Finding strangers(Host host, EtcdMembership list, Fleet fleet) {
+        var forgotten = list.forgotten(fleet.cluster());
+        return forgotten.isEmpty()
+                ? error(
+                        fleet,
+                        host.name(),
+                        "the etcd members of leaving hosts still count for the quorum: " + list.strangers().values(),
+                        Remedy.APPLY.as("apply a plan, which removes them"))
+                : error(
+                        fleet,
+                        host.name(),
+                        "etcd has members that are not in the definition but count for the quorum: " + forgotten,
+                        list.wayOut(fleet.cluster(), EtcdInstructions.strangers(forgotten)));
     }
 
     private static Optional<StartFault> fault(String member, Fleet fleet) {

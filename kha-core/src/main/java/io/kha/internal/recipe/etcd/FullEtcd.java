@@ -10,10 +10,12 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.identity.History;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Advice;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.YamlTrees;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -113,6 +115,14 @@ public final class FullEtcd {
                 .filter(text -> !text.isBlank())
                 .map(QUOTA_FLAG::matcher)
                 .map(flag -> bytes(flag.find() ? flag.group(1) : "0"));
+    }
+
+    /** The quota of the last apply that has ended. An interrupted one may have changed the files of some members only. */
+    static Optional<Long> appliedQuota(Fleet fleet) {
+        return History.of(fleet).applied().stream()
+                .flatMap(last -> YamlTrees.ifReadable(last.definition()).stream())
+                .map(definition -> bytes(definition.at("/etcd/extraArgs/" + QUOTA).asText()))
+                .findFirst();
     }
 
     /** The definition's quota in bytes. */
