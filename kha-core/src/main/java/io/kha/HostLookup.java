@@ -4,6 +4,7 @@ import io.kha.internal.engine.Engine;
 import io.kha.internal.operations.RecordedAddresses;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.DaemonThreads;
 import io.kha.internal.util.Ip;
 import io.kha.transport.Connection;
@@ -132,7 +133,11 @@ final class HostLookup extends ForwardingTransport {
     @Override
     public Connection connect(Host host, Cluster cluster) throws TransportException, InterruptedException {
         if (unresolved.test(host)) {
-            throw new TransportException(TransportException.Kind.UNREACHABLE, host.name(), failure(host, cluster));
+            var what = Statement.of(failure(host, cluster))
+                    .detail(
+                            ": ",
+                            "if the host is running, correct its DNS record or give its IP address in the definition");
+            throw new TransportException(TransportException.Kind.UNREACHABLE, what.at(host.name()), null);
         }
         return super.connect(host, cluster);
     }

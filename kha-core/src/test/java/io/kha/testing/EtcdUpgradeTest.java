@@ -23,7 +23,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -192,12 +191,19 @@ class EtcdUpgradeTest {
         stopBeforeTheLastRaftSnapshot();
         lab.fleet.host(lab.cluster.masters().get(master).name()).delete(MANIFEST);
         var written = new HashSet<String>();
-        lab.fleet.failAt(at -> {
-            if (at.op() instanceof Op.Exec exec && exec.argv().contains("write-again") && exec.argv().contains(MANIFEST)) {
-                new String(exec.input().inline(), UTF_8).lines().filter(it -> it.contains("kubernetesVersion")).forEach(written::add);
-            }
-            return false;
-        }, Failure.exit(1, "never"));
+        lab.fleet.failAt(
+                at -> {
+                    if (at.op() instanceof Op.Exec exec
+                            && exec.argv().contains("write-again")
+                            && exec.argv().contains(MANIFEST)) {
+                        new String(exec.input().inline(), UTF_8)
+                                .lines()
+                                .filter(it -> it.contains("kubernetesVersion"))
+                                .forEach(written::add);
+                    }
+                    return false;
+                },
+                Failure.exit(1, "never"));
         lab.apply().orThrow();
         assertEquals(1, written.size(), written::toString);
         says(version, written);

@@ -20,6 +20,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Report;
 import io.kha.Rotation;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.FleetParts;
@@ -39,6 +40,8 @@ import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -114,6 +117,73 @@ class DamagedHostsTest {
                         .map(PlannedStep::host)
                         .distinct()
                         .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"manifest, renew", "manifest, apply", "kubelet, renew", "containerd, renew"})
+    void aMasterThatIsDownDoesNotKeepTheOthersFromRenewing(String broken, String command) {
+        var path = HandEdit.manifest("kube-apiserver");
+        var host = fleet.host("h1");
+        var manifest = host.text(path);
+        fleet.advance(Duration.ofDays(350));
+        if (broken.equals("manifest")) {
+            host.write(path, manifest + "  oops: [\n");
+        } else {
+            host.stop(broken + ".service");
+        }
+        fleet.advance(Duration.ofMinutes(2));
+        var plan = command.equals("renew") ? kha.renew(CLUSTER) : kha.plan(CLUSTER);
+        says(plan.postponed(), "the certificates of h1 are not renewed");
+        var outcome = kha.apply(Plan.read(CLUSTER, plan.toJson()));
+        // An apply also waits for the whole control plane at its end.
+        assertEquals(command.equals("renew") ? Outcome.Cancelled.class : Outcome.Failed.class, outcome.getClass());
+        if (broken.equals("manifest")) {
+            host.write(path, manifest);
+        } else {
+            says(plan.postponed(), "systemctl start " + broken);
+            host.start(broken + ".service");
+        }
+        fleet.advance(Duration.ofMinutes(2));
+        var rest = kha.renew(CLUSTER);
+        assertEquals(
+                List.of("h1"),
+                rest.steps().stream().map(PlannedStep::host).distinct().toList());
+        kha.apply(rest).orThrow();
+    }
+
+    @Test
+    void aRestoreRepairsAWorkerWithoutTheApiThatItStops() {
+        var backup = new ByteArrayOutputStream();
+        kha.backup(CLUSTER, Backup.to(backup));
+        fleet.host("h2").delete(HandEdit.manifest("etcd"));
+        fleet.host("h4").delete(HandEdit.CONFIG);
+        Supplier<Plan> restore =
+                () -> kha.restore(CLUSTER, Backup.from(new ByteArrayInputStream(backup.toByteArray())));
+        // Hosts work in parallel, so the API may be gone by the time of the worker's turn.
+        var asked = new AtomicBoolean();
+        try (var other = AlteredAnswers.kha(fleet, (host, read, answer) -> {
+            asked.compareAndSet(
+                    false,
+                    read instanceof Read.Api it
+                            && it.path().contains("kubelet-config")
+                            && fleet.host("h2").file(Notes.REBUILT).exists()
+                            && !fleet.host("h4").file(HandEdit.CONFIG).exists());
+            return answer;
+        })) {
+            other.apply(other.restore(CLUSTER, Backup.from(new ByteArrayInputStream(backup.toByteArray()))))
+                    .orThrow();
+        }
+        assertFalse(asked.get());
+        assertEquals(List.of(), kha.verify(CLUSTER).findings());
+        says(kha.undoRestore(CLUSTER).errors(), "cannot be undone");
+        lacks(restore.get().problems(), "undoRestore");
+    }
+
+    @Test
+    void theRootCauseIsTheFirstDiagnostic() {
+        fleet.host("h2").delete(HandEdit.manifest("etcd"));
+        fleet.advance(Duration.ofMinutes(2));
+        says(verified(CLUSTER).diagnostics().get(0).headline(), "etcd.yaml is missing or damaged");
     }
 
     @Test
@@ -351,7 +421,9 @@ class DamagedHostsTest {
         var replaced = CLUSTER.with(c -> c.masters(hosts(2, 3, 5)).leaving(hosts(1)));
         says(kha.plan(replaced).errors(), "another machine has its address, plan without it: plan(cluster, \"h1\")");
         kha.apply(kha.plan(replaced, "h1")).orThrow();
-        assertEquals(List.of(), kha.verify(replaced.with(c -> c.leaving(List.<Host>of()))).findings());
+        assertEquals(
+                List.of(),
+                kha.verify(replaced.with(c -> c.leaving(List.<Host>of()))).findings());
     }
 
     private void giveAddressesAway(List<Host> lost) {
@@ -492,7 +564,7 @@ class DamagedHostsTest {
         var replaced = CLUSTER.with(c -> c.masters(hosts(2, 3, 5)).leaving(hosts(1)));
         var findings = verified(replaced).findings();
         says(findings, "the etcd members of leaving hosts still count for the quorum: [h1]");
-        lacks(findings, "first fix", "name them in");
+        lacks(findings, "first fix", "name them in", "other cluster");
         kha.apply(kha.plan(replaced)).orThrow();
         assertEquals(List.of(), kha.verify(replaced).findings());
     }

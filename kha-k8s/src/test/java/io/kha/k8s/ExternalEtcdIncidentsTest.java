@@ -91,7 +91,7 @@ class ExternalEtcdIncidentsTest {
         says(findings, "the running etcd has no such member");
         lacks(findings, "one more failure");
         lacks(findings, "to start the member");
-        says(findings, "first fix the etcd/health error, then apply");
+        says(findings, "first fix the error \"the host still has etcd data");
     }
 
     @Test
@@ -99,13 +99,15 @@ class ExternalEtcdIncidentsTest {
         off("h1", "h2");
         var report = kha.verify(CLUSTER.with(c -> c.kubernetes("1.36.2")));
         says(report, "change the definition to match the backup");
-        says(report, "has 1.36.2: first fix the etcd/health error, then apply");
+        says(report, "has 1.36.2: first fix the error \"the API is down because etcd has no quorum\", then apply");
     }
 
     @Test
     void anOldVersionIsCorrectedBeforeAnyApply() {
         fleet.host("h1").delete("/etc/kubernetes/pki/apiserver.crt");
-        says(kha.verify(CLUSTER.with(c -> c.kubernetes("1.34.2"))), "first fix the control-plane/version error");
+        says(
+                kha.verify(CLUSTER.with(c -> c.kubernetes("1.34.2"))),
+                "first fix the error \"the control plane has Kubernetes 1.35.2");
     }
 
     @ParameterizedTest

@@ -90,6 +90,14 @@ class LostDnsRecordTest {
         unreachable(() -> kha.plan(cluster).orThrow());
     }
 
+    @Test
+    void mastersThatKeepTheQuorumAreNotAdvisedToLeave() {
+        lost.addAll(List.of("m1", "m2"));
+        var errors = kha.plan(CLUSTER).errors().toString();
+        assertTrue(errors.contains("correct its DNS record"), errors);
+        assertFalse(errors.contains("leaving"), errors);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"w2", "m1"})
     void theHostIsUnreachableAndKeepsItsAddress(String host) {

@@ -24,8 +24,7 @@ import java.util.stream.Stream;
 
 /** What an operator does next when an operation fails. */
 public final class Remedies {
-    private static final Help AGAIN =
-            Help.of("then ", Remedy.RETRY.as("apply again (finished steps are not repeated)"));
+    private static final Help AGAIN = Help.of("then ", Remedy.RETRY.as("try again (finished steps are not repeated)"));
     private static final Help SHOWN = Help.manual("fix the cause shown above");
 
     /** For a plan that is out of date. */

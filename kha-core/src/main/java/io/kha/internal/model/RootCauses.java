@@ -78,10 +78,15 @@ public final class RootCauses {
         return List.copyOf(rest);
     }
 
-    /** The findings in their order, except that a cause moves ahead of the first finding that it explains. */
+    /** The findings in their order, except that the root cause is first, and every cause is ahead of the findings that it explains. */
     public List<Finding> causesFirst() {
         var ordered = new ArrayList<>(symptoms);
-        for (var root : folded(symptoms.stream().map(Symptom::finding).toList())) {
+        var roots = folded(symptoms.stream().map(Symptom::finding).toList());
+        roots.stream()
+                .limit(1)
+                .filter(root -> isError(root) && root.brief().rank() != Rank.NONE)
+                .forEach(root -> ordered.add(0, ordered.remove(ordered.indexOf(known.get(root.finding())))));
+        for (var root : roots) {
             int at = ordered.indexOf(known.get(root.finding()));
             IntStream.range(0, at)
                     .filter(earlier -> explains(root, ordered.get(earlier)))

@@ -19,7 +19,9 @@ import io.kha.internal.recipe.PlanIdentity;
 import io.kha.internal.recipe.Reviews;
 import io.kha.internal.recipe.StandardRecipe;
 import io.kha.internal.recipe.WaitedFor;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.drift.LostEdits;
+import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.ResetRecipe;
 import io.kha.internal.recipe.renewal.MissedRenewal;
@@ -122,6 +124,9 @@ public record ClusterJob(
                 && !fleet.answering(cluster.masters()).isEmpty()
                 && lostMembers.contains(host)
                 && 2 * lostMembers.size() > cluster.masters().size()) {
+            if (Known.orElse(() -> stillVote(lostMembers, fleet), false)) {
+                return Help.of(", then ", Remedy.RETRY);
+            }
             // No apply could lock enough masters. If these had joined, the quorum's error takes this advice back.
             var leave =
                     Help.of("if " + lostMembers + " are lost for good, move them to ", Remedy.LEAVING.on(lostMembers));
@@ -146,6 +151,16 @@ public record ClusterJob(
                         "; ", "or ", Restore.by(recipe).orElseThrow().without(host, lostMembers, cluster, canLeave));
             default -> Help.of(", then ", Remedy.RETRY, lost);
         };
+    }
+
+    /** A quorum that needs these members proves that some of them are running. */
+    private static boolean stillVote(List<Host> silent, Fleet fleet) {
+        return EtcdMember.healthyAmong(fleet.cluster().etcdMembers(), fleet).stream()
+                .map(host -> EtcdMember.of(host, fleet).membership(fleet.seen(host)))
+                .anyMatch(list ->
+                        2 * silent.stream().filter(it -> list.votes(it.name())).count()
+                                        >= list.voters().size()
+                                && list.known());
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
+import io.kha.internal.util.Shown;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -55,7 +56,9 @@ public final class Verification {
                 .filter(it -> it.finding().severity() == Finding.Severity.ERROR && !advisesApply(it))
                 .filter(it -> blocks(it, symptom))
                 .min(Comparator.comparing(it -> it.brief().rank()))
-                .map(it -> Help.of("first fix the " + it.finding().check() + " error, then ", symptom.diagnostic()))
+                .map(it -> Help.of(
+                        "first fix the error " + Shown.quoted(it.diagnostic().headline()) + ", then ",
+                        symptom.diagnostic()))
                 .map(help -> symptom.helped(help, cluster.wording()))
                 .orElse(symptom);
     }

@@ -9,7 +9,11 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.certificates.KubeadmRenewed;
+import io.kha.internal.recipe.certificates.StaleProcesses;
+import io.kha.internal.recipe.drift.FilesFirst;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
+import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.recipe.rotation.RotationAllowed;
 import io.kha.internal.recipe.state.Apiservers;
@@ -22,11 +26,13 @@ import io.kha.internal.step.InRestore;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
 import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Names the hosts that answer but do not work. Work that needs them is postponed, or else the plan is refused. */
@@ -45,7 +51,51 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
                 it.postpone(member, plan.skipped(what, it.wayOut(member, help)), true);
             }
         }
+        KubeadmRenewed.masters(it.fleet.cluster())
+                .forEach(master -> it.ofBrokenMaster(master).ifPresent(problems::add));
         return problems;
+    }
+
+    /** A renewal goes around a master whose apiserver would not come back, or else the other masters would wait for it and expire. */
+    private Optional<Problem> ofBrokenMaster(Host master) {
+        var renewal = StepId.KUBEADM_RENEWED;
+        var left = Agenda.on(renewal.id(), master);
+        boolean due = plan.steps().stream().anyMatch(renewal::is) || PlannedFleet.postpones(fleet, left);
+        if (!due
+                || !canPostpone()
+                || !fleet.answers(master)
+                || !Known.asked(() -> staysDown(master)).orElse(false)) {
+            return Optional.empty();
+        }
+        plan.requests().left().add(left);
+        var fault = stoppedUnit(master);
+        var help = fault.map(it -> it.byHand(master))
+                .orElse(Help.manual("fix the cause that a verification reports for " + master)
+                        .on(master));
+        return Optional.of(plan.skipped(
+                "the certificates of " + master + " are not renewed",
+                help.and(", then ", Remedy.RENEW.run()),
+                fault.map(StartFault::what).orElse("its apiserver is not ready")));
+    }
+
+    private Optional<StartFault> stoppedUnit(Host master) {
+        return Known.orEmpty(
+                () -> StartFault.ofNode(PlannedFleet.advisory(fleet).seen(master), fleet.cluster()));
+    }
+
+    /** Other work on the master may repair it, and so may the renewal if it was interrupted, or if a process has old certificates. */
+    private boolean staysDown(Host master) {
+        var seen = PlannedFleet.advisory(fleet).seen(master);
+        var masters = Apiservers.existing(fleet);
+        if (!masters.contains(master) || DiskFault.isOn(master, fleet) || FilesFirst.FOR_RENEWAL.stops(master, fleet)) {
+            return false; // these have problems of their own
+        }
+        boolean repairs = plan.steps().stream().anyMatch(step -> isOn(step, master) && !Trait.RENEWS.isOf(step.id()));
+        boolean restarts = seen.get(KubeadmRenewed.UNFINISHED.read()).exists()
+                || Known.orEmpty(() -> StaleProcesses.of(seen).what()).isPresent();
+        return !repairs
+                && (stoppedUnit(master).isPresent() || (!restarts && !Apiservers.runs(master, fleet)))
+                && masters.stream().anyMatch(other -> !other.equals(master) && Apiservers.runs(other, fleet));
     }
 
     private List<Problem> ofDisk(Host host, DiskFault disk) {

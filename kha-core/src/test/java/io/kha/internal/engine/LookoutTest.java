@@ -46,7 +46,7 @@ import org.junit.jupiter.api.Test;
 
 /** A host on which no wait and no command succeeds, and whose logs may say why. */
 class LookoutTest implements Transport {
-    private static final String AGAIN = ", then apply again (finished steps are not repeated)";
+    private static final String AGAIN = ", then try again (finished steps are not repeated)";
     private static final Op INIT = Awaiting.KUBEADM.on(
             new Op.Exec(List.of("kubeadm", "init"), null, "kubeadm-init", Duration.ofMinutes(10), Map.of()));
 

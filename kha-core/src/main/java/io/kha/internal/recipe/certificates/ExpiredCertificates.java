@@ -48,8 +48,7 @@ public final class ExpiredCertificates {
                 .map(symptom -> mayCause(symptom)
                         ? symptom.helped(
                                 Help.of(
-                                        "the cause may be the expired certificates that " + CertificatesCheck.ID
-                                                + " reports: ",
+                                        "the cause may be the expired certificates: ",
                                         CertificatesCheck.renewal(cluster),
                                         " first, then verify again"),
                                 cluster.wording())

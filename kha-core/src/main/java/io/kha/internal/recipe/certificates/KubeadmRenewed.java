@@ -13,12 +13,14 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.step.Agenda;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -96,6 +98,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
             reads.addAll(StaleProcesses.reads(scope));
             // For the plan's reviews.
             reads.addAll(Apiservers.states(scope.host(), scope.cluster()));
+            reads.addAll(StartFault.nodeReads(scope.cluster()));
         }
         if (scope.cluster().masters().contains(scope.host())) {
             reads.add(DiskFault.read(scope.host(), scope.cluster()));
@@ -137,7 +140,9 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
                         .orElse(false);
         var ops = new ArrayList<>(Components.inTurn(UNFINISHED, List.of(renew), seen, fleet, expired));
         cluster.masters().stream()
-                .filter(master -> unrepaired.stops(master, fleet) || DiskFault.isOn(master, fleet))
+                .filter(master -> unrepaired.stops(master, fleet)
+                        || DiskFault.isOn(master, fleet)
+                        || PlannedFleet.postpones(fleet, Agenda.on(id(), master)))
                 .forEach(master -> ops.remove(Apiservers.awaitReady(master, cluster)));
         return Decision.change(reason, ops);
     }

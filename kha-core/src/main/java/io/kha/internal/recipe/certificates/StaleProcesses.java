@@ -32,7 +32,7 @@ public record StaleProcesses(List<String> all, List<String> rejected) {
                 all, all.stream().filter(it -> lines.contains("rejected " + it)).toList());
     }
 
-    Optional<String> what() {
+    public Optional<String> what() {
         var names = String.join(" and ", rejected.isEmpty() ? all : rejected);
         return all.isEmpty()
                 ? Optional.empty()

@@ -23,8 +23,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Makes another node's kubelet configuration fit a node that has lost its own: manual edits and newer settings are left out. */
-record BorrowedConfig(Seen seen, Fleet fleet) {
+/**
+ * Makes another node's kubelet configuration fit a node that has lost its own: manual edits and newer settings are left out.
+ *
+ * @param asksApi false in a restore, which may stop the API before this node has had its turn
+ */
+record BorrowedConfig(Seen seen, Fleet fleet, boolean asksApi) {
 
     String from(Optional<String> other) {
         var cluster = fleet.cluster();
@@ -87,7 +91,8 @@ record BorrowedConfig(Seen seen, Fleet fleet) {
     /** What somebody has put into the ConfigMap is meant for all nodes. */
     private boolean isStored(String field, JsonNode document) {
         var configMap = ApiLists.configMap(Release.of(fleet.cluster()).kubeletConfigMap());
-        return fleet.answers(Fleet.API)
+        return asksApi
+                && fleet.answers(Fleet.API)
                 && Baseline.document(() -> ApiLists.value(fleet, configMap, "kubelet"))
                         .filter(stored -> stored.path(field).equals(document.path(field)))
                         .isPresent();

@@ -309,7 +309,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                 .findFirst();
     }
 
-    private static List<Op> ofKubelet(String path, Seen seen, Fleet fleet) {
+    private List<Op> ofKubelet(String path, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var mode = HardenedFiles.mode(cluster);
         return switch (path) {
@@ -320,7 +320,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
                         NeededOps.written(
                                 path,
                                 mode,
-                                Content.of(new BorrowedConfig(seen, PlannedFleet.advisory(fleet))
+                                Content.of(new BorrowedConfig(seen, PlannedFleet.advisory(fleet), !restoring)
                                         .from(otherConfig(fleet)))));
             case NodeFile.FLAGS -> List.of(NeededOps.written(path, mode, Content.of(flags(seen, cluster))));
             case NodeFile.CA -> List.of(NeededOps.written(path, mode, CaFiles.CLUSTER.trusted(fleet)));

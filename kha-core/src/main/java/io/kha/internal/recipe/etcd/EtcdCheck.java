@@ -140,12 +140,13 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                 } else if (strangers.containsValue(stranger.getKey())) {
                     var what =
                             "etcd's member " + stranger.getKey() + " is not healthy, and still counts for the quorum";
-                    var remove = member.membership(seen).forgotten(fleet.cluster()).contains(stranger.getKey())
-                            ? Help.of(
-                                    "or name it in ",
-                                    Remedy.LEAVING.on(stranger.getKey()),
-                                    Remedy.APPLY.as(" and apply a plan"))
-                            : Remedy.APPLY.as("or apply a plan, which removes it");
+                    var remove =
+                            member.membership(seen).forgotten(fleet.cluster()).contains(stranger.getKey())
+                                    ? Help.of(
+                                            "or name it in ",
+                                            Remedy.LEAVING.on(stranger.getKey()),
+                                            Remedy.APPLY.as(" and apply a plan"))
+                                    : Remedy.APPLY.as("or apply a plan, which removes it");
                     findings.add(error(fleet, "", what, Help.of("start it").or(remove)));
                 }
             }
@@ -205,7 +206,8 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                 ? error(
                         fleet,
                         host.name(),
-                        "the etcd members of leaving hosts still count for the quorum: " + list.strangers().values(),
+                        "the etcd members of leaving hosts still count for the quorum: "
+                                + list.strangers().values(),
                         Remedy.APPLY.as("apply a plan, which removes them"))
                 : error(
                         fleet,

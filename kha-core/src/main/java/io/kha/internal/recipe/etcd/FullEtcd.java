@@ -121,7 +121,8 @@ public final class FullEtcd {
     static Optional<Long> appliedQuota(Fleet fleet) {
         return History.of(fleet).applied().stream()
                 .flatMap(last -> YamlTrees.ifReadable(last.definition()).stream())
-                .map(definition -> bytes(definition.at("/etcd/extraArgs/" + QUOTA).asText()))
+                .map(definition ->
+                        bytes(definition.at("/etcd/extraArgs/" + QUOTA).asText()))
                 .findFirst();
     }
 

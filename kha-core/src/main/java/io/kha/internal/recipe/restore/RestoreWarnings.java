@@ -128,7 +128,9 @@ public final class RestoreWarnings {
                                         Remedy.SNAPSHOTS.mention(),
                                         " has no snapshot of that time")
                                 .or(Help.of("or roll back to that data first, by ", Remedy.UNDO_RESTORE)
-                                        .when(folder.equals(Names.BEFORE_RESTORE))));
+                                        .when(folder.equals(Names.BEFORE_RESTORE)
+                                                && hosts.size()
+                                                        == progress.members().size())));
             }
         }
         return all;

@@ -55,6 +55,7 @@ final class Leaders extends ApiCheck {
             var possible = hosts(leadership, fleet);
             var leader = possible.stream().findFirst().filter(any -> possible.size() == 1);
             if (possible.isEmpty()
+                    && cluster.leaving().isEmpty() // a leaving master may still lead
                     && fleet.answering(cluster.masters()).size()
                             == cluster.masters().size()) {
                 findings.warning(
