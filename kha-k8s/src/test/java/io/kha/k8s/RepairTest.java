@@ -12,6 +12,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Etcd;
+import io.kha.Fix;
 import io.kha.Gate;
 import io.kha.Host;
 import io.kha.InvalidClusterException;
@@ -331,7 +332,14 @@ class RepairTest {
     void nodesGoOutOneAtATime() {
         says(kha.plan(out(SMALL, "w1", "w2")).errors(), "at the same time");
         apply(out(SMALL, "w1"));
-        says(kha.plan(out(SMALL, "w2")).errors(), "finish their repair first");
+        var swapped = kha.plan(out(SMALL, "w2"));
+        says(swapped.errors(), "finish their repair first");
+        says(
+                swapped.diagnostics().stream()
+                        .flatMap(it -> it.remedies().stream())
+                        .map(Fix::actions)
+                        .toList(),
+                "remove-hosts [w2]");
         says(apply(out(SMALL, "w1", "w2")).problems(), "no other worker");
         Converged.to(kha, SMALL);
     }

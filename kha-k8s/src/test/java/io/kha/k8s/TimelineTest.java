@@ -73,7 +73,7 @@ class TimelineTest {
             var both = timeline.toHtml(new Outcome.Failed(elsewhere, 0, failed.remaining()));
             assertTrue(both.contains("no disk") && both.contains("&lt;first&gt;"), both);
             var page = timeline.toHtml(failed);
-            assertTrue(page.contains("&lt;first&gt;\n") && page.contains("apply again"), page);
+            assertTrue(page.contains("&lt;first&gt;\n") && page.contains("try again"), page);
             assertTrue(timeline.toHtml().contains("&lt;first&gt;\nsecond"));
         }
     }

@@ -114,11 +114,17 @@ record RepairReview(Draft plan, Fleet fleet) {
                             Remedy.OUT_FOR_REPAIR.mention(),
                             " in each apply")));
         } else if (!drained.isEmpty() && StepId.REPAIR_ENDED.isAmong(plan.steps())) {
-            problems.add(Problem.error(
+            problems.add(Reported.error(
+                    fleet,
                     WHERE,
                     drained.get(0) + " would be drained before these repaired nodes are uncordoned: "
                             + Repairs.ending(fleet),
-                    "finish their repair first, and take " + drained.get(0) + " out for repair in the next apply"));
+                    Help.of(
+                            "finish their repair first: ",
+                            Remedy.END_REPAIR.of(drained),
+                            " and ",
+                            Remedy.APPLY.run(),
+                            ". Then list it there again")));
         }
         if (!drained.isEmpty()
                 && fleet.cluster().maintenance().beforeDrain().stream()

@@ -18,6 +18,8 @@ import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.SettingGroup;
@@ -76,14 +78,14 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
         }
         // A dead host needs no endpoint to leave.
         if (cluster.leaving().stream().anyMatch(fleet::answers)) {
-            return Optional.of(Decision.refused(
+            var former = inUse(seen, fleet).findFirst();
+            return Optional.of(Reported.refused(
+                    fleet,
                     "endpoint",
                     "a move of the endpoint needs all nodes, and some are leaving",
-                    "remove the leaving nodes first, by an apply with the present endpoint"
-                            + inUse(seen, fleet)
-                                    .findFirst()
-                                    .map(former -> " " + former)
-                                    .orElse("")));
+                    Help.of(former.map(Remedy.SET_ENDPOINT::of).orElse(Help.NONE), Remedy.APPLY)
+                            .as("remove the leaving nodes first, by an apply with the present endpoint"
+                                    + former.map(" "::concat).orElse(""))));
         }
         var proxy = inUse(seen, fleet)
                 .filter(former -> former.startsWith(Endpoint.nodeProxy().address() + ":")
