@@ -29,6 +29,7 @@ public final class Chart extends Addon {
         String namespace = "default";
         GivenValues values = GivenValues.NONE;
         Map<String, Secret> secretValues = Map.of();
+        List<String> publicValues = List.of();
         Duration timeout = Duration.ofMinutes(10);
         boolean takeOver;
         Optional<RegistryLogin> login = Optional.empty();
@@ -44,6 +45,7 @@ public final class Chart extends Addon {
                     namespace,
                     values,
                     secretValues,
+                    publicValues,
                     timeout,
                     takeOver,
                     login,
@@ -128,7 +130,7 @@ public final class Chart extends Addon {
 
     /**
      * Sets the values, as maps, lists, strings, numbers and booleans; null removes a default of the chart. In strings, kha replaces {@code
-     * {podSubnet}}, {@code {endpointHost}} and {@code {endpointPort}}. Plans hide strings and long numbers; see also {@link #secretValue}.
+     * {podSubnet}}, {@code {endpointHost}} and {@code {endpointPort}}. Plans hide most strings; see {@link #publicValues(String...)} and {@link #secretValue}.
      * Replaces what an earlier call has set; {@link #mergeValues} keeps it.
      *
      * @throws IllegalArgumentException for a value of another type
@@ -166,6 +168,18 @@ public final class Chart extends Addon {
     public Chart secretValue(String key, Secret value) {
         return with(v -> v.secretValues =
                 Given.plus(fields.secretValues, Given.word("key", key), Objects.requireNonNull(value, "secretValue")));
+    }
+
+    /**
+     * Sets the values that plans may show, besides image tags, quantities and others that cannot be secret. A value stays hidden if it looks
+     * secret, or shares its text with a {@link #secretValue}. Changing this setting does not upgrade the release.
+     *
+     * @param keys paths as for {@link #secretValue}, such as {@code ingress.hosts}. Each also covers the values beneath it, unless a further
+     *     key suggests a secret
+     */
+    public Chart publicValues(String... keys) {
+        var paths = Given.list("publicValues", keys).stream().map(String::strip).toList();
+        return with(v -> v.publicValues = paths);
     }
 
     /** Sets how long an apply waits for the chart's hooks, and then for its workloads. The default is 10 minutes. */
@@ -264,6 +278,11 @@ public final class Chart extends Addon {
     /** The secret values by their keys. */
     public Map<String, Secret> secretValues() {
         return fields.secretValues;
+    }
+
+    /** The paths of the values that are declared public. */
+    public List<String> publicValues() {
+        return fields.publicValues;
     }
 
     /** How long an apply waits for the chart's hooks, and then for its workloads. */

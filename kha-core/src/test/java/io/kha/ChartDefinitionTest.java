@@ -39,6 +39,7 @@ class ChartDefinitionTest {
                 .namespace("data")
                 .values(Files.writeString(folder.resolve("values.yaml"), "size: 1"))
                 .secretValue("auth.a\\.b", Secret.of("swordfish"))
+                .publicValues("ingress.hosts[0]", "a\\.b")
                 .timeout(Duration.ofMinutes(20))
                 .takeOver(true);
         var full = PLAIN.with(c -> c.network(
@@ -55,6 +56,16 @@ class ChartDefinitionTest {
         var wrong = assertThrows(
                 InvalidClusterException.class, () -> Definition.parse(text.replace("name: net", "name: Net")));
         assertTrue(wrong.getMessage().contains(", network.chart.name"), wrong::getMessage);
+    }
+
+    @Test
+    void aPublicValueNeedsAPath() {
+        for (var path : List.of("", "a..b", "ingress.*", "hosts[*]", "hosts[0", "a\nb")) {
+            var wrong = HELM.install(List.of(REMOTE.publicValues(path)));
+            var refused = assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.addons(wrong)), path);
+            assertEquals(
+                    "addons.install[0].publicValues", refused.problems().get(0).where());
+        }
     }
 
     @Test

@@ -313,7 +313,7 @@ class ChartLossesTest extends WithSnapshots {
 
         var cut = Converged.to(kha, with(shop.values(write("values.yaml", "# the shop\n"))));
         says("the release loses replicas, tag;", cut.destroys());
-        says("chart shop values: the content has changed", cut.summary());
+        says("chart shop values replicas: 3 -> (not set)", cut.summary());
         assertTrue(kha.plan(with(shop.values(write("values.yaml", "\n")))).isUpToDate());
         var newer = chart("1.0.1", SECRET).secretValue("login", Secret.of("swordfish"));
         assertEquals(List.of(), lost(kha.plan(with(newer.values(folder.resolve("values.yaml"))))));

@@ -10,14 +10,17 @@ import io.kha.Addons;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
+import io.kha.Highlight;
 import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Secret;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.identity.History;
 import io.kha.testing.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -51,9 +54,22 @@ class SecretValuesTest extends WithSnapshots {
     }
 
     private String diagnosis(Cluster of) throws IOException {
-        var shown = new StringBuilder();
         kha.diagnose(of, folder.resolve("diagnosis.zip"));
-        try (var zip = new ZipInputStream(Files.newInputStream(folder.resolve("diagnosis.zip")))) {
+        return unzipped(folder.resolve("diagnosis.zip"));
+    }
+
+    /** With its history unpacked. The snapshot stays compressed: it is the cluster's data, with all Secrets. */
+    private String backup(Cluster of) throws IOException {
+        var backup = newFile();
+        kha.backup(of, backup);
+        var text = unzipped(backup.file());
+        var history = Pattern.compile("H4sI[\\w+/=]+").matcher(text).results().findFirst();
+        return text + History.unpacked(Secret.of(Base64.getDecoder().decode(history.orElseThrow().group())));
+    }
+
+    private static String unzipped(Path file) throws IOException {
+        var shown = new StringBuilder();
+        try (var zip = new ZipInputStream(Files.newInputStream(file))) {
             while (zip.getNextEntry() != null) {
                 shown.append(new String(zip.readAllBytes(), UTF_8));
             }
@@ -122,6 +138,129 @@ class SecretValuesTest extends WithSnapshots {
         apply(kha.plan(second));
         says("pink", kha.history(master).get(0).definition());
         assertFalse(kha.history(master).stream().anyMatch(it -> it.definition().contains("teal")));
+    }
+
+    /** A chart that gives its values to a Secret and a Deployment, and drops a ConfigMap if {@code end} changes. */
+    private Chart store(boolean inline, String values) throws IOException {
+        var shop = Files.createDirectories(folder.resolve("shop/templates")).getParent();
+        Files.writeString(shop.resolve("Chart.yaml"), "{apiVersion: v2, name: shop, version: 1.0.0}");
+        Files.writeString(shop.resolve("templates/all.yaml"), """
+                {apiVersion: v1, kind: Secret, metadata: {name: all}, stringData: {a: 'pin={{ .Values.cache.size }}'}}
+                ---
+                {apiVersion: v1, kind: ConfigMap, metadata: {name: 'map{{ .Values.end }}'}}
+                ---
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: web}
+                spec:
+                  selector: {matchLabels: {app: web}}
+                  template:
+                    metadata: {labels: {app: web}}
+                    spec:
+                      tolerations: [{operator: Exists}]
+                      containers:
+                        - name: app
+                          image: 'app:{{ .Values.image.tag }}'
+                          args: ['{{ .Values.host }}']
+                          env: [{name: A, value: '{{ .Values.password }}'}]
+                          resources: {limits: {memory: '{{ .Values.persistence.size }}'}}
+                """);
+        var bare = Chart.of("shop", shop);
+        return inline ? bare.values(values) : bare.values(Files.writeString(folder.resolve("values.yaml"), values));
+    }
+
+    private Cluster with(Chart chart) throws IOException {
+        var helm = Files.writeString(folder.resolve("helm"), "#!/bin/sh\n");
+        return cluster.with(c -> c.addons(Addons.of(chart).helm(helm)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void publicValuesAreInTheEditsTheDiffAndTheObjects(boolean inline) throws IOException {
+        build("units");
+        var values = "{end: %d, image: {tag: %s}, persistence: {size: %s}, host: %s.example.org, colour: %4$s}";
+        var first = store(inline, values.formatted(1, "v1.2.3", "10Gi", "old"));
+        says("persistence.size: 10Gi", applied(with(first), new ArrayList<>()).diff());
+        var declared = kha.plan(with(first.publicValues("host")));
+        assertTrue(declared.isEmpty(), declared::diff);
+
+        var second = with(
+                store(inline, values.formatted(2, "v1.3.0", "1Gi", "new")).publicValues("host"));
+        var plan = kha.plan(second);
+        var edits = plan.highlights().stream()
+                .filter(it -> it.kind().equals(Highlight.EDIT))
+                .map(it -> it.subject().replace("addons.install.shop.", "") + " " + it.before() + " " + it.after());
+        assertEquals(
+                List.of(
+                        "publicValues.host  host",
+                        "values ... ...",
+                        "values.end 1 2",
+                        "values.host old.example.org new.example.org",
+                        "values.image.tag v1.2.3 v1.3.0",
+                        "values.persistence.size 10Gi 1Gi"),
+                edits.sorted().toList());
+        says("chart shop values persistence.size: 10Gi -> 1Gi", plan.summary());
+        says("chart shop values: hidden values change", plan.summary());
+        says("colour: (hidden) -> (hidden)", plan.diff());
+        says("\n      image.tag: v1.2.3 -> v1.3.0", plan.diff());
+        says("persistence.size: 10Gi -> 1Gi", plan.toJson());
+
+        assertInstanceOf(Outcome.Failed.class, kha.apply(plan)); // renders the chart, and stops for the ConfigMap
+        var rendered = applied(second, new ArrayList<>()).diff();
+        says("args[0] (old.example.org -> new.example.org)", rendered);
+        says("image (app:v1.2.3 -> app:v1.3.0)", rendered);
+        says("limits.memory (10Gi -> 1Gi)", rendered);
+    }
+
+    /** Each secret has 7391, and is also at a public place. */
+    private Cluster disguised(boolean inline, int n) throws IOException {
+        var values = """
+                end: #
+                password: 7391#Gi
+                persistence: {size: 7391#Gi}
+                auth: {token: v1.7391.#}
+                version: v1.7391.#
+                env: [{name: API_KEY, value: v2.7391.#}]
+                proxy: {tag: v2.7391.#}
+                db: {url: 'postgres://shop:7391#Mi@db/shop', memory: 7391#Mi}
+                host: v3.7391.#
+                """.replace("#", "" + n);
+        return with(store(inline, values)
+                .secretValue("image.tag", Secret.of("v3.7391." + n))
+                .publicValues("password", "auth", "env", "db", "image.tag", "host"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void passwordsThatLookLikeTagsOrQuantitiesAreShownNowhere(boolean inline) throws IOException {
+        build("units");
+        var shown = new ArrayList<Object>();
+        applied(disguised(inline, 1), shown);
+        var second = disguised(inline, 2);
+        shown.addAll(List.of(diagnosis(second), kha.verify(second), kha.plan(second).toJson()));
+        shown.add(assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(second), shown::add)));
+        fleet.failAt(
+                point -> point.op() != null && point.op().describe().contains("helm upgrade"),
+                Fault.exit(1, "bad 73912Gi v1.7391.2 v2.7391.2 73912Mi v3.7391.2"));
+        shown.add(kha.apply(kha.plan(second), shown::add));
+        says("bad ****** ******", shown);
+        applied(second, shown);
+        shown.add(backup(second));
+        says("definition=name: prod", shown);
+
+        // Only Helm's record knows the former secrets. The template puts the cache's size into a Secret.
+        var plain = "{end: 2, image: {tag: v4.0.0}, persistence: {size: 1Gi}, cache: {size: %s}}";
+        says(
+                "persistence.size: (hidden) -> 1Gi",
+                applied(with(store(inline, plain.formatted("5Gi"))), shown).diff());
+        says(
+                "cache.size: (hidden) -> (hidden)",
+                applied(with(store(inline, plain.formatted("73913Ki"))), shown).diff());
+
+        kha.history(cluster).forEach(revision -> shown.add(revision.definition() + revision.edits()));
+        var marks = Pattern.compile("7391\\d[KMG]i|\\.7391\\.");
+        assertEquals(
+                List.of(), shown.toString().lines().filter(marks.asPredicate()).toList());
     }
 
     private Plan applied(Cluster wanted, List<Object> shown) {

@@ -45,6 +45,15 @@ final class ChartCheck {
         }
         AddonCheck.timeout(where, chart.timeout(), findings);
         chart.secretValues().keySet().forEach(path -> secret(where + ".secretValue", path, chart, values, findings));
+        for (var path : chart.publicValues()) {
+            findings.text(where + ".publicValues", path);
+            if (ChartValues.keys(path).stream().anyMatch(key -> key.matches("|\\*|\\[(?!\\d+]$).*"))) {
+                findings.error(
+                        where + ".publicValues",
+                        Shown.quoted(path) + " is not a path of keys and [indexes]",
+                        "write a path such as ingress.hosts or servers[0].name, without wildcards; it also covers the values beneath it");
+            }
+        }
     }
 
     private static void access(String where, Chart chart, Findings findings) {

@@ -208,7 +208,7 @@ final class AddonSettings {
                 .optional(
                         "values",
                         "{replicaCount: 2}",
-                        "The chart's values: a mapping, a values file on the machine that runs kha, a list of such files (later files override earlier ones), or YAML in a string. Plans show only the keys, booleans, and numbers of up to three digits.",
+                        "The chart's values: a mapping, a values file on the machine that runs kha, a list of such files (later files override earlier ones), or YAML in a string. Plans show booleans, small numbers, image tags, quantities and the like, and hide the rest (see publicValues).",
                         new ValuesCodec(),
                         ValuesCodec::of,
                         ValuesCodec::with)
@@ -219,6 +219,13 @@ final class AddonSettings {
                         new MapCodec<>(SECRET, key -> key + ": {file: password}"),
                         Chart::secretValues,
                         AddonSettings::withSecrets)
+                .key(
+                        "publicValues",
+                        "[ingress.hosts]",
+                        "The paths of further chart values that plans may show. A path also covers the values beneath it. Secret values, and those that look secret, stay hidden.",
+                        new ListCodec<>(TEXT),
+                        Chart::publicValues,
+                        (chart, keys) -> chart.publicValues(keys.toArray(String[]::new)))
                 .key(
                         "timeout",
                         "20m",

@@ -10,6 +10,8 @@ import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Endpoint;
 import io.kha.internal.util.SecretRule;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,11 +23,12 @@ import java.util.stream.Stream;
 
 /**
  * The values that Helm gets for a chart. A template can put any of them into a Secret, and a plan cannot render templates, so all are
- * hidden but those that are too small to be a secret.
+ * hidden but those that are too small to be a secret. Plans also show the {@link PublicValues}.
  */
 public final class ChartValues {
     private static final Pattern NOT_YAML = Pattern.compile("[\\x7f-\\x9f\\u2028\\u2029\\ufeff\\ufffe\\uffff]");
     private static final Pattern BETWEEN_KEYS = Pattern.compile("(?<!\\\\)(\\.|(?=\\[))");
+    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{2,}");
     private static final Pattern INDEX = Pattern.compile("\\[(0|[1-9][0-9]{0,8})]");
 
     /** A key and a value that only name a Secret, or a key of one. */
@@ -128,7 +131,7 @@ public final class ChartValues {
                 it -> isHidden(it) && !kept.test(it.asText()) ? TextNode.valueOf(mask) : it);
     }
 
-    private static boolean isHidden(JsonNode value) {
+    static boolean isHidden(JsonNode value) {
         return (value.isTextual() || value.isNumber()) && value.asText().length() > (value.isNumber() ? DIGITS : 0);
     }
 
@@ -183,6 +186,30 @@ public final class ChartValues {
     /** The texts among a chart's plain values that seem to be passwords or tokens. */
     public static List<String> passwords(Chart chart) {
         return SecretRule.inTree("", JSON.valueToTree(chart.values()));
+    }
+
+    /** The data of the Secrets among a chart's objects. */
+    public static Stream<String> inSecrets(Stream<JsonNode> objects) {
+        return objects.filter(object -> object.path("kind").asText().equals("Secret"))
+                .flatMap(secret -> SecretRule.inTree("", secret).stream());
+    }
+
+    /** The texts, and what they have in up to two layers of base64. */
+    public static List<String> decoded(Stream<String> texts) {
+        return texts.flatMap(ChartValues::withDecoded)
+                .flatMap(ChartValues::withDecoded)
+                .toList();
+    }
+
+    /** Decodes each run on its own, as in the {@code auth} of a Docker config. */
+    public static Stream<String> withDecoded(String text) {
+        return Stream.concat(
+                Stream.of(text),
+                BASE64.matcher(text)
+                        .results()
+                        .filter(it -> it.group().length() % 4 != 1)
+                        .map(it -> new String(Base64.getDecoder().decode(it.group()), StandardCharsets.UTF_8))
+                        .filter(plain -> plain.indexOf('\ufffd') < 0));
     }
 
     /** Values as one line of JSON. Parsers of YAML refuse some characters that JSON has as they are, and fold others. */

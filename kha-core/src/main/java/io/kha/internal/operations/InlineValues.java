@@ -8,11 +8,8 @@ import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.addons.Releases;
 import io.kha.internal.recipe.base.Known;
-import io.kha.internal.util.SecretRule;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +19,6 @@ import java.util.stream.Stream;
 
 /** Tells which inline values of charts the history may have, by the Secrets in Helm's records. */
 final class InlineValues {
-    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]{2,}");
     private static final Pattern WORD = Pattern.compile("\\p{Alnum}+");
 
     /** A shorter part of a value is in a Secret by chance. */
@@ -48,33 +44,23 @@ final class InlineValues {
                             .values()
                             .forEach(text -> all.merge(text, isIn(text, secrets), Boolean::logicalOr)));
         }
+        // A password may also be the text of a harmless value, in any chart.
+        for (var chart : Charts.of(fleet.cluster())) {
+            ChartValues.passwords(chart).forEach(text -> all.put(text, true));
+            chart.secretValues().values().forEach(it -> all.put(it.revealText(), true));
+        }
         return all;
     }
 
     private static List<String> secrets(Chart chart, Stream<JsonNode> objects) {
-        var rendered = objects.filter(object -> object.path("kind").asText().equals("Secret"))
-                .flatMap(secret -> SecretRule.inTree("", secret).stream());
-        return Stream.concat(rendered, chart.secretValues().values().stream().map(Secret::revealText))
-                .flatMap(InlineValues::withDecoded)
-                .flatMap(InlineValues::withDecoded)
-                .toList();
-    }
-
-    /** Decodes each run on its own, as in the {@code auth} of a Docker config. */
-    private static Stream<String> withDecoded(String text) {
-        return Stream.concat(
-                Stream.of(text),
-                BASE64.matcher(text)
-                        .results()
-                        .filter(it -> it.group().length() % 4 != 1)
-                        .map(it -> new String(Base64.getDecoder().decode(it.group()), StandardCharsets.UTF_8))
-                        .filter(plain -> plain.indexOf('\ufffd') < 0));
+        var declared = chart.secretValues().values().stream().map(Secret::revealText);
+        return ChartValues.decoded(Stream.concat(ChartValues.inSecrets(objects), declared));
     }
 
     /** Compares words, because templates quote, escape, fold and reorder. Helm prints 12340000 as 1.234e+07. */
     static boolean isIn(String value, List<String> secrets) {
         var fixed = value.replaceAll("\\{\\{.*?}}|\\{(podSubnet|endpointHost|endpointPort)}", " ");
-        var parts = withDecoded(fixed)
+        var parts = ChartValues.withDecoded(fixed)
                 .flatMap(String::lines)
                 .filter(line -> line.strip().length() >= PART);
         return secrets.stream().anyMatch(it -> it.contains(value) || (it.length() >= PART && value.contains(it)))

@@ -80,7 +80,8 @@ public final class Highlights {
         var last = history.applied().orElseThrow();
         var form = NormalForm.of(plan.fleet().cluster(), plan.fleet().inventory());
         var edits = Edits.between(last.form(), form);
-        var all = new ArrayList<>(Lists.concat(edits, reverted(edits, form, history, plan.fleet())));
+        var all = new ArrayList<>(ValueEdits.in(edits, plan.fleet()));
+        all.addAll(reverted(edits, form, history, plan.fleet()));
         if (refused) {
             return all;
         }

@@ -5,7 +5,10 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
+import io.kha.internal.model.PublicValues;
 import io.kha.internal.objects.LiveObjects;
+import io.kha.internal.objects.ObjectName;
+import io.kha.internal.recipe.addons.Releases.ValueChange;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
@@ -15,18 +18,16 @@ import io.kha.transport.Content;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** How a release differs from its chart in the definition. Says nothing of a secret value but its key. */
 final class ChartState {
     private static final String MADE = "kha: ";
     private static final String SECRET = "; secret values: ";
-    private static final String UNSET = "(not set)";
 
     /** Helm keeps all numbers as floating ones. */
     private static final Comparator<JsonNode> SAME =
@@ -139,8 +140,7 @@ final class ChartState {
     private static List<String> changes(Revision deployed, Chart chart, Fleet fleet, boolean withValues) {
         var reasons = new ArrayList<String>();
         var noted = deployed.description().split(SECRET, 2);
-        boolean ours = noted.length == 2 && noted[0].startsWith(MADE);
-        if (!ours) {
+        if (!isOurs(deployed)) {
             reasons.add("revision " + deployed.number() + " (" + deployed.chart() + ") was not installed by kha");
         } else if (!noted[0].equals(MADE + origin(chart, fleet))) {
             reasons.add("the chart changes from " + deployed.chart() + " (" + noted[0].substring(MADE.length())
@@ -149,50 +149,72 @@ final class ChartState {
                             ? origin(chart, fleet)
                             : (Shown.plain(version(chart, fleet)) + " (" + origin(chart, fleet) + ")").strip()));
         }
-        var wanted = ChartValues.of(chart, fleet.cluster());
+        var keys = changedKeys(deployed, chart, fleet);
+        if (keys.isEmpty()) {
+            return reasons;
+        }
+        var told = withValues
+                ? valueChanges(deployed, chart, fleet).stream()
+                        .map(ValueChange::toString)
+                        .collect(Collectors.joining(Shown.BREAK))
+                : Lists.few(keys.stream().map(Shown::plain).toList());
+        return Lists.with(reasons, "values change: " + told);
+    }
+
+    private static Set<String> changedKeys(Revision deployed, Chart chart, Fleet fleet) {
         var before = ChartValues.scalars(deployed.values());
-        var after = ChartValues.scalars(wanted);
+        var after = ChartValues.scalars(ChartValues.of(chart, fleet.cluster()));
         var keys = new TreeSet<>(before.keySet());
         keys.addAll(after.keySet());
         keys.removeIf(key -> before.getOrDefault(key, MissingNode.getInstance())
                 .equals(SAME, after.getOrDefault(key, MissingNode.getInstance())));
-        if (keys.isEmpty()) {
-            return reasons;
-        }
-        var was = shown(deployed.values());
-        var is = shown(wanted);
-        var lines = keys.stream()
-                .map(key -> Shown.plain(key)
-                        + (withValues
-                                ? ": " + was.getOrDefault(key, UNSET) + " -> " + is.getOrDefault(key, UNSET)
-                                : ""))
+        return keys;
+    }
+
+    static List<ValueChange> valueChanges(Revision deployed, Chart chart, Fleet fleet) {
+        var shown = publicValues(deployed, chart, Stream.empty(), fleet);
+        var was = isOurs(deployed)
+                ? shown.values(deployed.values())
+                : ChartValues.scalars(ChartValues.masked(deployed.values(), PublicValues.HIDDEN.asText(), it -> false));
+        var is = shown.values(ChartValues.of(chart, fleet.cluster()));
+        return changedKeys(deployed, chart, fleet).stream()
+                .map(key -> ValueChange.of(key, was, is))
                 .toList();
-        return Lists.with(
-                reasons, "values change: " + (withValues ? String.join(Shown.BREAK, lines) : Lists.few(lines)));
+    }
+
+    /** What may be shown of an upgrade of this revision, whose new objects may be known. */
+    static PublicValues publicValues(Revision before, Chart chart, Stream<JsonNode> rendered, Fleet fleet) {
+        var objects = Stream.of(before.documents(), before.hooks(), rendered).flatMap(some -> some);
+        return new PublicValues(
+                chart, fleet.cluster(), before.values(), declaredKeys(before), objects.flatMap(ObjectName::unlisted));
+    }
+
+    /** Only such a revision tells which of its values are secret. */
+    static boolean isOurs(Revision revision) {
+        return revision.description().startsWith(MADE) && revision.description().contains(SECRET);
     }
 
     /** The values of an installation, as further lines of its reason. */
     static String values(Chart chart, Fleet fleet) {
-        return shown(ChartValues.of(chart, fleet.cluster())).entrySet().stream()
-                .map(it -> Shown.BREAK + Shown.plain(it.getKey()) + ": " + it.getValue())
+        var shown = new PublicValues(chart, fleet.cluster(), MissingNode.getInstance(), Set.of(), Stream.empty());
+        return shown.values(ChartValues.of(chart, fleet.cluster())).entrySet().stream()
+                .map(it -> Shown.BREAK + Shown.plain(it.getKey()) + ": " + PublicValues.text(it.getValue()))
                 .collect(Collectors.joining());
     }
 
     /** The keys of a revision's values that were given as secret, or look so. */
     static Set<String> secretKeys(Revision revision) {
         var keys = new TreeSet<>(ChartValues.lookingSecret(revision.values()).keySet());
-        var noted = revision.description().split(SECRET, 2);
-        if (noted.length == 2 && noted[0].startsWith(MADE)) {
-            YamlTrees.ifReadable("keys: " + noted[1])
-                    .forEach(list -> list.path("keys").forEach(key -> keys.add(key.asText())));
-        }
+        keys.addAll(declaredKeys(revision));
         return keys;
     }
 
-    private static Map<String, String> shown(JsonNode values) {
-        var shown = new TreeMap<String, String>();
-        ChartValues.scalars(ChartValues.masked(values, "(hidden)", text -> false))
-                .forEach((key, value) -> shown.put(key, value.asText().isEmpty() ? value.toString() : value.asText()));
-        return shown;
+    private static Set<String> declaredKeys(Revision revision) {
+        var keys = new TreeSet<String>();
+        if (isOurs(revision)) {
+            YamlTrees.ifReadable("keys: " + revision.description().split(SECRET, 2)[1])
+                    .forEach(list -> list.path("keys").forEach(key -> keys.add(key.asText())));
+        }
+        return keys;
     }
 }

@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.PlannedStep;
 import io.kha.internal.model.Charts;
+import io.kha.internal.model.PublicValues;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,7 +24,40 @@ import java.util.stream.Stream;
 
 /** What other chapters ask of Helm's records. */
 public final class Releases {
+    /** A change of a value or of an object's field, as {@link PublicValues} has it. A side that is not set is a missing node. */
+    public record ValueChange(String key, JsonNode before, JsonNode after) {
+        static ValueChange of(String key, Map<String, JsonNode> before, Map<String, JsonNode> after) {
+            var unset = MissingNode.getInstance();
+            return new ValueChange(key, before.getOrDefault(key, unset), after.getOrDefault(key, unset));
+        }
+
+        public boolean isHidden() {
+            return Stream.of(before, after).allMatch(it -> it.isMissingNode() || it.equals(PublicValues.HIDDEN));
+        }
+
+        String sides() {
+            return text(before) + " -> " + text(after);
+        }
+
+        private static String text(JsonNode side) {
+            return side.isMissingNode() ? "(not set)" : PublicValues.text(side);
+        }
+
+        @Override
+        public String toString() {
+            return Shown.plain(key) + ": " + sides();
+        }
+    }
+
     private Releases() {}
+
+    /** How the definition's values differ from those that kha has deployed; empty if the release is not as kha has left it. */
+    public static List<ValueChange> valueChanges(Chart chart, Fleet fleet) {
+        return ChartState.deployed(Revision.of(chart, fleet))
+                .filter(ChartState::isOurs)
+                .map(deployed -> ChartState.valueChanges(deployed, chart, fleet))
+                .orElse(List.of());
+    }
 
     /** Whether Helm has to run for a chart. */
     public static boolean isDue(Chart chart, Fleet fleet) {

@@ -7,8 +7,10 @@ import io.kha.Host;
 import io.kha.Secret;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
+import io.kha.internal.model.PublicValues;
 import io.kha.internal.objects.CrdChange;
 import io.kha.internal.objects.ObjectName;
+import io.kha.internal.recipe.addons.Releases.ValueChange;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.PasswordFiles;
@@ -181,17 +183,24 @@ record Rendering(
                 .toList();
     }
 
-    /** A line for each object that is new or changes. Any value may be secret, and so may the keys of a Secret. */
+    /** A line for each object that is new or changes. Most values may be secret, and so may the keys of a Secret. */
     List<String> changes(Revision before, Fleet now) {
         var lines = new ArrayList<String>();
         var earlier = before.byObject();
+        // The objects of a failed upgrade or of somebody else's may have secrets that kha knows nothing of.
+        var shown = Revision.last(Revision.of(chart, now))
+                .filter(last -> last.is("deployed") && ChartState.isOurs(last))
+                .map(last -> ChartState.publicValues(
+                        last, chart, Stream.concat(objects.values().stream(), hooks.stream()), now));
         objects.forEach((object, given) -> {
             var old = earlier.get(object);
             if (!CrdChange.isCrd(given) && !given.equals(old)) {
                 lines.add(object
                         + (old == null
                                 ? " is new"
-                                : object.kind().equals("Secret") ? " changes" : " changes " + fields(old, given)));
+                                : object.kind().equals("Secret")
+                                        ? " changes"
+                                        : " changes " + fields(old, given, shown)));
             }
         });
         ChartKinds.all(this, now).stream()
@@ -201,16 +210,24 @@ record Rendering(
         return lines;
     }
 
-    /** Labels and annotations come last, because they change with each version. */
-    private static String fields(JsonNode old, JsonNode given) {
+    /** Public fields come first, with their values. Labels and annotations come last, because they change with each version. */
+    private static String fields(JsonNode old, JsonNode given, Optional<PublicValues> shown) {
+        var was = shown.map(it -> it.fields(old)).orElse(Map.of());
+        var is = shown.map(it -> it.fields(given)).orElse(Map.of());
         var before = ChartValues.scalars(old);
         var after = ChartValues.scalars(given);
-        return Lists.few(Stream.concat(after.keySet().stream(), before.keySet().stream())
+        var byHidden = Stream.concat(after.keySet().stream(), before.keySet().stream())
                 .filter(key -> !Objects.equals(before.get(key), after.get(key)))
                 .map(key -> key.replaceFirst("(metadata\\.\\w+).*", "$1"))
                 .distinct()
                 .sorted(Comparator.comparing(key -> key.contains("metadata.")))
+                .map(key -> ValueChange.of(key, was, is))
+                .collect(Collectors.partitioningBy(ValueChange::isHidden));
+        var told = byHidden.getOrDefault(false, List.of()).stream().map(it -> it.key() + " (" + it.sides() + ")");
+        var named = Lists.few(byHidden.getOrDefault(true, List.of()).stream()
+                .map(ValueChange::key)
                 .toList());
+        return Stream.concat(told, Stream.of(named).filter(it -> !it.isEmpty())).collect(Collectors.joining(", "));
     }
 
     /** Without the objects, which have secrets. */

@@ -1,0 +1,87 @@
+package io.kha.internal.recipe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Chart;
+import io.kha.CloudProvider;
+import io.kha.Cluster;
+import io.kha.Highlight;
+import io.kha.internal.definition.NormalForm;
+import io.kha.internal.model.Charts;
+import io.kha.internal.model.PublicValues;
+import io.kha.internal.recipe.addons.Releases;
+import io.kha.internal.recipe.addons.Releases.ValueChange;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.step.Fleet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Puts the public values of charts into a plan's edits. The history tells only that values have changed; Helm's record tells how. */
+final class ValueEdits {
+    private static final String UNTOLD = "...";
+
+    private ValueEdits() {}
+
+    static List<Highlight> in(List<Highlight> edits, Fleet fleet) {
+        var all = new ArrayList<>(edits);
+        for (var chart : Charts.of(fleet.cluster())) {
+            var subjects = subjects(chart, fleet.cluster());
+            edits.stream()
+                    .flatMap(edit -> subjects.matcher(edit.subject()).results())
+                    .findFirst()
+                    .ifPresent(place -> {
+                        var changes = Known.orElse(
+                                () -> Releases.valueChanges(chart, PlannedFleet.advisory(fleet)),
+                                List.<ValueChange>of());
+                        if (!changes.stream().allMatch(ValueChange::isHidden)) {
+                            tell(changes, place.group(), "chart " + chart.name() + " values", all);
+                        }
+                    });
+        }
+        return all;
+    }
+
+    private static Pattern subjects(Chart chart, Cluster cluster) {
+        var own = cluster.network().chart().equals(Optional.of(chart))
+                ? "|network(\\.chart)?"
+                : cluster.cloudProvider().flatMap(CloudProvider::controllerChart).equals(Optional.of(chart))
+                        ? "|cloudProvider\\.external\\.controller"
+                        : "";
+        return Pattern.compile(
+                "^((addons|network)(\\.install)?\\." + Pattern.quote(chart.name()) + own + ")\\.values(?=\\.|$)");
+    }
+
+    /** Replaces the edits that say less. */
+    private static void tell(List<ValueChange> changes, String place, String words, List<Highlight> all) {
+        int at = all.stream()
+                .takeWhile(edit -> !edit.subject().startsWith(place))
+                .toList()
+                .size();
+        all.removeIf(edit -> edit.subject().equals(place)
+                && edit.before().equals(UNTOLD)
+                && edit.after().equals(UNTOLD));
+        for (var change : changes.stream().filter(it -> !it.isHidden()).toList()) {
+            var subject = place + "." + change.key().replace("\\", "");
+            all.removeIf(edit ->
+                    edit.subject().equals(subject) && (edit.before() + edit.after()).contains(NormalForm.WITHHELD));
+            if (all.stream().noneMatch(edit -> edit.subject().equals(subject))) {
+                var edit = edit(subject, side(change.before()), side(change.after()), words + " " + change);
+                all.add(Math.min(at++, all.size()), edit);
+            }
+        }
+        if (changes.stream().anyMatch(ValueChange::isHidden)) {
+            var edit = edit(place, UNTOLD, UNTOLD, words + ": hidden values change; the diff names them");
+            all.add(Math.min(at, all.size()), edit);
+        }
+    }
+
+    private static String side(JsonNode value) {
+        return value.equals(PublicValues.HIDDEN) ? UNTOLD : value.isContainerNode() ? value.toString() : value.asText();
+    }
+
+    private static Highlight edit(String subject, String before, String after, String text) {
+        return Highlight.of(Highlight.EDIT, subject, before, after, List.of(), text);
+    }
+}
