@@ -56,7 +56,10 @@ public final class PublicValues {
     private static final Pattern ITEM = Pattern.compile("(.*)\\[([1-9]\\d{0,8})]");
 
     private final Chart chart;
+
+    /** The texts that are declared secret, and those that only look so. */
     private final List<String> secrets = new ArrayList<>();
+
     private final List<String> suspected;
 
     /** The data of the chart's Secrets. Many have whole config files, so a user's declaration overrules these. */
