@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads and writes the definition of a cluster as YAML or JSON. The keys are the names of the methods of {@link Cluster.Builder} and of the
@@ -135,12 +136,13 @@ public final class Definition {
     }
 
     static Cluster cluster(DefinitionText definition, Wording wording) {
-        return cluster(definition, wording, warning -> {});
+        return cluster(definition, wording, UnaryOperator.identity(), warning -> {});
     }
 
-    static Cluster cluster(DefinitionText definition, Wording wording, Consumer<Diagnostic> warnings) {
+    static Cluster cluster(
+            DefinitionText definition, Wording wording, UnaryOperator<Located> judge, Consumer<Diagnostic> warnings) {
         var draft = draft(definition);
-        var found = definition.problems(draft);
+        var found = definition.problems(draft).stream().map(judge).toList();
         var errors = Diagnostics.errors(found.stream().map(Located::diagnostic).toList());
         var problems = found.stream().map(Located::problem).toList();
         if (!errors.isEmpty()) {

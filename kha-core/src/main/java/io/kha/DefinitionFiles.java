@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.definition.DefinitionText;
+import io.kha.internal.definition.Located;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.definition.Purpose;
 import io.kha.internal.model.DownloadEnvironment;
@@ -105,23 +106,27 @@ public final class DefinitionFiles {
      * @return the warnings, among them one for each URL and each missing secret or variable, which were not checked
      */
     public List<Problem> validate() {
-        return read(Purpose.VALIDATE).warnings();
+        return validate(cluster -> List.of());
     }
 
     /** The same with a further check, such as {@code ssh::check}. Its cluster may lack secrets and manifests, so do not plan it. */
     public List<Problem> validate(Function<Cluster, List<Problem>> further) {
-        var cluster = read(Purpose.VALIDATE);
+        var cluster = validated(warning -> {});
         return Lists.concat(cluster.warnings(), further.apply(cluster));
     }
 
     /** The warnings of {@link #validate(Function)}, with their codes, files, lines and columns as data. */
     public List<Diagnostic> diagnostics(Function<Cluster, List<Problem>> further) {
         var found = new ArrayList<Diagnostic>();
-        var definition = DefinitionText.read(files, secrets, wording, Purpose.VALIDATE);
-        for (var problem : further.apply(Definition.cluster(definition, wording, found::add))) {
+        for (var problem : further.apply(validated(found::add))) {
             found.add(Diagnostic.of(ErrorCode.INVALID_DEFINITION, problem));
         }
         return List.copyOf(found);
+    }
+
+    private Cluster validated(Consumer<Diagnostic> warnings) {
+        var definition = DefinitionText.read(files, secrets, wording, Purpose.VALIDATE);
+        return Definition.cluster(definition, wording, Located::strict, warnings);
     }
 
     /**

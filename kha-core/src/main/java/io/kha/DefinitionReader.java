@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.checks.KubeletFieldsCheck;
 import io.kha.internal.definition.Confinement;
 import io.kha.internal.definition.DefinitionText;
 import io.kha.internal.definition.Located;
@@ -172,6 +173,7 @@ public final class DefinitionReader {
         var definition = parsed(Purpose.VALIDATE);
         return definition.problems(Definition.draft(definition)).stream()
                 .map(Located::diagnostic)
+                .map(KubeletFieldsCheck::strict)
                 .toList();
     }
 

@@ -68,8 +68,7 @@ public final class Drill implements JsonDocument {
             }
         }
         if (drill.parts.contains(HOST) && drill.power == null) {
-            throw new IllegalArgumentException(
-                    "the part " + HOST + " needs a way to switch a host off and on: call power(..)");
+            throw new IllegalArgumentException("the part " + HOST + " cannot run: " + withoutPower(cluster));
         }
         if (drill.parts.isEmpty()) {
             throw new IllegalArgumentException(
@@ -78,13 +77,19 @@ public final class Drill implements JsonDocument {
         return drill;
     }
 
+    private static String withoutPower(Cluster cluster) {
+        return cluster.wording() == Wording.COMMAND
+                ? "only the Java API can power off a host, not the kha command"
+                : "to power a host off and on, call power(..) in the options";
+    }
+
     private static String obstacle(String part, Cluster cluster) {
         if (part.equals(HOST)) {
             return "the part needs a VIP or node proxies, three masters, three etcd members and a worker";
         }
         if (part.equals(ETCD)) {
             return cluster.etcd().existing().isPresent()
-                    ? "kha does not run an existing etcd"
+                    ? "the cluster uses an etcd that kha does not manage (etcd.existing), so kha stops none of its members"
                     : "etcd has " + Plan.counted(cluster.etcdMembers().size(), "member")
                             + ", and would lose its quorum";
         }
@@ -165,9 +170,7 @@ public final class Drill implements JsonDocument {
         var skipped = new LinkedHashMap<String, String>();
         for (var part : PARTS) {
             if (!parts.contains(part) && exists(part, cluster)) {
-                var unasked = part.equals(HOST) && power == null
-                        ? "kha was given no way to switch a host off"
-                        : "it was not chosen";
+                var unasked = part.equals(HOST) && power == null ? withoutPower(cluster) : "it was not chosen";
                 skipped.put(part, possible(part, cluster) ? unasked : obstacle(part, cluster));
             }
         }

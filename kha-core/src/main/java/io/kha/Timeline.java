@@ -15,12 +15,20 @@ import java.util.function.Consumer;
 public final class Timeline implements Consumer<RunEvent> {
     private final List<RunEvent> events = new ArrayList<>();
     private final Set<String> otherCalls = new HashSet<>();
+    private final boolean simulated;
 
-    private Timeline() {}
+    private Timeline(boolean simulated) {
+        this.simulated = simulated;
+    }
 
     /** Returns a time line without events. */
     public static Timeline create() {
-        return new Timeline();
+        return new Timeline(false);
+    }
+
+    /** The same for simulated hosts. Its page says so, and shows the order of the steps instead of their times. */
+    public static Timeline simulated() {
+        return new Timeline(true);
     }
 
     /** Adds an event. The first event of another apply removes those of the one before. */
@@ -49,11 +57,11 @@ public final class Timeline implements Consumer<RunEvent> {
      * to do has none.
      */
     public synchronized String toHtml() {
-        return ApplyPage.of(List.copyOf(events), null);
+        return ApplyPage.of(List.copyOf(events), null, simulated);
     }
 
-    /** Returns the same page with the outcome of the apply. The page of a failed apply then says what to do next. */
+    /** Returns the same page with the outcome of the apply. It then says whether the apply succeeded, and else what to do next. */
     public synchronized String toHtml(Outcome outcome) {
-        return ApplyPage.of(List.copyOf(events), outcome);
+        return ApplyPage.of(List.copyOf(events), outcome, simulated);
     }
 }

@@ -153,10 +153,18 @@ class RemediesTest {
             memorySwap: {swapBehaviour: LimitedSwap}    => write swapBehavior
             reservedMemory: [{numaNode: a, limits: {}}] => write a whole number
             """)
-    void aWrongKubeletFieldIsAWarning_inPoolsToo(String field, String remedy) {
+    void aWrongKubeletFieldOpensWithAWarning_butAWrongTypeIsNotValid(String field, String remedy) {
         for (var form : List.of("kubeadm: {kubelet: {FIELD}}", "pools: [{name: masters, kubelet: {FIELD}}]")) {
             var warnings = Definition.parse(with(form.replace("FIELD", field))).warnings();
             assertEquals(List.of(remedy), warnings.stream().map(Problem::remedy).toList());
+            var judged = DefinitionReader.confined()
+                    .addresses(any -> true)
+                    .text("cluster.yaml", with(form.replace("FIELD", field)))
+                    .validate();
+            assertEquals(
+                    List.of(field.matches("maxPod:.*|memorySwap.*") ? Problem.Severity.WARNING : Problem.Severity.ERROR),
+                    judged.stream().map(Diagnostic::severity).toList(),
+                    judged::toString);
         }
     }
 

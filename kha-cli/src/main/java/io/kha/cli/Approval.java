@@ -69,7 +69,10 @@ final class Approval {
                             + options + ".");
         }
         if (!answer.strip().equals(destroys ? cluster : "yes")) {
-            throw new KhaException(ErrorCode.CANCELLED, "Nothing was changed.");
+            throw new KhaException(
+                    ErrorCode.CANCELLED,
+                    "Nothing was changed, because the answer was not "
+                            + (destroys ? "the cluster's name, " + cluster + "." : "the whole word \"yes\"."));
         }
     }
 }

@@ -54,7 +54,7 @@ abstract class ChangingCommand extends ClusterCommand {
             description = "How long to wait for a lost connection while applying. Default: 120.")
     private int reconnectSeconds = 120;
 
-    private final Timeline timeline = Timeline.create();
+    private Timeline timeline = Timeline.create();
 
     /** Whether a further stage follows the one that is applied. */
     private boolean goesOn;
@@ -125,6 +125,9 @@ abstract class ChangingCommand extends ClusterCommand {
 
     @Override
     final int run(Kha kha, Cluster cluster) throws IOException {
+        if (isSimulated()) {
+            timeline = Timeline.simulated();
+        }
         var plan = plan(kha, cluster);
         var stages = plan.errors().isEmpty() ? List.of(cluster) : stages(kha, cluster);
         if (stages.size() == 1) {

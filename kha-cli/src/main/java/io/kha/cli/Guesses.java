@@ -58,6 +58,22 @@ final class Guesses {
                 .findFirst();
     }
 
+    /** Explains a word that is neither an option nor a command. picocli gives only its index. */
+    static Optional<String> extraArgument(CommandLine.ParameterException e) {
+        var command = e.getCommandLine().getCommandSpec();
+        if (!(e instanceof CommandLine.UnmatchedArgumentException extra)
+                || extra.isUnknownOption()
+                || command.parent() == null) {
+            return Optional.empty();
+        }
+        return extra.getUnmatched().stream().findFirst().map(word -> {
+            var fact = command.qualifiedName() + " does not take the argument '" + word + "'";
+            return word.matches("(?i).*\\.(ya?ml|json)") && command.optionsMap().containsKey("--file")
+                    ? fact + ". If that is the definition, write `--file " + word + "`"
+                    : fact;
+        });
+    }
+
     private static Optional<String> option(String word, CommandSpec command, Map<String, String> table) {
         var name = word.matches("-[^-].+") ? "-" + word : word;
         var fact = command.qualifiedName() + " has no option " + word;

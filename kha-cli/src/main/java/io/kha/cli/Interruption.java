@@ -43,11 +43,11 @@ final class Interruption {
         return stoppedBy(Thread.currentThread()::interrupt, work);
     }
 
-    /** For a check, which removes what it has started on the hosts when it is interrupted. */
+    /** For a check, which removes its test pods and probes when it is interrupted. */
     static <T> T cleansUp(PrintStream err, Supplier<T> work) {
         var worker = Thread.currentThread();
         Runnable stop = () -> {
-            err.println("\nStopping: kha first removes what it has started on the hosts.");
+            err.println("\nStopping: kha first removes the test pods and probes that this check started.");
             worker.interrupt();
         };
         return stoppedBy(stop, work);

@@ -4,6 +4,8 @@ import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Kha;
 import io.kha.Problem;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +27,9 @@ import picocli.CommandLine.Parameters;
             "  kha kubeconfig ada.conf --for ada --group developers --hours 8"
         })
 final class Kubeconfig extends ClusterCommand {
+    /** Begins the file of a simulated cluster. kubectl and kha drop the comment when they add a real cluster. */
+    private static final String SIMULATED = "# For simulated hosts, which only kha can reach.\n";
+
     @Parameters(paramLabel = "KUBECONFIG", description = "The file to write, or - for standard output.")
     private Path target = Path.of("");
 
@@ -55,9 +60,9 @@ final class Kubeconfig extends ClusterCommand {
     }
 
     @Override
-    int run(Kha kha, Cluster cluster) {
+    int run(Kha kha, Cluster cluster) throws IOException {
         boolean real = !isSimulated();
-        if (!real && !BackupKey.isStream(target) && Files.exists(target)) {
+        if (!real && !BackupKey.isStream(target) && Files.exists(target) && !isForSimulatedHosts()) {
             throw ErrorCode.LOCAL_IO.exception(
                     target + " exists, and a simulated cluster must not replace a real one there", "name a new file");
         }
@@ -79,6 +84,9 @@ final class Kubeconfig extends ClusterCommand {
         }
         var warnings = new ArrayList<Problem>();
         var context = access.writeTo(target, warnings::add);
+        if (!real) {
+            Files.writeString(target, SIMULATED + Files.readString(target));
+        }
         terminal().warn(coded(ErrorCode.CERTIFICATE_PROBLEM, warnings));
         verbatim(
                 "Wrote " + target
@@ -93,5 +101,14 @@ final class Kubeconfig extends ClusterCommand {
                         "problems",
                         coded(ErrorCode.CERTIFICATE_PROBLEM, warnings)));
         return Main.DONE;
+    }
+
+    private boolean isForSimulatedHosts() throws IOException {
+        if (!Files.isRegularFile(target)) {
+            return false;
+        }
+        try (var in = Files.newInputStream(target)) {
+            return SIMULATED.equals(new String(in.readNBytes(SIMULATED.length()), StandardCharsets.UTF_8));
+        }
     }
 }

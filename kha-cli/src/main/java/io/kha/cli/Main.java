@@ -159,7 +159,8 @@ public final class Main {
 
     /** picocli's own code for this is 2, which here means changes. */
     private static int misused(CommandLine.ParameterException e, String[] args, Terminal terminal, Output output) {
-        output.fail(new KhaException(ErrorCode.INVALID_CALL, String.valueOf(e.getMessage())));
+        var what = Guesses.extraArgument(e).orElse(String.valueOf(e.getMessage()));
+        output.fail(new KhaException(ErrorCode.INVALID_CALL, what));
         var command = e.getCommandLine();
         if (args.length == 0) {
             command.usage(command.getErr());
@@ -167,7 +168,7 @@ public final class Main {
             command.getErr()
                     .println(terminal.shown(Guesses.answer(command, args).orElseThrow()));
         } else {
-            command.getErr().println(terminal.shown("error[" + ErrorCode.INVALID_CALL + "]: " + e.getMessage()));
+            command.getErr().println(terminal.shown("error[" + ErrorCode.INVALID_CALL + "]: " + what));
             CommandLine.UnmatchedArgumentException.printSuggestions(e, command.getErr());
             command.getErr().println("See " + command.getCommandSpec().qualifiedName() + " --help");
         }

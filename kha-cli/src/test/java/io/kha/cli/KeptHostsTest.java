@@ -9,11 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.kha.Access;
 import io.kha.Backup;
 import io.kha.Definition;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.KhaException;
+import io.kha.Secret;
 import io.kha.testing.SimulatedFleet;
 import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
@@ -23,6 +25,7 @@ import java.io.PrintStream;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +93,39 @@ class KeptHostsTest {
         assertFalse(said.contains("\tat "), said);
         Stream.of(says).forEach(words -> assertTrue(said.contains(words), said));
         return said;
+    }
+
+    @Test
+    void theSimulatedKubeconfigCanBeWrittenAgain_untilItHasARealCluster() throws IOException {
+        define(ONE_MASTER);
+        kha(0, "apply --yes --html ./apply.html");
+        assertTrue(Files.readString(folder.resolve("apply.html")).contains("(simulated): <b>succeeded"));
+        kha(0, "kubeconfig ./prod.conf");
+        var file = folder.resolve("prod.conf");
+        var first = Files.readString(file);
+        kha(0, "kubeconfig ./prod.conf", "Wrote");
+        assertEquals(first, Files.readString(file));
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+
+        new Access(Secret.of(first)).writeTo(file); // as for real hosts
+        var real = Files.readString(file);
+        kha(1, "kubeconfig ./prod.conf", "must not replace");
+        assertEquals(real, Files.readString(file));
+    }
+
+    @Test
+    void aMistypedKubeletFieldStopsOnlyValidateAndApply() throws IOException {
+        define(ONE_MASTER);
+        kha(0, "apply --yes");
+        define(ONE_MASTER + "kubeadm: {kubelet: {maxPods: \"30\"}}\n");
+        for (var command : List.of("validate", "validate --untrusted ./.", "plan", "apply --yes")) {
+            var said = kha(1, command, "error[invalid-definition]: the kubelet expects a whole number", "30 without");
+            assertFalse(said.contains("warning[invalid-definition]: the kubelet"), said);
+        }
+        for (var command : List.of("status", "history", "backup ./backup", "renew --yes")) {
+            kha(0, command);
+        }
+        kha(0, "reset --cluster --confirm prod");
     }
 
     @Test

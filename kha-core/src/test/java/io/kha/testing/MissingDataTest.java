@@ -82,7 +82,7 @@ class MissingDataTest {
 
         var removed = site.plan(cluster).errors();
         assertEquals(List.of("h2", "h3"), removed.stream().map(Problem::where).toList(), removed::toString);
-        assertTrue(removed.get(0).remedy().contains("Then let the host leave"), removed::toString);
+        assertTrue(removed.get(0).remedy().contains("Then remove the host"), removed::toString);
         Site.create(site.served("h1").orElseThrow(), "later");
         var stale = assertThrows(KhaException.class, () -> site.with(kha -> kha.backup(cluster, site.newFile(), "h3")));
         assertTrue(stale.getMessage().contains("h1 has newer data"), stale::getMessage);
@@ -105,7 +105,7 @@ class MissingDataTest {
                 errors.contains("h3: the host still has etcd data") && errors.contains("not in the definition: h5"),
                 errors);
         var added = site.plan(Site.cluster(1, "h1 h2 h3 h5", "h4")).errors().toString();
-        assertTrue(added.contains("Then let the host leave"), added);
+        assertTrue(added.contains("Then remove the host"), added);
         site.apply(replaced);
         assertEquals("[]", site.findings(replaced));
     }

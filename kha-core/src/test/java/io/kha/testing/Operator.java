@@ -165,7 +165,7 @@ final class Operator {
                                     .filter(host -> site.stored(host.name()).isPresent() && isMasterOf(cluster, host)))
                     .toList();
             return with(cluster, masters, cluster.workers(), List.of());
-        } else if ((found = saying(problems, "Then let the host leave")).isPresent()) {
+        } else if ((found = saying(problems, "Then remove the host")).isPresent()) {
             var host = cluster.host(found.get().where());
             return without(cluster, List.of(host))
                     .with(c -> c.leaving(Stream.concat(cluster.leaving().stream(), Stream.of(host))

@@ -410,7 +410,7 @@ class HostsForWorkloadsTest {
                                 "cpuManagerPolicy",
                                 "static",
                                 "systemReserved",
-                                Map.of("cpu", 0.5),
+                                Map.of("cpu", "0.5"),
                                 "memoryManagerPolicy",
                                 "Static",
                                 "reservedMemory",

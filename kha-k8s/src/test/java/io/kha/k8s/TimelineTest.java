@@ -18,6 +18,7 @@ import io.kha.testing.SimulatedFleet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** What an apply waited for, by its events. */
@@ -73,8 +74,31 @@ class TimelineTest {
             var both = timeline.toHtml(new Outcome.Failed(elsewhere, 0, failed.remaining()));
             assertTrue(both.contains("no disk") && both.contains("&lt;first&gt;"), both);
             var page = timeline.toHtml(failed);
-            assertTrue(page.contains("&lt;first&gt;\n") && page.contains("apply again"), page);
+            assertTrue(page.contains("&lt;first&gt;\n") && page.contains("try again"), page);
             assertTrue(timeline.toHtml().contains("&lt;first&gt;\nsecond"));
+        }
+    }
+
+    @Test
+    void aSimulatedApplyShowsItsOrder_itsResult_andItsChanges() {
+        var timeline = Timeline.simulated();
+        var unmarked = Timeline.create();
+        var fleet = SimulatedFleet.of(cluster);
+        try (var kha = Kha.over(fleet, o -> o.listener(timeline).listener(unmarked))) {
+            kha.apply(kha.plan(cluster)).orThrow();
+            var upgrade = (Outcome.Applied) kha.apply(kha.plan(cluster.with(c -> c.kubernetes("1.36.4"))));
+
+            var page = timeline.toHtml(upgrade);
+            assertTrue(page.contains("Apply to prod (simulated): <b>succeeded</b>"), page);
+            var counts = Pattern.compile("(\\d+) changes(?:, (\\d+) of them made by another step)?\\. (\\d+) steps")
+                    .matcher(page);
+            assertTrue(counts.find(), page);
+            assertEquals(upgrade.changes(), Integer.parseInt(counts.group(1)));
+            int along = counts.group(2) == null ? 0 : Integer.parseInt(counts.group(2));
+            assertEquals(upgrade.changes(), along + Integer.parseInt(counts.group(3)));
+            assertTrue(page.contains("<td>upgrade/") && !page.contains("Took"), page);
+            assertFalse(page.contains("width=\"1\" "), page);
+            assertFalse(unmarked.toHtml().contains("simulated"));
         }
     }
 

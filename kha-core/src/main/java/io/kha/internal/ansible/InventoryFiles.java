@@ -6,6 +6,7 @@ import io.kha.internal.remedy.Statement;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.LocalPaths;
+import io.kha.internal.util.NoBreakSpaces;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -143,7 +144,9 @@ final class InventoryFiles {
 
     private Map<String, Node> yaml(String text) {
         try {
-            var root = Nodes.parse(text, limits);
+            // As in a definition. kha takes no free text from an inventory.
+            var root = Nodes.parse(
+                    NoBreakSpaces.misplaced(text).isPresent() ? NoBreakSpaces.replaced(text) : text, limits);
             if (!isMapping(root)) {
                 error(file, "the file is not a YAML mapping", "write name: value on each line");
             }
@@ -155,7 +158,8 @@ final class InventoryFiles {
     }
 
     private void inventory(String text) {
-        var first = text.lines()
+        var first = NoBreakSpaces.replaced(text)
+                .lines()
                 .map(String::strip)
                 .filter(line -> !isComment(line))
                 .findFirst()

@@ -1,5 +1,6 @@
 package io.kha.internal.ansible;
 
+import io.kha.internal.util.NoBreakSpaces;
 import io.kha.internal.util.Tabs;
 import io.kha.internal.util.YamlText;
 import java.util.ArrayDeque;
@@ -50,6 +51,8 @@ final class Nodes {
             throw new IllegalArgumentException(
                     e instanceof MarkedYAMLException marked && marked.getProblemMark() != null
                             ? "line " + (marked.getProblemMark().getLine() + 1) + " is not valid YAML"
+                                    + NoBreakSpaces.hint(
+                                            text, marked.getProblemMark().getLine() + 1)
                             : "the file is too large, nested too deeply, or not YAML");
         }
     }

@@ -44,10 +44,17 @@ final class ApiserverCheck implements Check {
     }
 
     static void replaces(String where, String flag, Kubeadm kubeadm, Findings findings) {
-        if (kubeadm.extraArgs(Component.APISERVER).containsKey(flag)) {
+        replaces(where, Component.APISERVER, flag, kubeadm, findings);
+    }
+
+    static void replaces(String where, Component component, String flag, Kubeadm kubeadm, Findings findings) {
+        var file = kubeadm.extraArgs(component).get(flag);
+        if (file != null) {
             findings.error(
                     where,
-                    "the apiserver's flag " + flag + " names another file",
+                    "kha writes this setting to a file and passes it as --" + flag + ", but kubeadm.extraArgs."
+                            + component.name().toLowerCase(Locale.ROOT) + " already sets that flag to "
+                            + Shown.quoted(file),
                     "remove either the flag or this setting");
         }
     }

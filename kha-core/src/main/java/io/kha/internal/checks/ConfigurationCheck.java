@@ -38,12 +38,7 @@ final class ConfigurationCheck implements Check {
         if (kubeadm.schedulerConfig().isEmpty()) {
             return;
         }
-        if (kubeadm.extraArgs(Component.SCHEDULER).containsKey("config")) {
-            findings.error(
-                    SCHEDULER,
-                    "the scheduler's flag config names another file",
-                    "remove either the flag or this setting");
-        }
+        ApiserverCheck.replaces(SCHEDULER, Component.SCHEDULER, "config", kubeadm, findings);
         if (accepted.schedulerConfigs().isEmpty()) {
             findings.error(SCHEDULER, "the setting needs Kubernetes 1.19 or later", "remove the setting");
         } else {

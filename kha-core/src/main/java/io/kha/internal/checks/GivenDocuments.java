@@ -1,6 +1,7 @@
 package io.kha.internal.checks;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.internal.util.NoBreakSpaces;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlTrees;
@@ -20,7 +21,10 @@ final class GivenDocuments {
         try {
             return Optional.of(YamlTrees.read(text));
         } catch (UnreadableYaml e) {
-            findings.error(where, "the text is not YAML", "correct the " + what + " near its line " + e.line());
+            findings.error(
+                    where,
+                    "the text is not YAML" + NoBreakSpaces.hint(text, e.line()),
+                    "correct the " + what + " near its line " + e.line());
             return Optional.empty();
         }
     }

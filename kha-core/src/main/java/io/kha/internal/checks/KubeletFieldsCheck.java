@@ -1,5 +1,7 @@
 package io.kha.internal.checks;
 
+import io.kha.Diagnostic;
+import io.kha.Problem;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.Spelling;
@@ -8,10 +10,26 @@ import java.util.Map;
 
 /**
  * Compares the names and types of kubelet fields with the KubeletConfiguration. It only warns, because a newer kubelet may have more fields,
- * and because definitions that earlier releases of kha accepted must still open.
+ * and because definitions that earlier releases of kha accepted must still open. Validating and planning are {@link #strict}.
  */
-record KubeletFieldsCheck(Findings findings) {
+public final class KubeletFieldsCheck {
     private static final String DURATION = "[-+]?(0|([0-9.]++(ns|us|\u00b5s|ms|s|m|h))++)";
+    private static final String UNLOADABLE = " here. It cannot load a configuration with this value";
+
+    private final Findings findings;
+
+    KubeletFieldsCheck(Findings findings) {
+        this.findings = findings;
+    }
+
+    /** Turns the warning about a value of the wrong type into an error. */
+    public static Problem strict(Problem it) {
+        return it.what().endsWith(UNLOADABLE) ? Problem.error(it.where(), it.what(), it.remedy()) : it;
+    }
+
+    public static Diagnostic strict(Diagnostic it) {
+        return it.what().endsWith(UNLOADABLE) ? it.as(Problem.Severity.ERROR, it.where()) : it;
+    }
 
     void check(String where, Map<String, Object> fields) {
         if (!fields.isEmpty()) {
@@ -21,10 +39,7 @@ record KubeletFieldsCheck(Findings findings) {
 
     private void value(String where, Object value, String type) {
         if (!fits(value, type)) {
-            findings.warning(
-                    where,
-                    "the kubelet expects " + described(type) + " here. It cannot load a configuration with this value",
-                    remedy(value, type));
+            findings.warning(where, "the kubelet expects " + described(type) + UNLOADABLE, remedy(value, type));
         } else if (value instanceof List<?> items && type.startsWith("[]")) {
             for (int i = 0; i < items.size(); i++) {
                 value(where + "[" + i + "]", items.get(i), type.substring(2));

@@ -152,8 +152,8 @@ final class MaintenanceCheck implements Check {
             } else if (!name.matches("[A-Za-z0-9][A-Za-z0-9 ._:-]{0,99}")) {
                 findings.error(
                         "maintenance.hostUpdate",
-                        Shown.quoted(name) + " is not a name of up to 100 letters, digits, spaces, ., _, : and -",
-                        "use a name such as 2026-12");
+                        Shown.quoted(name) + " is not a valid name for an update",
+                        "use up to 100 letters, digits, spaces and characters of \"._:-\", and begin with a letter or a digit, as in 2026-12");
             }
             if (VersionCheck.lacks(draft, Release::isMaintained)) {
                 findings.error(

@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -41,6 +42,10 @@ final class ForeignFiles {
         var kind = Overlay.text(document, "kind");
         if (keys.contains("masters") || keys.contains(Layers.EXTENDS)) {
             return false; // a definition with some foreign keys
+        }
+        if (keys.containsAll(List.of("format", "cluster", "steps"))) {
+            var remedy = "give a saved plan as an argument, and only its definition with --file: `kha apply PLAN`";
+            return report(at, "a saved plan", remedy, context);
         }
         if (COMPONENTS.containsKey(kind)) {
             return report(

@@ -24,9 +24,11 @@ public final class ApplyPage {
     private final Map<List<String>, Work> all;
     private final Deque<Work> chain;
     private final TimeAxis axis;
+    private final boolean timed;
     private final Map<String, Integer> rows = new LinkedHashMap<>();
 
-    private ApplyPage(Map<List<String>, Work> all) {
+    private ApplyPage(Map<List<String>, Work> all, boolean timed) {
+        this.timed = timed;
         this.all = all;
         this.chain = Work.longestChain(all);
         this.axis = new TimeAxis(first(all.values()), last(all.values()));
@@ -47,12 +49,17 @@ public final class ApplyPage {
     }
 
     /** The page of the events of one apply. */
-    public static String of(List<RunEvent> events, @Nullable Outcome outcome) {
+    public static String of(List<RunEvent> events, @Nullable Outcome outcome, boolean simulated) {
         var all = Work.of(events);
-        return all.isEmpty() ? Text.NOTHING_APPLIED.with(Map.of()) : new ApplyPage(all).html(events.get(0), outcome);
+        if (all.isEmpty()) {
+            return Text.NOTHING_APPLIED.with(Map.of());
+        }
+        // The clock of simulated hosts stands still, except during waits.
+        boolean timed = !simulated && last(all.values()).isAfter(first(all.values()));
+        return new ApplyPage(timed ? all : Work.inTurn(all), timed).html(events.get(0), outcome, simulated);
     }
 
-    private String html(RunEvent event, @Nullable Outcome outcome) {
+    private String html(RunEvent event, @Nullable Outcome outcome, boolean simulated) {
         var failure = outcome instanceof Outcome.Failed failed ? List.of(failed.failure()) : List.<Failure>of();
         var others = all.values().stream()
                 .filter(work -> !work.failure().isEmpty())
@@ -63,16 +70,19 @@ public final class ApplyPage {
         var problems =
                 Stream.concat(failure.stream().map(Failure::message), others).toList();
         var values = new LinkedHashMap<String, Object>();
-        values.put("title", "Apply to " + event.cluster());
-        values.put("passed", false);
+        values.put("title", "Apply to " + event.cluster() + (simulated ? " (simulated)" : ""));
+        values.put("passed", outcome instanceof Outcome.Applied);
         values.put(
-                "verdict", !problems.isEmpty() ? "failed" : outcome instanceof Outcome.Cancelled ? "not finished" : "");
-        values.put("facts", facts(event));
+                "verdict",
+                outcome == null
+                        ? (problems.isEmpty() ? "" : "failed")
+                        : outcome.match(done -> "succeeded", failed -> "failed", stopped -> "not finished"));
+        values.put("facts", changes(outcome) + facts(event));
         values.put("problems", problems);
         values.put("height", Bar.TOP + rows.size() * Bar.ROW + 22);
         values.put("floor", Bar.TOP - 6);
         values.put("bands", List.of());
-        values.put("marks", axis.marks());
+        values.put("marks", timed ? axis.marks() : List.of());
         values.put("rows", rows());
         values.put("arrows", arrows());
         values.put(
@@ -82,10 +92,30 @@ public final class ApplyPage {
                         Bar.key("rest", "other steps")));
         values.put("head", List.of("Critical path", "On", "Started after", "Waited", "Took"));
         values.put("lines", lines());
+        if (!timed) {
+            values.put("head", List.of("Step", "On"));
+            values.put(
+                    "lines",
+                    all.values().stream().map(it -> line(it.step(), it.host())).toList());
+        }
         return Text.TIMELINE.with(values);
     }
 
+    /** An outcome also counts the steps whose work an earlier step has done. */
+    private String changes(@Nullable Outcome outcome) {
+        if (!(outcome instanceof Outcome.Applied applied)) {
+            return "";
+        }
+        int along = applied.changes() - all.size();
+        return applied.changes() + (applied.changes() == 1 ? " change" : " changes")
+                + (along > 0 ? ", " + along + " of them made by another step. " : ". ");
+    }
+
     private String facts(RunEvent event) {
+        if (!timed) {
+            return all.size() + " steps on " + WorkText.places(rows.keySet())
+                    + ". The chart shows their order, not their times. Run " + event.run();
+        }
         var busy = chain.stream().map(Work::took).reduce(Duration.ZERO, Duration::plus);
         return all.size() + " steps on " + WorkText.places(rows.keySet()) + " in "
                 + DrillText.seconds(Duration.between(axis.began(), axis.ended()))
@@ -111,7 +141,7 @@ public final class ApplyPage {
                 x,
                 axis.width(work.began(), work.ended()),
                 work.step(),
-                work.step() + ": " + DrillText.seconds(work.took()));
+                work.step() + (timed ? ": " + DrillText.seconds(work.took()) : ""));
     }
 
     /** From host to host along the longest chain. */

@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,19 @@ record Work(String host, String step, Instant began, Instant ended, String failu
                         !(event.event() instanceof Event.Proven)) // comes for a whole batch of steps, after the last
                 .forEach(event -> all.merge(place(event), first(event), Work::with));
         return all;
+    }
+
+    /** The same work with made-up times: each step takes a second, after its host's last step and the one that it waited for. */
+    static Map<List<String>, Work> inTurn(Map<List<String>, Work> all) {
+        var turns = new LinkedHashMap<List<String>, Work>();
+        var free = new HashMap<String, Instant>();
+        all.forEach((place, it) -> {
+            var own = free.getOrDefault(it.host, Instant.EPOCH);
+            var began = it.waitedFor.map(turns::get).map(Work::ended).filter(own::isBefore).orElse(own);
+            free.put(it.host, began.plusSeconds(1));
+            turns.put(place, new Work(it.host, it.step, began, began.plusSeconds(1), it.failure, it.waitedFor));
+        });
+        return turns;
     }
 
     private static List<String> place(RunEvent event) {

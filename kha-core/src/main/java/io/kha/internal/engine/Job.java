@@ -35,6 +35,11 @@ public interface Job {
     /** The names of the hosts that are allowed to be absent. */
     Set<String> absent();
 
+    /** The definition's warnings, some of which may be errors for this job. */
+    default List<Problem> problems(Cluster cluster) {
+        return cluster.warnings();
+    }
+
     /** The hosts that are out for repair and that the job does not touch. */
     List<Host> leftAlone(Cluster cluster);
 

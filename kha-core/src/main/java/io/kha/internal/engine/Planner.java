@@ -177,7 +177,7 @@ final class Planner {
         problems.clear();
         asking.clear();
         postponements.beginPass();
-        cluster.warnings().forEach(it -> add(ErrorCode.INVALID_DEFINITION, it));
+        job.problems(cluster).forEach(it -> add(ErrorCode.INVALID_DEFINITION, it));
         var overlay = new Overlay(facts);
         var fleet = view(overlay);
         fleet.follow(digests);

@@ -10,6 +10,7 @@ import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.Rotation;
+import io.kha.internal.checks.KubeletFieldsCheck;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.engine.Job;
 import io.kha.internal.engine.Remedies;
@@ -250,6 +251,14 @@ public record ClusterJob(
 
     private static <T> Stream<T> among(List<String> names, T[] all) {
         return Stream.of(all).filter(it -> names.contains(it.toString()));
+    }
+
+    /** Backups, renewals, resets and restores must work with the definition that the cluster has. */
+    @Override
+    public List<Problem> problems(Cluster cluster) {
+        return name.get(0).equals(APPLY) && history().has(StepId.KUBEADM_INIT) // the standard recipe
+                ? cluster.warnings().stream().map(KubeletFieldsCheck::strict).toList()
+                : cluster.warnings();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.kha.internal.operations;
 
 import io.kha.ErrorCode;
+import io.kha.KhaException;
 import io.kha.Problem;
 import io.kha.Secret;
 import io.kha.internal.definition.Environment;
@@ -8,6 +9,7 @@ import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Logins;
+import io.kha.internal.util.NoBreakSpaces;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlDocuments;
@@ -26,6 +28,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.yaml.snakeyaml.DumperOptions;
@@ -109,13 +112,13 @@ public final class KubeconfigFile {
     }
 
     private static Map<Object, Object> parse(String text, String name) {
-        var refusal = ErrorCode.INVALID_FILE.exception(
-                name + " is not a kubeconfig, and nothing was written", "correct it, or name another file");
+        Function<String, KhaException> refusal = hint -> ErrorCode.INVALID_FILE.exception(
+                name + " is not a kubeconfig, and nothing was written" + hint, "correct it, or name another file");
         List<Object> documents;
         try {
             documents = YamlDocuments.read(text);
         } catch (UnreadableYaml e) {
-            throw refusal;
+            throw refusal.apply(NoBreakSpaces.hint(text, e.line()));
         }
         var read = documents.isEmpty() ? Map.of() : documents.get(0);
         if (documents.size() > 1
@@ -124,7 +127,7 @@ public final class KubeconfigFile {
                         || "Config".equals(fields.get("kind"))
                         || LISTS.stream().anyMatch(fields::containsKey))
                 || LISTS.stream().map(fields::get).anyMatch(list -> list != null && !(list instanceof List))) {
-            throw refusal;
+            throw refusal.apply(NoBreakSpaces.hint(text, 0));
         }
         return new LinkedHashMap<>(fields);
     }

@@ -9,6 +9,7 @@ import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.LocalPaths;
 import io.kha.internal.util.Logins;
 import io.kha.internal.util.ManifestObjects;
+import io.kha.internal.util.NoBreakSpaces;
 import io.kha.internal.util.Tabs;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlDocuments;
@@ -234,12 +235,23 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
             return new GivenManifest(source, text, "the manifest is a web page, not YAML");
         }
         try {
-            var trouble = YamlDocuments.read(text).isEmpty() ? "the manifest is empty" : "";
+            var trouble = YamlDocuments.read(text).isEmpty() ? "the manifest is empty" : spaceTrouble(text);
             return new GivenManifest(source, Tabs.readable(text), trouble);
         } catch (UnreadableYaml e) {
-            return new GivenManifest(source, text, e.about("the manifest"));
+            return new GivenManifest(source, text, e.about("the manifest") + NoBreakSpaces.hint(text, e.line()));
         } catch (YAMLException e) {
             return new GivenManifest(source, text, ""); // its tabs are those of JSON
+        }
+    }
+
+    /** Only for a manifest that no plan accepts: any other may be in force, and in a history or a backup. */
+    private static String spaceTrouble(String text) {
+        var line = NoBreakSpaces.misplaced(text);
+        try {
+            line.ifPresent(any -> ManifestObjects.of(text));
+            return "";
+        } catch (KhaException e) {
+            return "the manifest's " + NoBreakSpaces.in(line.orElseThrow());
         }
     }
 }

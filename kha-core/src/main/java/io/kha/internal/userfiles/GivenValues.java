@@ -2,6 +2,7 @@ package io.kha.internal.userfiles;
 
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
+import io.kha.internal.util.NoBreakSpaces;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlDocuments;
 import java.nio.file.Path;
@@ -56,6 +57,10 @@ public record GivenValues(List<String> sources, Map<String, Object> tree, String
         if (GivenText.isWebPage(text)) {
             return new GivenValues(List.of(), Map.of(), "the chart's values are a web page, not YAML");
         }
+        var space = NoBreakSpaces.misplaced(text);
+        if (space.isPresent()) { // Helm would silently read other keys
+            return new GivenValues(List.of(), Map.of(), "in the chart's values, " + NoBreakSpaces.in(space.getAsInt()));
+        }
         try {
             var all = new HashMap<String, Object>();
             for (var document : YamlDocuments.ofValues(text)) {
@@ -66,7 +71,8 @@ public record GivenValues(List<String> sources, Map<String, Object> tree, String
             }
             return new GivenValues(List.of(), mapping("values", all), "");
         } catch (UnreadableYaml e) {
-            return new GivenValues(List.of(), Map.of(), e.about("the text of the values"));
+            var trouble = e.about("the text of the values") + NoBreakSpaces.hint(text, e.line());
+            return new GivenValues(List.of(), Map.of(), trouble);
         }
     }
 

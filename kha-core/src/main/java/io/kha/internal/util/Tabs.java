@@ -74,7 +74,7 @@ public final class Tabs {
     }
 
     /** Ends where the text is certain to be refused, because it is scanned before any reader counts its values. */
-    private static final class Tokens {
+    static final class Tokens {
         private static final int MOST = 6 * YamlDocuments.MOST_VALUES; // a value with its tag, anchor and punctuation
 
         private final ScannerImpl scanner;

@@ -75,14 +75,14 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
                                 name,
                                 what + ": an interrupted apply has removed it, or a restore left it out",
                                 Help.of(
-                                                "after a restore, first save the host's data if you may need it, by giving its name to ",
-                                                Remedy.BACKUP_FROM_ANY.mention())
+                                                "if a restore left it out, its data may be newer than the cluster's. To keep that data, first back it up with ",
+                                                Remedy.BACKUP_FROM.mention(name))
                                         .line(
                                                 ". ",
-                                                "Then let the host leave, which resets it: apply a definition that has it only in ",
+                                                "Then remove the host from the cluster, which wipes it: apply a definition that lists it only in ",
                                                 Remedy.LEAVING.on(name),
                                                 Remedy.APPLY.as(""))
-                                        .line(". ", "After that, add it again"))
+                                        .line(". ", "After that, add the host again"))
                         : Reported.refused(
                                 fleet,
                                 name,

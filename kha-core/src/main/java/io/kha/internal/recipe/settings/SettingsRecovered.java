@@ -79,7 +79,7 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
         var stored = SettingLines.in(text, cluster)
                 .filter(lines -> !lines.lines(SettingGroup.ENDPOINT).isEmpty());
         return Decision.of(
-                "the master that bootstrapped the cluster is gone, and the settings in effect differ from the definition",
+                "the settings in effect differ from the definition, and this node has no record of them; the master that ran kubeadm init had one, but is gone",
                 notes(stored, seen, fleet));
     }
 
