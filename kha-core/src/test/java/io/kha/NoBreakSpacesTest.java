@@ -26,7 +26,7 @@ class NoBreakSpacesTest {
     }
 
     private static void names(int line, String said) {
-        assertTrue(String.valueOf(said).contains("line " + line + " has a non-breaking space (U+00A0)"), said);
+        assertTrue(said.contains("line " + line + " has a non-breaking space (U+00A0)"), said);
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.kha.internal.document;
 
+import io.kha.Event;
 import io.kha.Failure;
 import io.kha.Outcome;
 import io.kha.RunEvent;
@@ -56,10 +57,11 @@ public final class ApplyPage {
         }
         // The clock of simulated hosts stands still, except during waits.
         boolean timed = !simulated && last(all.values()).isAfter(first(all.values()));
-        return new ApplyPage(timed ? all : Work.inTurn(all), timed).html(events.get(0), outcome, simulated);
+        return new ApplyPage(timed ? all : Work.inTurn(all), timed).html(events, outcome, simulated);
     }
 
-    private String html(RunEvent event, @Nullable Outcome outcome, boolean simulated) {
+    private String html(List<RunEvent> events, @Nullable Outcome outcome, boolean simulated) {
+        var event = events.get(0);
         var failure = outcome instanceof Outcome.Failed failed ? List.of(failed.failure()) : List.<Failure>of();
         var others = all.values().stream()
                 .filter(work -> !work.failure().isEmpty())
@@ -77,7 +79,7 @@ public final class ApplyPage {
                 outcome == null
                         ? (problems.isEmpty() ? "" : "failed")
                         : outcome.match(done -> "succeeded", failed -> "failed", stopped -> "not finished"));
-        values.put("facts", changes(outcome) + facts(event));
+        values.put("facts", changes(events, outcome) + facts(event));
         values.put("problems", problems);
         values.put("height", Bar.TOP + rows.size() * Bar.ROW + 22);
         values.put("floor", Bar.TOP - 6);
@@ -102,11 +104,14 @@ public final class ApplyPage {
     }
 
     /** An outcome also counts the steps whose work an earlier step has done. */
-    private String changes(@Nullable Outcome outcome) {
+    private String changes(List<RunEvent> events, @Nullable Outcome outcome) {
         if (!(outcome instanceof Outcome.Applied applied)) {
             return "";
         }
-        int along = applied.changes() - all.size();
+        long along = events.stream()
+                .map(RunEvent::event)
+                .filter(it -> it instanceof Event.Proven && !all.containsKey(List.of(it.host(), it.step())))
+                .count();
         return applied.changes() + (applied.changes() == 1 ? " change" : " changes")
                 + (along > 0 ? ", " + along + " of them made by another step. " : ". ");
     }
