@@ -6,9 +6,12 @@ import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -73,6 +76,12 @@ public final class CloudProvider {
     public CloudProvider providerId(String host, String id) {
         var all = Given.plus(providerIds, Given.word("host", host), Given.word("providerId", id));
         return new CloudProvider(controller, chart, all);
+    }
+
+    CloudProvider withoutIds(List<String> hosts) {
+        var rest = new TreeMap<>(providerIds);
+        hosts.forEach(rest::remove);
+        return new CloudProvider(controller, chart, Collections.unmodifiableMap(rest));
     }
 
     /** The text of the controller's manifest; empty if the controller is a chart, or if the caller installs it. */

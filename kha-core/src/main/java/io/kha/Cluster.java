@@ -278,8 +278,8 @@ public final class Cluster implements JsonDocument {
         return Derived.summary(this);
     }
 
-    /** Builds a {@link Cluster}. Every setter replaces the earlier value. Not thread-safe. */
-    public static final class Builder {
+    /** Builds a {@link Cluster}. Every setter replaces the earlier value; {@link HostChanges} adds and removes single hosts. Not thread-safe. */
+    public static final class Builder implements HostChanges {
         final MutableDraft values;
 
         private Builder(Draft draft) {
@@ -335,7 +335,7 @@ public final class Cluster implements JsonDocument {
             return workers(Arrays.asList(Objects.requireNonNull(hosts, "workers")));
         }
 
-        /** Sets the hosts that only run pods. */
+        /** Sets the hosts that only run pods. To keep the present ones, use {@link #addWorkers(Collection)}. */
         public Builder workers(Collection<Host> hosts) {
             return set(v -> v.workers = Given.list("workers", hosts));
         }
@@ -355,12 +355,15 @@ public final class Cluster implements JsonDocument {
             return set(v -> v.mastersRunPods = run);
         }
 
-        /** Sets hosts that an apply takes out of the cluster and resets, by their addresses. Dead hosts need not answer. */
+        /**
+         * Sets the hosts that an apply takes out of the cluster and resets, by their names or addresses. Dead hosts need not answer. A host
+         * that is given by its name is {@linkplain #retire retired} from the other lists. {@code retire} also keeps those that are leaving already.
+         */
         public Builder leaving(String... addresses) {
-            return leaving(Hosts.of(Objects.requireNonNull(addresses, "leaving")));
+            return set(v -> v.leaveByWords(Hosts.of(Objects.requireNonNull(addresses, "leaving"))));
         }
 
-        /** The same for hosts that have names. */
+        /** The same for hosts that are in no other list. */
         public Builder leaving(Collection<Host> hosts) {
             return set(v -> v.leaving = Given.list("leaving", hosts));
         }

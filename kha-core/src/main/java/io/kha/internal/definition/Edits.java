@@ -56,7 +56,9 @@ public final class Edits {
     public static List<Highlight> between(NormalForm before, NormalForm after) {
         var wanted = tree(after);
         var edits = new Edits(wanted);
-        edits.fields(new Place("", ""), tree(before), wanted);
+        var known = tree(before);
+        PooledWorkers.align(known, wanted);
+        edits.fields(new Place("", ""), known, wanted);
         var addons = entries(wanted.path("addons").path("install"));
         after.contents().forEach((setting, digest) -> {
             if (!setting.endsWith(NormalForm.HIDDEN)

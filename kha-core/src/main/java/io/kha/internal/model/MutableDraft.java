@@ -23,6 +23,7 @@ import io.kha.ServiceProxy;
 import io.kha.SshLogin;
 import io.kha.internal.util.Lists;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -68,6 +69,9 @@ public final class MutableDraft {
 
     private @Nullable Draft earlier;
 
+    /** The entries of {@link #leaving} that a program gave as a name or an address, which may stand for a known host. */
+    private List<Host> words = List.of();
+
     MutableDraft(String name) {
         this.name = name;
     }
@@ -112,9 +116,14 @@ public final class MutableDraft {
                 Objects.requireNonNull(change.apply(downloads == null ? Downloads.defaults() : downloads), "downloads");
     }
 
+    public void leaveByWords(List<Host> entries) {
+        leaving = entries;
+        words = entries;
+    }
+
     /** The draft for the checks. A host that was taken out takes its login along; one that was only renamed must not lose it unseen. */
     public Draft normalised() {
-        var now = draft().normalised();
+        var now = earlier == null ? draft().normalised() : withoutPooled(withLeaving(earlier), earlier);
         if (earlier == null || earlier.ssh().hosts().isEmpty()) {
             return now;
         }
@@ -128,6 +137,24 @@ public final class MutableDraft {
         var next = new MutableDraft(now);
         next.ssh = now.ssh().hosts(logins);
         return next.draft();
+    }
+
+    private Draft withLeaving(Draft earlier) {
+        var next = new MutableDraft(draft());
+        words.stream().filter(leaving::contains).forEach(word -> new HostMoves(next).resolve(word, earlier));
+        return next.draft().normalised();
+    }
+
+    /** A cluster's workers end with those that only a pool has. Giving that list back changes nothing. */
+    private static Draft withoutPooled(Draft now, Draft earlier) {
+        if (earlier.pools().isEmpty()) {
+            return now;
+        }
+        var pooled = new HashSet<>(earlier.workers());
+        earlier.listedWorkers().forEach(pooled::remove);
+        var next = new MutableDraft(now);
+        next.workers = next.workers.stream().filter(it -> !pooled.contains(it)).toList();
+        return next.draft().workers().equals(now.workers()) ? next.draft() : now;
     }
 
     public Draft draft() {
