@@ -72,7 +72,7 @@ final class Calls {
     private final Map<Thread, Cancellation> running = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    Calls(Transport transport, Kha.Builder options, @Nullable ClusterApi api) {
+    Calls(Transport transport, KhaOptions options, @Nullable ClusterApi api) {
         this.transport = transport;
         this.source = options.source != null ? options.source : new SystemSource(transport);
         this.id = Long.toHexString(source.random().nextLong());

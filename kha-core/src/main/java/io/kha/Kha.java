@@ -1,35 +1,26 @@
 package io.kha;
 
 import io.kha.Calls.Kind;
-import io.kha.internal.definition.Environment;
 import io.kha.internal.drill.DrillRun;
 import io.kha.internal.operations.DeepVerification;
-import io.kha.internal.operations.DrillTarget;
 import io.kha.internal.operations.Histories;
 import io.kha.internal.operations.HostCheckRun;
 import io.kha.internal.operations.HostNames;
 import io.kha.internal.operations.TakeOver;
-import io.kha.internal.pki.PkiProbe;
-import io.kha.internal.recipe.StandardChecks;
-import io.kha.internal.recipe.node.PoolsCheck;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.CheckReturnValue;
-import io.kha.internal.util.Libraries;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Recipe;
 import io.kha.step.Source;
-import io.kha.step.StatusPart;
 import io.kha.transport.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Plans, applies and verifies clusters. Methods block and can be called from any thread; calls wait for each other, until the
@@ -43,26 +34,14 @@ import org.jspecify.annotations.Nullable;
  * unusable address. A host whose name does not resolve is unreachable. An apply uses the addresses of its plan.
  */
 public final class Kha implements AutoCloseable {
+    private final KhaSetup setup;
     private final Recipe recipe;
-    private final List<Check> checks;
-    private final List<StatusPart> parts = new ArrayList<>(StandardChecks.statusParts());
-    private final boolean incomplete;
     private final Calls calls;
 
-    private Kha(Transport transport, Builder options) {
-        Libraries.exportToClassPath();
-        Libraries.check(new PkiProbe());
-        var api = Resources.chosenApi(options.api, options.recipe);
-        this.incomplete = api == null && options.recipe == null;
-        this.recipe = options.recipe != null ? options.recipe : Recipe.standard(api);
-        this.checks = new ArrayList<>(StandardChecks.all(recipe));
-        if (api != null) {
-            checks.addAll(api.checks());
-            checks.add(new PoolsCheck());
-            parts.addAll(api.statusParts());
-        }
-        checks.addAll(options.checks);
-        this.calls = new Calls(transport, options, api);
+    private Kha(Transport transport, KhaOptions options) {
+        this.setup = new KhaSetup(options);
+        this.recipe = setup.recipe;
+        this.calls = new Calls(transport, options, setup.api);
     }
 
     /** Creates a {@code Kha} with the standard recipe. Closing it closes the transport. */
@@ -74,7 +53,7 @@ public final class Kha implements AutoCloseable {
     public static Kha over(Transport transport, Consumer<? super Builder> options) {
         var builder = new Builder();
         options.accept(builder);
-        return new Kha(Objects.requireNonNull(transport, "transport"), builder);
+        return new Kha(Objects.requireNonNull(transport, "transport"), builder.options);
     }
 
     /** This kha's version, with its commit and that commit's date if the build knew them. The text is for people. */
@@ -84,54 +63,31 @@ public final class Kha implements AutoCloseable {
 
     /** Options of a {@link Kha}. Not thread-safe. */
     public static final class Builder {
-        private @Nullable Recipe recipe;
-        private @Nullable ClusterApi api;
-
-        @Nullable
-        Executor executor;
-
-        @Nullable
-        Source source;
-
-        @Nullable
-        FileCache fileCache;
-
-        @Nullable
-        Path downloadCache;
-
-        @Nullable
-        Function<String, List<String>> resolver;
-
-        int parallelism = 16;
-        Duration reconnectTimeout = Duration.ofMinutes(2);
-        String author = Environment.user();
-        Consumer<RunEvent> listener = event -> {};
-        final List<Consumer<? super String>> logs = new ArrayList<>();
-        private final List<Check> checks = new ArrayList<>();
+        private final KhaOptions options = new KhaOptions();
 
         private Builder() {}
 
         /** Sets the steps that build clusters. The default is {@link Recipe#standard}. */
         public Builder recipe(Recipe recipe) {
-            this.recipe = Objects.requireNonNull(recipe, "recipe");
+            options.recipe = Objects.requireNonNull(recipe, "recipe");
             return this;
         }
 
         /** Sets the client for the Kubernetes API. The default is the recipe's client, otherwise that of the module kha-k8s. */
         public Builder api(ClusterApi api) {
-            this.api = Objects.requireNonNull(api, "api");
+            options.api = Objects.requireNonNull(api, "api");
             return this;
         }
 
         /** Sets who applies, for the {@linkplain Revision#author() history} of clusters. The default is the name of the JVM's user. */
         public Builder author(String author) {
-            this.author = Objects.requireNonNull(author, "author");
+            options.author = Objects.requireNonNull(author, "author");
             return this;
         }
 
         /** Adds a check to {@link Kha#verify}. */
         public Builder check(Check check) {
-            checks.add(Objects.requireNonNull(check, "check"));
+            options.checks.add(Objects.requireNonNull(check, "check"));
             return this;
         }
 
@@ -143,7 +99,7 @@ public final class Kha implements AutoCloseable {
          * {@link java.util.concurrent.ExecutorService} that was shut down.
          */
         public Builder executor(Executor executor) {
-            this.executor = Objects.requireNonNull(executor, "executor");
+            options.executor = Objects.requireNonNull(executor, "executor");
             return this;
         }
 
@@ -154,7 +110,7 @@ public final class Kha implements AutoCloseable {
          * {@code apply} is called after this one.
          */
         public Builder listener(Consumer<? super RunEvent> listener) {
-            this.listener = this.listener.andThen(listener);
+            options.listener = options.listener.andThen(listener);
             return this;
         }
 
@@ -163,13 +119,13 @@ public final class Kha implements AutoCloseable {
          * masked, and the wording may change. Any thread calls the consumer, one at a time and with the caller's MDC; it must not throw.
          */
         public Builder log(Consumer<? super String> lines) {
-            logs.add(Objects.requireNonNull(lines, "lines"));
+            options.logs.add(Objects.requireNonNull(lines, "lines"));
             return this;
         }
 
         /** Shares digests and unpacked binaries with other instances. kha does not close the cache. By default, each has its own. */
         public Builder fileCache(FileCache cache) {
-            this.fileCache = Objects.requireNonNull(cache, "cache");
+            options.fileCache = Objects.requireNonNull(cache, "cache");
             return this;
         }
 
@@ -179,13 +135,13 @@ public final class Kha implements AutoCloseable {
          * digests of local binaries and images, and unpacked archives of binaries, so that a later process reads only what has changed.
          */
         public Builder downloadCache(Path folder) {
-            this.downloadCache = Objects.requireNonNull(folder, "folder");
+            options.downloadCache = Objects.requireNonNull(folder, "folder");
             return this;
         }
 
         /** Sets the source of time, random numbers and keys. The default is the transport's clock and this machine's random numbers. */
         public Builder source(Source source) {
-            this.source = Objects.requireNonNull(source, "source");
+            options.source = Objects.requireNonNull(source, "source");
             return this;
         }
 
@@ -195,7 +151,7 @@ public final class Kha implements AutoCloseable {
          * @param resolver returns all addresses of a name; none if the name is unknown
          */
         public Builder resolver(Function<String, List<String>> resolver) {
-            this.resolver = Objects.requireNonNull(resolver, "resolver");
+            options.resolver = Objects.requireNonNull(resolver, "resolver");
             return this;
         }
 
@@ -208,7 +164,7 @@ public final class Kha implements AutoCloseable {
             if (parallelism < 1) {
                 throw new IllegalArgumentException("parallelism must be at least 1, not " + parallelism);
             }
-            this.parallelism = parallelism;
+            options.parallelism = parallelism;
             return this;
         }
 
@@ -222,7 +178,7 @@ public final class Kha implements AutoCloseable {
             if (Objects.requireNonNull(timeout, "timeout").isNegative()) {
                 throw new IllegalArgumentException("reconnectTimeout must be zero or more, not " + timeout);
             }
-            this.reconnectTimeout = timeout;
+            options.reconnectTimeout = timeout;
             return this;
         }
     }
@@ -236,7 +192,7 @@ public final class Kha implements AutoCloseable {
      * Reads every host and returns the changes that an apply would make. Changes nothing. A host that does not answer is an error in the
      * plan. {@linkplain Downloads Downloads} the binaries that the hosts need, unless the cache has them.
      *
-     * @param absent the names of hosts that are allowed to be absent, now and when the plan is applied. They do not select the
+     * @param absent the hosts that are allowed to be absent, now and when the plan is applied. They do not select the
      *     hosts to change: a plan always covers all. A named worker that answers
      *     is left out too, with a warning, if the plan would otherwise be refused because of it, as for a full disk or a wrong clock. Masters
      *     and members of etcd that answer are never left out
@@ -245,11 +201,27 @@ public final class Kha implements AutoCloseable {
      * @throws KhaException if a download fails, or this {@code Kha} is closed
      */
     @CheckReturnValue
+    public Plan plan(Cluster cluster, Absent absent) {
+        return plan(cluster, absent.words());
+    }
+
+    /**
+     * Reads every host and returns the changes that an apply would make. Changes nothing. See {@link #plan(Cluster, Absent)}.
+     *
+     * @param absent usually none. Names here do not select the hosts to change, so prefer {@link Absent}, which says what they mean
+     */
+    @CheckReturnValue
     public Plan plan(Cluster cluster, String... absent) {
         return plan(cluster, Progress.none(), absent);
     }
 
     /** The same, with a listener for the progress of downloads, such as {@link Progress#console()}. */
+    @CheckReturnValue
+    public Plan plan(Cluster cluster, Consumer<? super Event> listener, Absent absent) {
+        return plan(cluster, listener, absent.words());
+    }
+
+    /** The same without absent hosts, or with their bare names. For those, prefer {@link #plan(Cluster, Consumer, Absent)}. */
     @CheckReturnValue
     public Plan plan(Cluster cluster, Consumer<? super Event> listener, String... absent) {
         return planned("plan", cluster, it -> it.plan(cluster, recipe, listener, absent));
@@ -272,6 +244,12 @@ public final class Kha implements AutoCloseable {
      * Like {@link #plan}, for one of the {@link #stages} of an upgrade that is under way. Waits up to {@link Builder#reconnectTimeout} for
      * hosts, their DNS names and downloads, and tells the {@link Builder#listener listeners} with an {@link Event.Warned}.
      */
+    @CheckReturnValue
+    public Plan planStage(Cluster stage, Absent absent) {
+        return planStage(stage, absent.words());
+    }
+
+    /** The same without absent hosts, or with their bare names. For those, prefer {@link #planStage(Cluster, Absent)}. */
     @CheckReturnValue
     public Plan planStage(Cluster stage, String... absent) {
         return planned("planStage", stage, it -> it.planStage(stage, recipe, absent));
@@ -296,7 +274,7 @@ public final class Kha implements AutoCloseable {
 
     /** The same, with this {@link Cluster#wording()}, which also holds for the reasons and warnings. */
     public Cluster adopt(Host master, Wording wording) {
-        return calls.run("adopt", "", Kind.FINDING, it -> Adoption.of(it, master, wording, this::requireApi));
+        return calls.run("adopt", "", Kind.FINDING, it -> Adoption.of(it, master, wording, setup::requireApi));
     }
 
     /**
@@ -338,20 +316,25 @@ public final class Kha implements AutoCloseable {
      *
      * @param listener receives events on the calling thread
      * @param cancellation can stop the apply
-     * @param absent the names of hosts that are allowed to be absent, in addition to those of the plan
+     * @param absent the hosts that are allowed to be absent, in addition to those of the plan
      * @throws IllegalArgumentException if the plan's cluster has no host of such a name
      * @throws KhaException if the plan has errors, or this {@code Kha} is closed
      * @throws InterruptedRunException if the calling thread is interrupted. Commands that are running on hosts go on. A running
      *     request to the Kubernetes API is aborted and not repeated; it may still take effect. If the listener throws an exception, the
      *     apply waits for the hosts and throws that exception
      */
+    public Outcome apply(Plan plan, Consumer<? super Event> listener, Cancellation cancellation, Absent absent) {
+        return apply(plan, listener, cancellation, absent.words());
+    }
+
+    /** The same without absent hosts, or with their bare names. For those, prefer {@link #apply(Plan, Consumer, Cancellation, Absent)}. */
     public Outcome apply(Plan plan, Consumer<? super Event> listener, Cancellation cancellation, String... absent) {
         var cluster = Objects.requireNonNull(plan, "plan").cluster();
         Objects.requireNonNull(listener, "listener");
         var own = Objects.requireNonNull(cancellation, "cancellation").child();
         return calls.run("apply", cluster.name(), Kind.PLANNING, own, () -> own.beforeStart(plan), it -> {
             plan.orThrow();
-            requireApi(); // the plan may have been made elsewhere
+            setup.requireApi(); // the plan may have been made elsewhere
             return own.explain(it.shown(plan, recipe, HostNames.of(cluster, absent), listener, own));
         });
     }
@@ -376,11 +359,7 @@ public final class Kha implements AutoCloseable {
      * it as a finding, and the other checks still run.
      */
     public Report verify(Cluster cluster) {
-        return calls.report("verify", cluster, it -> verified(target(it, it.resolved(cluster))));
-    }
-
-    private Report verified(DrillTarget target) throws InterruptedException {
-        return incomplete ? MissingApi.addTo(target.verify()) : target.verify();
+        return calls.report("verify", cluster, it -> setup.verified(setup.target(it, it.resolved(cluster))));
     }
 
     /**
@@ -399,8 +378,8 @@ public final class Kha implements AutoCloseable {
      */
     public Report verifyDeeply(Cluster cluster) {
         return calls.work("verifyDeeply", cluster, it -> {
-            var target = target(it, it.resolved(cluster));
-            return DeepVerification.after(verified(target), target);
+            var target = setup.target(it, it.resolved(cluster));
+            return DeepVerification.after(setup.verified(target), target);
         });
     }
 
@@ -409,7 +388,7 @@ public final class Kha implements AutoCloseable {
      * locks. Executes once on each host, in parallel. The result includes unreachable hosts, with the reason.
      */
     public ClusterStatus status(Cluster cluster) {
-        return calls.report("status", cluster, it -> it.status(cluster, parts));
+        return calls.report("status", cluster, it -> it.status(cluster, setup.parts));
     }
 
     /**
@@ -423,7 +402,7 @@ public final class Kha implements AutoCloseable {
      */
     public Diagnosis diagnose(Cluster cluster, Path file) {
         Objects.requireNonNull(file, "file");
-        return calls.diagnose(cluster, it -> it.diagnosis(it.resolved(cluster), recipe, checks, parts)
+        return calls.diagnose(cluster, it -> it.diagnosis(it.resolved(cluster), recipe, setup.checks, setup.parts)
                 .into(file));
     }
 
@@ -440,13 +419,9 @@ public final class Kha implements AutoCloseable {
     public Drill drill(Cluster cluster, Consumer<? super Drill.Options> options) {
         return calls.work("drill", cluster, it -> {
             var drill = Drill.of(it.resolved(cluster), options);
-            DrillRun.requireHealthy(target(it, drill.cluster()));
+            DrillRun.requireHealthy(setup.target(it, drill.cluster()));
             return drill;
         });
-    }
-
-    private DrillTarget target(Resources it, Cluster cluster) {
-        return new DrillTarget(it.engine(), cluster, it.inventories().read(cluster), checks, parts);
     }
 
     /** Carries out a drill without reporting progress. */
@@ -465,7 +440,7 @@ public final class Kha implements AutoCloseable {
     public DrillReport run(Drill drill, Consumer<? super String> listener, Cancellation cancellation) {
         var own = cancellation.child();
         return calls.run("run", drill.cluster().name(), Kind.WORKING, own, Calls.notBegun(own), it -> {
-            try (var target = target(it, drill.cluster())) {
+            try (var target = setup.target(it, drill.cluster())) {
                 return new DrillRun(target, drill, listener::accept, own, own::code).run();
             }
         });
@@ -498,9 +473,14 @@ public final class Kha implements AutoCloseable {
     /**
      * Has the hosts make keys that they lack, and writes certificate requests into the directory of {@link Binaries#signedIn}.
      *
-     * @param absent the names of hosts that are allowed to be absent
+     * @param absent the hosts that are allowed to be absent
      * @return the requests whose certificates are missing, wrong or about to expire; {@code NAME.csr} is to get {@code NAME.crt} beside it
      */
+    public List<Path> requests(Cluster cluster, Absent absent) {
+        return requests(cluster, absent.words());
+    }
+
+    /** The same without absent hosts, or with their bare names. For those, prefer {@link #requests(Cluster, Absent)}. */
     public List<Path> requests(Cluster cluster, String... absent) {
         return calls.work("requests", cluster, it -> it.requests(cluster, absent));
     }
@@ -515,7 +495,7 @@ public final class Kha implements AutoCloseable {
     public JoinCommand joinCommand(Cluster cluster, Duration life) {
         return calls.work("joinCommand", cluster, it -> {
             var credentials = it.credentials(cluster);
-            requireApi();
+            setup.requireApi();
             return JoinCommand.of(credentials.cluster(), credentials.admin(), credentials.joinToken(life));
         });
     }
@@ -524,16 +504,29 @@ public final class Kha implements AutoCloseable {
      * Returns a plan that <b>destroys the cluster</b> with all data of etcd. Changes nothing until the plan is applied. Binaries, packages
      * and images stay on the hosts, and hosts of other clusters are left alone.
      *
-     * @param absent the names of hosts that are allowed to be absent, and then stay as they are
+     * @param absent the hosts that are allowed to be absent, and then stay as they are
+     */
+    @CheckReturnValue
+    public Plan resetCluster(Cluster cluster, Absent absent) {
+        var names = absent.words();
+        return calls.run("resetCluster", Calls.name(cluster), Kind.PLANNING, it -> it.resetCluster(cluster, names));
+    }
+
+    /**
+     * Returns a plan that <b>destroys the whole cluster</b>, as {@link #resetCluster(Cluster, Absent)} does. To reset single hosts, use
+     * {@link #resetHosts}.
+     *
+     * @param absent usually none. These are <b>not</b> the hosts to reset, but those that may be absent, so prefer {@link Absent}. The plan
+     *     has a warning if one of them answers
      */
     @CheckReturnValue
     public Plan resetCluster(Cluster cluster, String... absent) {
-        return calls.run("resetCluster", Calls.name(cluster), Kind.PLANNING, it -> it.resetCluster(cluster, absent));
+        return Absent.doubtReset(resetCluster(cluster, Absent.hosts(absent)));
     }
 
     /**
      * Returns a plan that drains hosts, deletes their nodes and resets them. The next apply of the definition joins them again. Refuses etcd
-     * members and the last master. To remove hosts for good, see {@link Cluster.Builder#leaving(String...)}.
+     * members and the last master. To remove hosts for good, see {@link Cluster.Builder#retire}.
      *
      * @param names the names of hosts of the cluster
      */
@@ -600,7 +593,12 @@ public final class Kha implements AutoCloseable {
         return calls.work("rehearse", cluster, it -> it.rehearsal(cluster).of(snapshot.master(), snapshot.folder()));
     }
 
-    /** Checks a kept snapshot, and returns a plan that <b>rolls the cluster back</b> to it, as {@link #restore(Cluster, Backup, String...)} does. */
+    /** Checks a kept snapshot, and returns a plan that <b>rolls the cluster back</b> to it, as {@link #restore(Cluster, Backup, Absent)} does. */
+    public Plan restore(Cluster cluster, KeptSnapshot snapshot, Absent absent) {
+        return restore(cluster, snapshot, absent.words());
+    }
+
+    /** The same without absent hosts, or with their bare names. For those, prefer {@link #restore(Cluster, KeptSnapshot, Absent)}. */
     public Plan restore(Cluster cluster, KeptSnapshot snapshot, String... absent) {
         return planned("restore", cluster, it -> it.restore(cluster, recipe, snapshot, absent));
     }
@@ -618,9 +616,14 @@ public final class Kha implements AutoCloseable {
      * Like {@link #restore(Cluster, Backup)}, but goes on without workers that do not answer or are unfit. The restore does not restart
      * their kubelets: run {@code systemctl restart kubelet} on those that kept running.
      *
-     * @param absent the names of workers that may be left out, as in {@link #plan}
+     * @param absent the workers that may be left out, as in {@link #plan}
      * @throws IllegalArgumentException if a name is not that of a worker, or if the worker is a member of etcd
      */
+    public Plan restore(Cluster cluster, Backup backup, Absent absent) {
+        return restore(cluster, backup, absent.words());
+    }
+
+    /** The same without absent hosts, or with their bare names. For those, prefer {@link #restore(Cluster, Backup, Absent)}. */
     public Plan restore(Cluster cluster, Backup backup, String... absent) {
         return planned("restore", cluster, it -> it.restore(cluster, recipe, backup, absent));
     }
@@ -630,9 +633,15 @@ public final class Kha implements AutoCloseable {
      * member has the backup's data yet, the plan gives the restore up, and nothing is lost. Otherwise it <b>discards what was written since
      * the restore</b>. After an interruption, call this again. Once the restore is undone, the plan is empty.
      *
-     * @param absent the names of workers that are allowed to be absent
+     * @param absent the workers that are allowed to be absent
      * @throws IllegalArgumentException if a name is not that of a worker, or is that of a member of etcd
      */
+    @CheckReturnValue
+    public Plan undoRestore(Cluster cluster, Absent absent) {
+        return undoRestore(cluster, absent.words());
+    }
+
+    /** The same without absent hosts, or with their bare names. For those, prefer {@link #undoRestore(Cluster, Absent)}. */
     @CheckReturnValue
     public Plan undoRestore(Cluster cluster, String... absent) {
         return planned("undoRestore", cluster, it -> it.undoRestore(cluster, recipe, absent));
@@ -654,22 +663,22 @@ public final class Kha implements AutoCloseable {
      * the history stays as it is, so a nightly job can apply it. What is due on a damaged node, or on a master that is out for repair, is
      * {@link Plan#postponed() postponed}.
      *
-     * @param absent the names of hosts that are allowed to be absent, and then keep their certificates, due or not, without postponing
+     * @param absent the hosts that are allowed to be absent, and then keep their certificates, due or not, without postponing
      *     anything
      */
+    @CheckReturnValue
+    public Plan renew(Cluster cluster, Absent absent) {
+        return renew(cluster, absent.words());
+    }
+
+    /** The same without absent hosts, or with their bare names. For those, prefer {@link #renew(Cluster, Absent)}. */
     @CheckReturnValue
     public Plan renew(Cluster cluster, String... absent) {
         return planned("renew", cluster, it -> it.renew(cluster, absent));
     }
 
-    private void requireApi() {
-        if (incomplete) {
-            throw MissingApi.exception();
-        }
-    }
-
     private Plan planned(String call, Cluster cluster, Calls.Work<Plan> planning) {
-        Calls.Work<Plan> work = incomplete ? it -> MissingApi.addTo(planning.run(it)) : planning;
+        Calls.Work<Plan> work = setup.incomplete ? it -> MissingApi.addTo(planning.run(it)) : planning;
         return calls.run(call, Calls.name(cluster), Kind.PLANNING, work);
     }
 

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/** Ready-made listeners for {@link Kha#apply(Plan, Consumer)}, {@link Kha#plan(Cluster, Consumer, String...)} and {@link Kha.Builder#listener}. */
+/** Ready-made listeners for {@link Kha#apply(Plan, Consumer)}, {@link Kha#plan(Cluster, Consumer, Absent)} and {@link Kha.Builder#listener}. */
 public final class Progress {
     private static final Logger LOG = LoggerFactory.getLogger(Progress.class);
 

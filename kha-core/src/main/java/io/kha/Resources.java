@@ -73,7 +73,7 @@ final class Resources implements AutoCloseable {
             List<Consumer<? super String>> logs,
             InventoryReader reader) {}
 
-    Resources(Transport transport, Kha.Builder options, @Nullable ClusterApi api, Shared shared) {
+    Resources(Transport transport, KhaOptions options, @Nullable ClusterApi api, Shared shared) {
         this.lookup = new HostLookup(transport, options.resolver);
         this.author = options.author;
         this.reconnectTimeout = options.reconnectTimeout;

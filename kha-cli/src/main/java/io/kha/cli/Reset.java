@@ -39,6 +39,8 @@ final class Reset extends ChangingCommand {
                     ErrorCode.INVALID_CALL,
                     "name either the hosts to reset, or --cluster to reset all hosts; --absent works only with --cluster");
         }
-        return all ? kha.resetCluster(cluster, absent.names()) : kha.resetHosts(cluster, hosts.toArray(String[]::new));
+        return all
+                ? kha.resetCluster(cluster, io.kha.Absent.hosts(absent.names()))
+                : kha.resetHosts(cluster, hosts.toArray(String[]::new));
     }
 }

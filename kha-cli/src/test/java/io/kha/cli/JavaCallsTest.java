@@ -73,7 +73,9 @@ class JavaCallsTest {
         assertEquals("--absent w-1", Remedy.PLAN_WITHOUT.in(cluster, List.of("w-1")));
         var names = List.of("w-1", "w2.example.org");
         assertEquals("--absent w-1,w2.example.org", Remedy.RESTORE_WITHOUT.in(cluster, names));
-        assertEquals("restore(cluster, backup, \"w-1\", \"w2.example.org\")", Remedy.RESTORE_WITHOUT.in(JAVA, names));
+        assertEquals(
+                "restore(cluster, backup, Absent.hosts(\"w-1\", \"w2.example.org\"))",
+                Remedy.RESTORE_WITHOUT.in(JAVA, names));
         assertEquals("`kubeadm: {ignorePreflight: [NumCPU]}`", Remedy.IGNORE_PREFLIGHT.in(cluster, "NumCPU"));
         assertEquals("--pin 10.0.0.1=SHA256:a+/b", Remedy.PIN.in(cluster, "10.0.0.1", "SHA256:a+/b"));
         assertEquals("in KHA_SSH_PASSPHRASE", Remedy.PASSPHRASE.in(cluster));

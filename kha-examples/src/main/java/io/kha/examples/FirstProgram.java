@@ -1,5 +1,6 @@
 package io.kha.examples;
 
+import io.kha.Absent;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Cni;
@@ -115,7 +116,7 @@ final class FirstProgram {
 
     static Cluster grown(Cluster cluster) {
         // tag::grown[]
-        var grown = cluster.with(c -> c.workers("192.168.60.81", "192.168.60.82")); // all of them, old and new
+        var grown = cluster.with(c -> c.addWorkers("192.168.60.82"));
         // end::grown[]
         return grown;
     }
@@ -130,7 +131,7 @@ final class FirstProgram {
 
     static void without(Kha kha, Cluster cluster) {
         // tag::absent[]
-        kha.apply(kha.plan(cluster, "ip-192-168-60-73")).orThrow();
+        kha.apply(kha.plan(cluster, Absent.hosts("ip-192-168-60-73"))).orThrow();
         // end::absent[]
     }
 

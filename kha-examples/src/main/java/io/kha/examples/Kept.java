@@ -1,6 +1,7 @@
 package io.kha.examples;
 
 import io.kha.Cluster;
+import io.kha.Host;
 import io.kha.Kha;
 import java.util.List;
 
@@ -10,17 +11,15 @@ final class Kept {
 
     /** Definitions that each follow from the given one. */
     static List<Cluster> changes(Cluster cluster) {
-        var grown = FirstProgram.grown(cluster);
         // spotless:off
         // tag::upgraded[]
         var upgraded = cluster.with(c -> c.kubernetes("1.37.0").maintenance(m -> m.maxUnavailable("25%")));
         // end::upgraded[]
         // tag::shrunk[]
-        var shrunk = grown.with(c -> c.workers("192.168.60.81").leaving("192.168.60.82"));
+        var shrunk = cluster.with(c -> c.retire("192.168.60.82"));
         // end::shrunk[]
         // tag::replaced[]
-        var replaced = cluster.with(c ->
-                c.masters("192.168.60.74", "192.168.60.72", "192.168.60.73").leaving("192.168.60.71"));
+        var replaced = cluster.with(c -> c.replace("192.168.60.71", Host.of("192.168.60.74")));
         // end::replaced[]
         // tag::updated[]
         var updated = cluster.with(c -> c.maintenance(m -> m.hostUpdate("2026-12")));

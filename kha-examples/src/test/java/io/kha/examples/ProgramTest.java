@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Absent;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -75,7 +76,7 @@ class ProgramTest {
             kha.apply(kha.plan(cluster)).orThrow();
             fleet.crash(fleet.host("ip-10-0-0-13"));
             assertFalse(kha.plan(cluster).errors().isEmpty());
-            assertTrue(kha.plan(cluster, "ip-10-0-0-13").isUpToDate()); // nothing to do on the others
+            assertTrue(kha.plan(cluster, Absent.hosts("ip-10-0-0-13")).isUpToDate()); // the others are done
 
             fleet.boot(fleet.host("ip-10-0-0-13"));
             assertTrue(kha.plan(cluster).isUpToDate());

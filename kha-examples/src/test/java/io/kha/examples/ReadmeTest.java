@@ -151,7 +151,8 @@ class ReadmeTest {
     @Tag("slow")
     @Test
     void changesOfARunningCluster_run() {
-        var cluster = FirstProgram.grown(Simulated.cluster()).with(c -> c.masters(Hosts.range("192.168.60.71", 3)));
+        var cluster = FirstProgram.grown(Simulated.cluster()
+                .with(c -> c.masters(Hosts.range("192.168.60.71", 3)).workers("192.168.60.81")));
         for (var changed : Kept.changes(cluster)) {
             try (var kha = Kha.over(SimulatedFleet.of(Hosts.range("192.168.60.71", 12).stream()
                     .filter(host -> !host.address().endsWith(".80"))

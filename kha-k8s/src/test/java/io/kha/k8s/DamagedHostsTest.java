@@ -419,7 +419,9 @@ class DamagedHostsTest {
         giveAddressesAway(hosts(1));
         fleet.advance(Duration.ofMinutes(2));
         var replaced = CLUSTER.with(c -> c.masters(hosts(2, 3, 5)).leaving(hosts(1)));
-        says(kha.plan(replaced).errors(), "another machine has its address, plan without it: plan(cluster, \"h1\")");
+        says(
+                kha.plan(replaced).errors(),
+                "another machine has its address, plan without it: plan(cluster, Absent.hosts(\"h1\"))");
         kha.apply(kha.plan(replaced, "h1")).orThrow();
         assertEquals(
                 List.of(),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Absent;
 import io.kha.Backup;
 import io.kha.Binaries;
 import io.kha.Cancellation;
@@ -78,6 +79,7 @@ class OtherClustersTest {
         values.put(Host.class, prod.masters().get(0));
         values.put(String.class, prod.masters().get(0).name());
         values.put(String[].class, new String[] {prod.workers().get(0).name()});
+        values.put(Absent.class, Absent.hosts(prod.workers().get(0).name()));
         values.put(Consumer.class, (Consumer<Object>) any -> {});
         values.put(Cancellation.class, Cancellation.create());
         values.put(Duration.class, Duration.ofHours(1));

@@ -141,7 +141,7 @@ class RenewalAloneTest extends WithSeededHosts {
         fleet.advance(Duration.ofDays(50));
         var edited = cluster.with(c -> c.kubernetes("1.36.2").outForRepair("m3"));
         fleet.crash(fleet.host("w1"));
-        assertTrue(kha.renew(edited).errors().toString().contains("renew(cluster, \"w1\")"));
+        assertTrue(kha.renew(edited).errors().toString().contains("renew(cluster, Absent.hosts(\"w1\"))"));
 
         assertTrue(kha.renew(edited, "w1").postponed().toString().contains("out for repair: m3"));
         renew(edited, "w1", "m3");

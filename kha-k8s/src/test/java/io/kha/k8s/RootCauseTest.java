@@ -114,7 +114,7 @@ class RootCauseTest extends WithSnapshots {
     void theNextApplyGoesWithoutADeadHost() {
         host(0).stop(KUBELET);
         fleet.crash(host(2));
-        begins("API DOWN", "ip-10-0-0-1: kubelet is stopped", "as absent: kha.plan(cluster, name)");
+        begins("API DOWN", "ip-10-0-0-1: kubelet is stopped", "as absent: kha.plan(cluster, Absent.hosts(name))");
     }
 
     @Test

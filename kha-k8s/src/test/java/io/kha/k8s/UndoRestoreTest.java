@@ -489,7 +489,7 @@ class UndoRestoreTest {
         fleet.crash(host(4));
         says(
                 kha.restore(cluster, backup).errors(),
-                "leave the worker out for now: restore(cluster, backup, \"ip-10-0-0-5\")");
+                "leave the worker out for now: restore(cluster, backup, Absent.hosts(\"ip-10-0-0-5\"))");
         assertThrows(
                 IllegalArgumentException.class,
                 () -> kha.restore(cluster, backup, hosts.get(0).name()));

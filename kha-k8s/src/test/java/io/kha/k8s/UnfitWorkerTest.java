@@ -80,7 +80,9 @@ class UnfitWorkerTest {
                         (host, argv, input) ->
                                 host == worker ? Program.failed(1, "Input/output error") : Program.ok("x86_64\n"));
         }
-        says(kha.plan(cluster).errors(), "or leave the worker out for now: plan(cluster, \"" + worker.name() + "\")");
+        says(
+                kha.plan(cluster).errors(),
+                "or leave the worker out for now: plan(cluster, Absent.hosts(\"" + worker.name() + "\"))");
 
         var plan = kha.plan(cluster, worker.name());
         assertEquals(1, plan.problems().size(), plan::diff);
@@ -138,7 +140,9 @@ class UnfitWorkerTest {
         var backup = Backup.at(folder.resolve("backup"));
         kha.backup(cluster, backup);
         worker.fillDisk();
-        says(kha.restore(cluster, backup).errors(), "restore(cluster, backup, \"" + worker.name() + "\")");
+        says(
+                kha.restore(cluster, backup).errors(),
+                "restore(cluster, backup, Absent.hosts(\"" + worker.name() + "\"))");
         assertThrows(
                 IllegalArgumentException.class,
                 () -> kha.restore(cluster, backup, cluster.masters().get(0).name()));

@@ -165,7 +165,13 @@ final class HostCheck implements Check {
                 findings.error(
                         named.where(),
                         Shown.plain(named.host().address()) + " is also the address of " + sameAddress.where(),
-                        "name the host in one place only (a new host at an old address needs no entry in `leaving`)");
+                        leave(sameAddress, findings)
+                                .or("a new host at an old address needs no entry in `leaving`, so delete this one"));
+            } else if (sameName != null && named.role() == Role.LEAVING && sameName.role() != Role.LEAVING) {
+                findings.error(
+                        named.where(),
+                        Shown.plain(named.host().name()) + " is also the name of " + sameName.where(),
+                        leave(sameName, findings).or("if that is a new host, give it a name of its own"));
             } else if (sameAddress != null && sameAddress.host().equals(named.host())) {
                 duplicate(sameAddress, named, findings);
             } else if (sameAddress != null) {
@@ -180,6 +186,12 @@ final class HostCheck implements Check {
                         "give each host its own name");
             }
         }
+    }
+
+    private static Help leave(Named listed, Findings findings) {
+        var host = listed.host();
+        return Help.of("to remove that host, delete " + listed.where() + " and write this entry as "
+                + findings.syntax(Remedy.HOST, Shown.plain(host.name()), Shown.plain(host.address())));
     }
 
     private static void duplicate(Named first, Named second, Findings findings) {

@@ -52,7 +52,7 @@ record HostsCodec(ListCodec<Entry> list) implements Codec<List<Host>> {
                 return Optional.empty();
             }
             var hosts = expanded(item, context);
-            if (Math.max(context.totals.addresses, context.totals.names) > MOST_ENTRIES) {
+            if (isTooMany(context)) {
                 context.error(
                         item.position(),
                         item.where(),
@@ -86,6 +86,10 @@ record HostsCodec(ListCodec<Entry> list) implements Codec<List<Host>> {
         return read;
     }
 
+    static boolean isTooMany(ReadContext context) {
+        return Math.max(context.totals.addresses, context.totals.names) > MOST_ENTRIES;
+    }
+
     /** Reports a mistake once, and not for each host of a range. */
     private boolean isReadable(Value host, String example, ReadContext context) {
         int before = context.count();
@@ -94,7 +98,7 @@ record HostsCodec(ListCodec<Entry> list) implements Codec<List<Host>> {
     }
 
     /** The items that an item stands for; none if its ranges are wrong. */
-    private static List<Value> expanded(Value item, ReadContext context) {
+    static List<Value> expanded(Value item, ReadContext context) {
         if (!(item instanceof Value.Fields host)) {
             return expanded(item, true, context);
         }

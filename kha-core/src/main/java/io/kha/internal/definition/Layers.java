@@ -113,7 +113,10 @@ final class Layers {
     /** Returns all documents as one; empty if any could not be read. */
     Optional<Value.Fields> merged() {
         if (!whole || documents.size() == 1) {
-            return documents.stream().findFirst().filter(only -> whole);
+            return documents.stream()
+                    .findFirst()
+                    .filter(only -> whole)
+                    .map(only -> only.fields().containsKey("leaving") ? Overlay.of(documents, context) : only);
         }
         var merged = Overlay.of(documents, context);
         new LayerMistakes(documents, context).check(merged);

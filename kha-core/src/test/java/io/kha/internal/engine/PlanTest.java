@@ -256,7 +256,7 @@ class PlanTest {
             assertEquals(
                     List.of("m1", "m3"),
                     plan.steps().stream().map(PlannedStep::host).toList());
-            assertTrue(plan.diff().contains("plan(cluster, \"m2\")"), plan.diff());
+            assertTrue(plan.diff().contains("plan(cluster, Absent.hosts(\"m2\"))"), plan.diff());
             var refused = assertThrows(KhaException.class, () -> kha.apply(plan));
             assertTrue(refused.getMessage().contains("m2"), refused.getMessage());
             assertEquals(List.of(), bench.log());

@@ -179,11 +179,13 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
             for (var node : nodes) {
                 var name = ApiLists.name(node);
                 if (name.equals(host.name()) && !fleet.answers(host) && isAlive(host, node, fleet)) {
+                    var byName = Help.of("if " + name + " has no DNS record, ", entryOf(node, host))
+                            .when(fleet.cluster().dnsName(host).equals(Optional.of(name)));
                     return Optional.of(Reported.refused(
                             fleet,
                             name,
                             "the leaving host" + Repairs.silence(host, fleet) + ", but its node is Ready",
-                            reachOrStop(host, fleet)));
+                            byName.or(reachOrStop(host, fleet))));
                 }
                 if (ApiLists.addresses(node).contains(host.address()) != name.equals(host.name())) {
                     return Optional.of(Reported.refused(
@@ -191,10 +193,18 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
                             "leaving",
                             "the node " + name + " has the addresses " + ApiLists.addresses(node)
                                     + ", but the leaving host is " + host + " at " + host.address(),
-                            Help.of("give the leaving host its node's name and address: ", Remedy.ANY_HOST)));
+                            entryOf(node, host)));
                 }
             }
         }
         return Optional.empty();
+    }
+
+    private static Help entryOf(JsonNode node, Host host) {
+        var addresses = ApiLists.addresses(node);
+        var address = addresses.isEmpty() || addresses.contains(host.address()) ? host.address() : addresses.get(0);
+        return Help.of(
+                "give the leaving host its node's name and address, and keep any SSH settings that it had: ",
+                Remedy.NODE_HOST.of(ApiLists.name(node), address));
     }
 }
