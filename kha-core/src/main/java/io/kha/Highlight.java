@@ -31,6 +31,7 @@ public final class Highlight implements JsonDocument {
     /**
      * What users can feel. The subject is a verb, with what it is about: {@code drain}, {@code reboot}, {@code wipe}, {@code restart
      * kubelet}, {@code helm-upgrade shop}; or {@code outage}, {@code unknown} for a step that is not kha's, or {@code none}.
+     * {@link #action()} and {@link #components()} have its parts.
      */
     public static final String EFFECT = "effect";
 
@@ -40,20 +41,37 @@ public final class Highlight implements JsonDocument {
     private final String after;
     private final List<String> hosts;
     private final String text;
+    private final String action;
+    private final List<String> components;
 
-    private Highlight(String kind, String subject, String before, String after, List<String> hosts, String text) {
+    private Highlight(
+            String kind,
+            String subject,
+            String before,
+            String after,
+            List<String> hosts,
+            String text,
+            String action,
+            List<String> components) {
         this.kind = Shown.visible(kind);
         this.subject = Shown.visible(subject);
         this.before = Shown.visible(before);
         this.after = Shown.visible(after);
         this.hosts = hosts.stream().map(Shown::visible).toList();
         this.text = Shown.visible(text);
+        this.action = Shown.visible(action);
+        this.components = components.stream().map(Shown::visible).toList();
     }
 
     /** Creates a highlight from its parts, which the methods of the same names describe. */
     public static Highlight of(
             String kind, String subject, String before, String after, List<String> hosts, String text) {
-        return new Highlight(kind, subject, before, after, hosts, text);
+        return new Highlight(kind, subject, before, after, hosts, text, "", List.of());
+    }
+
+    /** Returns this highlight with another {@link #action()} and other {@link #components()}. */
+    public Highlight withAction(String action, List<String> components) {
+        return new Highlight(kind, subject, before, after, hosts, text, action, components);
     }
 
     /** One of the constants of this class. */
@@ -76,13 +94,33 @@ public final class Highlight implements JsonDocument {
         return after;
     }
 
-    /** The names of the hosts with the drift, the work or the effect; empty for other kinds, and for the whole cluster. */
+    /**
+     * The names of the hosts with the drift, the work or the effect. An edit of a host names that host, and an edit of a pool names the
+     * pool's hosts. Empty for other kinds, and for the whole cluster.
+     */
     public List<String> hosts() {
         return hosts;
     }
 
+    /**
+     * What happens: {@code add}, {@code remove} or {@code change} for an edit, and a word such as {@code restart} or {@code drain} for an
+     * effect. The manual's page {@code reference/json.md} lists them; later versions may add more. Empty for other kinds, and in plans that
+     * were saved before {@linkplain Plan#format() format} 5.
+     */
+    public String action() {
+        return action;
+    }
+
+    /**
+     * What the {@link #action()} is done to, such as {@code kube-apiserver}, {@code etcd} or the name of an add-on. For an edit, the
+     * component or add-on in whose section of the definition it is. Empty if the action is about whole hosts or the whole cluster.
+     */
+    public List<String> components() {
+        return components;
+    }
+
     private List<Object> parts() {
-        return List.of(kind, subject, before, after, hosts, text);
+        return List.of(kind, subject, before, after, hosts, text, action, components);
     }
 
     @Override

@@ -143,6 +143,34 @@ class HighlightsTest {
                 plan.highlights().get(1).hosts());
     }
 
+    private static String data(Plan plan) {
+        return Plan.read(plan.cluster(), plan.toJson()).highlights().stream()
+                .filter(it -> !it.action().isEmpty())
+                .map(it -> (it.action() + " " + it.components() + " " + it.hosts() + "\n").replace("ip-10-0-0-", ""))
+                .collect(Collectors.joining());
+    }
+
+    @Test
+    void editsAndEffectsAsData() throws IOException {
+        var upgrade = BUILT.replace("1.35.8", "1.36.4").replace("10.0.0.22", "10.0.0.22, 10.0.0.23");
+        var expected = """
+                change [] []
+                add [] [23]
+                drain [] [11, 12, 13, 21, 22]
+                restart [kube-apiserver] [11, 12, 13]
+                restart [kube-scheduler, kube-controller-manager] [11, 12, 13]
+                roll [kube-proxy, CoreDNS] []
+                """;
+        assertEquals(expected, data(plan(upgrade)));
+        assertEquals("""
+                remove [] []
+                remove [] []
+                sysctl-back [] [11, 12, 13, 21, 22]
+                """, data(plan(BUILT.replaceFirst("system:.*", ""))));
+        Built.withoutHistory(fleet);
+        assertEquals(expected, data(plan(upgrade)));
+    }
+
     @Test
     void aNewWorker() throws IOException {
         begins(plan(BUILT.replace("10.0.0.22", "10.0.0.22, 10.0.0.23")), """

@@ -176,8 +176,11 @@ class NodesKeptTest {
                         "empty-dir default/Cache/cache",
                         "empty-dir default/LogDaemonSet/agent"),
                 lost(kha.plan(CLUSTER.with(c -> c.pools(DB.taints("gpu=a:NoExecute"))))));
-        var summary = kha.plan(CLUSTER.with(c -> c.pools(DB.taints("gpu=a:NoExecute"))))
-                .summary();
+        var plan = kha.plan(CLUSTER.with(c -> c.pools(DB.taints("gpu=a:NoExecute"))));
+        var ends = plan.highlights().get(plan.highlights().size() - 1);
+        assertEquals("end pods", ends.subject());
+        assertEquals(List.of(W1.name()), ends.hosts());
+        var summary = plan.summary();
         says(summary, "terminates the pods that are listed below");
         assertFalse(summary.contains("keep running"), summary);
     }

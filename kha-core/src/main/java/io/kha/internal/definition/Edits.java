@@ -36,12 +36,27 @@ public final class Edits {
 
     private final List<Highlight> found = new ArrayList<>();
     private final JsonNode wanted;
+    private final EditScope formerScope;
+    private final EditScope wantedScope;
 
-    /** A place in a definition: its path, and what a person is told. */
-    private record Place(String path, String words) {
+    /** A place in a definition: its path, what a person is told, and the hosts or the add-on that it belongs to. */
+    private record Place(String path, String words, List<String> hosts, List<String> addons) {
+        Place(String path, String words) {
+            this(path, words, List.of(), List.of());
+        }
+
+        /** This place, as that of an entry in a list. A host of a pool stands only for itself. */
+        Place of(Place list, JsonNode entry, EditScope scope) {
+            var own = scope.hosts(list.path, entry);
+            var addon = list.path.matches("(addons|network)\\.install")
+                    ? List.of(entry.path("name").asText())
+                    : addons;
+            return new Place(path, words, own.isEmpty() ? hosts : own, addon);
+        }
+
         Place at(String key, String word) {
             var below = path.isEmpty() ? key : path + "." + key;
-            return new Place(below, SILENT.contains(below) ? "" : (words + " " + word).strip());
+            return new Place(below, SILENT.contains(below) ? "" : (words + " " + word).strip(), hosts, addons);
         }
 
         String before(String change) {
@@ -49,14 +64,17 @@ public final class Edits {
         }
     }
 
-    private Edits(JsonNode wanted) {
+    private Edits(JsonNode former, JsonNode wanted) {
         this.wanted = wanted;
+        this.formerScope = new EditScope(former);
+        this.wantedScope = new EditScope(wanted);
     }
 
     public static List<Highlight> between(NormalForm before, NormalForm after) {
         var wanted = tree(after);
-        var edits = new Edits(wanted);
-        edits.fields(new Place("", ""), tree(before), wanted);
+        var former = tree(before);
+        var edits = new Edits(former, wanted);
+        edits.fields(new Place("", ""), former, wanted);
         var addons = entries(wanted.path("addons").path("install"));
         after.contents().forEach((setting, digest) -> {
             if (!setting.endsWith(NormalForm.HIDDEN)
@@ -85,7 +103,9 @@ public final class Edits {
         var place = !addon.isMissingNode()
                 ? new Place(
                         (addons.containsKey(own) ? "addons" : "network") + ".install." + name,
-                        kind(addon) + " " + name.replace(".values", " values"))
+                        kind(addon) + " " + name.replace(".values", " values"),
+                        List.of(),
+                        List.of(own))
                 : plain(
                         network.at("/chart/name").asText().equals(own)
                                 ? name.replaceFirst("[^.]*", "network.chart")
@@ -191,18 +211,18 @@ public final class Edits {
         // What goes comes first: a long list is cut at its end.
         before.forEach((id, item) -> {
             if (!after.containsKey(id)) {
-                add(list.at(id, ""), entry(item), "", signed("-", parent, place, item));
+                add(list.at(id, "").of(list, item, formerScope), entry(item), "", signed("-", parent, place, item));
             }
         });
         after.forEach((id, item) -> {
             var former = before.getOrDefault(id, MissingNode.getInstance());
             if (former.isMissingNode()) {
-                add(list.at(id, ""), "", entry(item), signed("+", parent, place, item));
+                add(list.at(id, "").of(list, item, wantedScope), "", entry(item), signed("+", parent, place, item));
             } else if (former.isObject() && item.isObject()) {
-                fields(place.at(id, (kind(item) + " " + id).strip()), former, item);
+                fields(place.at(id, (kind(item) + " " + id).strip()).of(list, item, wantedScope), former, item);
             } else if (!former.equals(item)) {
                 add(
-                        list.at(id, ""),
+                        list.at(id, "").of(list, item, wantedScope),
                         shown(former),
                         shown(item),
                         place.words() + " " + shown(former) + " -> " + shown(item));
@@ -280,7 +300,14 @@ public final class Edits {
     }
 
     private void add(Place place, String before, String after, String text) {
-        found.add(Highlight.of(
-                Highlight.EDIT, place.path(), before, after, List.of(), text.replace(NormalForm.WITHHELD, "(hidden)")));
+        var edit = edit(place.path(), before, after, place.hosts(), text.replace(NormalForm.WITHHELD, "(hidden)"));
+        found.add(place.addons().isEmpty() ? edit : edit.withAction(edit.action(), place.addons()));
+    }
+
+    /** An edit of the setting at this path. An empty value stands for none. */
+    public static Highlight edit(String path, String before, String after, List<String> hosts, String text) {
+        var action = before.isEmpty() ? "add" : after.isEmpty() ? "remove" : "change";
+        return Highlight.of(Highlight.EDIT, path, before, after, hosts, text)
+                .withAction(action, EditScope.components(path));
     }
 }

@@ -129,7 +129,7 @@ public final class Forms {
             new Form<>(Failover.class).keys("from", "at", "to", "after").inMillis("after"),
             new Form<>(Loss.class).keys("kind", "host", "name", "step", "what"),
             new Form<>(Highlight.class)
-                    .keys("kind", "subject", "before", "after", "hosts")
+                    .keys("kind", "subject", "before", "after", "hosts", "action", "components")
                     .key("text", Highlight::toString),
             new Form<>(Revision.class)
                     .keys("number", "time", "author", "khaVersion", "khaBuild")

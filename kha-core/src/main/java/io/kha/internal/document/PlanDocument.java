@@ -80,14 +80,22 @@ public record PlanDocument(
                     JsonInclude.Value.construct(JsonInclude.Include.ALWAYS, JsonInclude.Include.ALWAYS))
             .build();
 
-    /** The fields of a highlight. */
-    public record Said(String kind, String subject, String before, String after, List<String> hosts, String text) {
+    /** The fields of a highlight. The action and the components came with format 5, and are optional. */
+    public record Said(
+            String kind,
+            String subject,
+            String before,
+            String after,
+            List<String> hosts,
+            String action,
+            List<String> components,
+            String text) {
         public static Said of(Highlight it) {
-            return new Said(it.kind(), it.subject(), it.before(), it.after(), it.hosts(), it.toString());
+            return JSON.convertValue(it.toMap(), Said.class);
         }
 
         public Highlight read() {
-            return Highlight.of(kind, subject, before, after, hosts, text);
+            return Highlight.of(kind, subject, before, after, hosts, text).withAction(action, components);
         }
     }
 
@@ -140,6 +148,9 @@ public record PlanDocument(
             tree.putPOJO("destroys", destroys).putPOJO("steps", written); // a tree of them would be ten times as large
             lacking(format).fieldNames().forEachRemaining(tree::remove);
             tree.path("problems").forEach(it -> ((ObjectNode) it).remove(SavedProblem.lacking(format)));
+            if (format < 5) {
+                tree.path("highlights").forEach(it -> ((ObjectNode) it).remove(List.of("action", "components")));
+            }
             if (addresses.isEmpty()) {
                 tree.remove("addresses");
             }
@@ -217,6 +228,12 @@ public record PlanDocument(
             for (var problem : tree.path("problems")) {
                 if (format.asInt() < 5 && problem instanceof ObjectNode fields) {
                     SavedProblem.complete(fields);
+                }
+            }
+            for (var highlight : tree.path("highlights")) {
+                if (highlight instanceof ObjectNode fields) {
+                    fields.putIfAbsent("action", fields.textNode(""));
+                    fields.putIfAbsent("components", fields.arrayNode());
                 }
             }
             var document = JSON.treeToValue(tree, PlanDocument.class);

@@ -336,11 +336,13 @@ public final class Redactor {
 
     Highlight clean(Highlight it) {
         return Highlight.of(
-                it.kind(),
-                masked(it.subject()),
-                masked(it.before()),
-                masked(it.after()),
-                it.hosts(),
-                masked(it.toString()));
+                        it.kind(),
+                        masked(it.subject()),
+                        masked(it.before()),
+                        masked(it.after()),
+                        it.hosts(),
+                        masked(it.toString()))
+                .withAction(
+                        it.action(), it.components().stream().map(this::masked).toList());
     }
 }

@@ -49,6 +49,9 @@ final class Effects {
     /** The gravest first; other verbs follow. */
     private static final List<String> ORDER = List.of("unknown", "drain", "wipe", "reboot", "stop", "restart");
 
+    /** These are felt on a host too, but have no pace worth telling. All others are about the cluster, whichever host runs them. */
+    private static final Set<String> INSTANT = Set.of("close", "sysctl-back");
+
     /** Their restart is nothing to a node that is drained. */
     private static final Set<String> UNDER_PODS = Set.of("kubelet", "containerd", "docker", "kube-proxy");
 
@@ -249,15 +252,16 @@ final class Effects {
         for (var acts : alike.values()) {
             var first = acts.get(0);
             var objects = acts.stream().map(Act::object).toList();
-            var onHosts = ORDER.contains(first.verb()) || first.verb().equals("defragment");
+            var paced = ORDER.contains(first.verb()) || first.verb().equals("defragment");
             all.add(effect(
-                    (first.verb() + " " + String.join(" ", objects)).strip(),
-                    onHosts ? where(first) : List.of(),
-                    text(first, Lists.few(objects)) + (onHosts ? pace(first) : "") + remark(first)));
+                    first.verb(),
+                    objects.stream().filter(object -> !object.isEmpty()).toList(),
+                    paced || INSTANT.contains(first.verb()) ? where(first) : List.of(),
+                    text(first, Lists.few(objects)) + (paced ? pace(first) : "") + remark(first)));
         }
         all.addAll(new NodeEffects(plan, hosts).highlights());
-        if (endsPods()) {
-            all.add(effect("end pods", List.of(), "terminates the pods that are listed below"));
+        if (!endingPods().isEmpty()) {
+            all.add(effect("end", List.of("pods"), endingPods(), "terminates the pods that are listed below"));
         }
         var none = hosts.runs(Fleet.API)
                 ? "no drain, no reboot; all components keep running"
@@ -265,14 +269,18 @@ final class Effects {
         return all.isEmpty() ? List.of(effect("none", List.of(), none)) : all;
     }
 
-    /** Whether pods end without a drain, as by a taint. */
-    private boolean endsPods() {
-        return !places.containsKey(new Act("drain", ""))
-                && plan.steps().stream()
+    /** The nodes whose pods end without a drain, as by a taint. */
+    private List<String> endingPods() {
+        return places.containsKey(new Act("drain", ""))
+                ? List.of()
+                : plan.steps().stream()
                         .filter(StepId.NODES_MARKS::is)
                         .flatMap(step -> StepLosses.of(step).stream())
-                        .anyMatch(loss ->
-                                loss.kind().equals(Loss.POD) || loss.kind().equals(Loss.EMPTY_DIR));
+                        .filter(loss ->
+                                loss.kind().equals(Loss.POD) || loss.kind().equals(Loss.EMPTY_DIR))
+                        .map(Loss::host)
+                        .distinct()
+                        .toList();
     }
 
     /** The hosts of an act, without those on which a graver one hides it. */
@@ -337,7 +345,7 @@ final class Effects {
             case "apply" -> newWorkloads.contains(act.object()) ? "" : "; pods are replaced if their template changes";
             case "reboot" -> away ? "" : "; the API stays available";
             case APISERVER, "etcd" -> stays;
-            case "kubelet", "containerd" -> endsPods() ? "" : "; pods keep running";
+            case "kubelet", "containerd" -> endingPods().isEmpty() ? "; pods keep running" : "";
             case "keepalived" -> "; the VIP may move";
             case "nginx" -> "; API clients have to reconnect";
             case "docker" -> "; its containers may restart";
@@ -345,7 +353,12 @@ final class Effects {
         };
     }
 
-    static Highlight effect(String subject, List<String> hosts, String text) {
-        return Highlight.of(Highlight.EFFECT, subject, "", "", hosts, text);
+    static Highlight effect(String action, List<String> hosts, String text) {
+        return effect(action, List.of(), hosts, text);
+    }
+
+    private static Highlight effect(String action, List<String> components, List<String> hosts, String text) {
+        var subject = (action + " " + String.join(" ", components)).strip();
+        return Highlight.of(Highlight.EFFECT, subject, "", "", hosts, text).withAction(action, components);
     }
 }

@@ -182,8 +182,7 @@ public final class Highlights {
         var version = fleet.answering(cluster.masters()).stream()
                 .flatMap(master -> Known.orEmpty(() -> Pending.runningVersion(fleet.seen(master), cluster)).stream())
                 .limit(1)
-                .map(was -> Highlight.of(
-                        Highlight.EDIT, "kubernetes", was, wanted, List.of(), "kubernetes " + was + " -> " + wanted));
+                .map(was -> Edits.edit("kubernetes", was, wanted, List.of(), "kubernetes " + was + " -> " + wanted));
         var changed =
                 plan.steps().stream().map(step -> hosts.named(step.host())).collect(Collectors.toSet());
         return Stream.of(
@@ -196,9 +195,10 @@ public final class Highlights {
     }
 
     private static Stream<Highlight> added(String list, String role, Stream<Host> some) {
-        return some.map(PlanHosts::asDefined)
-                .map(name ->
-                        Highlight.of(Highlight.EDIT, list + "." + name, "", name, List.of(), "+ " + role + " " + name));
+        return some.map(host -> {
+            var name = PlanHosts.asDefined(host);
+            return Edits.edit(list + "." + name, "", name, List.of(host.name()), "+ " + role + " " + name);
+        });
     }
 
     static String named(History.Entry entry) {

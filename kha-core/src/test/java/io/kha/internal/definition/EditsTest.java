@@ -48,6 +48,30 @@ class EditsTest {
         assertEquals(List.of(), edits(after, after));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {kubernetes: 1.35.8}                    | {kubernetes: 1.36.4}                        | change [] []
+            {}                                      | {workers: [10.0.0.1, w.example.org]}        | add [ip-10-0-0-1] []; add [w.example.org] []
+            {workers: [10.0.0.1]}                   | {workers: [{name: w, address: 10.0.0.1}]}   | remove [ip-10-0-0-1] []; add [w] []
+            {masters: [{name: m, address: a}]}      | {masters: [{name: m, address: a, port: 2}]} | add [m] []
+            {workers: [{name: w, address: "::1"}]}  | {workers: [{name: w, address: "::1"}], outForRepair: ["::1"]} | add [w] []
+            {}                                      | {etcd: {members: [e]}, leaving: [w]}        | add [e] [etcd]; add [w] []
+            {pools: [{name: p, hosts: [a, b]}]}     | {}                                          | remove [a, b] []
+            {pools: [{name: p, hosts: [a]}]}        | {pools: [{name: p, hosts: [a, b]}]}         | add [b] []
+            {pools: [{name: etcd, hosts: [a]}]}     | {pools: [{name: etcd, hosts: [a], kubelet: {x: [1]}}]} | add [a] [kubelet]
+            {masters: [a, b], pools: [{name: p, hosts: [a]}]} | {masters: [a, b], pools: [{name: p, hosts: [a]}, {name: masters}]} | add [b] []
+            {kubeadm: {extraArgs: {scheduler: {v: 1}}}} | {kubeadm: {oidc: {issuer: x}}}          | add [] [kube-apiserver]; remove [] [kube-scheduler]
+            {}                                      | {addons: {install: [{name: shop, chart: c}]}} | add [] [shop]
+            {addons: {install: [{name: shop}]}}     | {addons: {install: [{name: shop, values: {workers: [a]}}]}} | add [] [shop]
+            """)
+    void actionsHostsAndComponents(String before, String after, String data) {
+        assertEquals(
+                data,
+                edits(before, after).stream()
+                        .map(it -> it.action() + " " + it.hosts() + " " + it.components())
+                        .collect(Collectors.joining("; ")));
+    }
+
     @Test
     void longPathsInAListShowTheirFiles() {
         var directory = "/srv/images".repeat(12);
@@ -84,6 +108,16 @@ class EditsTest {
                                 new NormalForm(text, Map.of("addons.shop", "1"), Map.of()),
                                 new NormalForm(text.replace('1', '2'), Map.of("addons.shop", "2"), Map.of()))
                         .toString());
+    }
+
+    @Test
+    void anAddonWithAnotherContentIsNamed() {
+        var text = "addons: {install: [{name: shop, chart: shop}]}";
+        var edit = Edits.between(
+                        new NormalForm(text, Map.of("addons.shop.values", "1"), Map.of()),
+                        new NormalForm(text, Map.of("addons.shop.values", "2"), Map.of()))
+                .get(0);
+        assertEquals("change [shop]", edit.action() + " " + edit.components());
     }
 
     @Test
