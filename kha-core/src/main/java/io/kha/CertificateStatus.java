@@ -1,22 +1,45 @@
 package io.kha;
 
+import io.kha.internal.document.Stored;
 import io.kha.internal.util.Shown;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A certificate in a file on a host. Immutable. */
 public final class CertificateStatus implements JsonDocument {
     private final String host;
     private final String file;
+    private final String subject;
+    private final String issuer;
+    private final Instant end;
+    private final List<String> storedNames;
+
+    /** Null if this was read from JSON. */
+    @Nullable
     private final X509Certificate certificate;
 
     CertificateStatus(String host, String file, X509Certificate certificate) {
         this.host = Shown.visible(host);
         this.file = Shown.visible(file);
         this.certificate = Objects.requireNonNull(certificate, "certificate");
+        this.subject = Shown.visible(certificate.getSubjectX500Principal().getName());
+        this.issuer = Shown.visible(certificate.getIssuerX500Principal().getName());
+        this.end = certificate.getNotAfter().toInstant();
+        this.storedNames = List.of();
+    }
+
+    CertificateStatus(Stored json) {
+        this.host = json.at("host").shown();
+        this.file = json.at("file").shown();
+        this.certificate = null;
+        this.subject = json.at("subject").shown();
+        this.issuer = json.at("issuer").shown();
+        this.end = json.at("end").time();
+        this.storedNames = json.at("names").listOrEmpty(Stored::shown);
     }
 
     /** The host's name. */
@@ -31,11 +54,14 @@ public final class CertificateStatus implements JsonDocument {
 
     /** The subject, such as {@code CN=kube-apiserver}. */
     public String subject() {
-        return Shown.visible(certificate.getSubjectX500Principal().getName());
+        return subject;
     }
 
     /** The DNS names and addresses that the certificate is valid for. */
     public List<String> names() {
+        if (certificate == null) {
+            return storedNames;
+        }
         try {
             var all = certificate.getSubjectAlternativeNames();
             return all == null
@@ -52,16 +78,24 @@ public final class CertificateStatus implements JsonDocument {
 
     /** The issuer, such as {@code CN=kubernetes}. */
     public String issuer() {
-        return Shown.visible(certificate.getIssuerX500Principal().getName());
+        return issuer;
     }
 
     /** When the certificate expires. */
     public Instant end() {
-        return certificate.getNotAfter().toInstant();
+        return end;
     }
 
-    /** The certificate itself. */
+    /**
+     * The certificate itself.
+     *
+     * @throws IllegalStateException if the status was {@linkplain ClusterStatus#read read from JSON}, which has only the other values
+     */
     public X509Certificate certificate() {
+        if (certificate == null) {
+            throw new IllegalStateException("a status that was read from JSON has only the subject, issuer, names and"
+                    + " expiry date of " + file + ": for the certificate itself, ask the cluster for a new status");
+        }
         return certificate;
     }
 

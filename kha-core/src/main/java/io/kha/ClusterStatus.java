@@ -1,7 +1,9 @@
 package io.kha;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import io.kha.internal.document.Forms;
 import io.kha.internal.document.StatusText;
+import io.kha.internal.document.Stored;
 import io.kha.internal.engine.Redactor;
 import io.kha.internal.util.Shown;
 import java.security.cert.X509Certificate;
@@ -15,15 +17,21 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a cluster, as {@link Kha#status} read it: hosts and nodes, leaders, etcd and certificates. {@link Kha#verify} checks much
- * more. An unknown value is empty. Contains no secret. Immutable.
+ * more. An unknown value is empty. Contains no secret. Immutable. Two statuses are equal if their JSON is.
  */
 public final class ClusterStatus implements JsonDocument {
+    private static final List<String> LEADERS =
+            List.of(Leader.CONTROLLER_MANAGER, Leader.SCHEDULER, Leader.ETCD, Leader.VIP);
+    private static final Health UNRECORDED = new Health(
+            Health.State.UNKNOWN, OptionalInt.empty(), "the version of kha that stored this did not record it", false);
+
     private final String cluster;
     private final Instant at;
     private final List<HostStatus> hosts;
@@ -55,6 +63,58 @@ public final class ClusterStatus implements JsonDocument {
         this.diagnostics = List.copyOf(builder.diagnostics);
         this.unknown = List.copyOf(builder.unknown);
         this.health = new Redundancy(builder.cluster, this, builder.instances).health();
+    }
+
+    private ClusterStatus(Stored json) {
+        if (json.at("format").number() != 1) {
+            throw json.at("format").wrong("is not 1, so this is another kind of document");
+        }
+        this.cluster = json.at("cluster").shown();
+        this.at = json.at("at").time();
+        this.hosts = json.at("hosts").list(HostStatus::from);
+        this.otherNodes = json.at("otherNodes").list(HostStatus::from);
+        this.leaders = json.at("leaders").map(it -> it).entrySet().stream()
+                .map(it -> Leader.from(it.getKey(), it.getValue()))
+                // Databases reorder the keys of an object.
+                .sorted(Comparator.comparing(
+                        it -> LEADERS.contains(it.component()) ? LEADERS.indexOf(it.component()) : LEADERS.size()))
+                .toList();
+        this.etcd = json.at("etcd").list(EtcdMemberStatus::from);
+        this.certificates = json.at("certificates").list(CertificateStatus::new);
+        this.unfinished = json.at("unfinished").listOrEmpty(ClusterStatus::work);
+        this.diagnostics = json.optional("diagnostics", it -> it.list(Diagnostic::from))
+                .orElse(unfinished.stream().map(ClusterStatus::warning).toList());
+        this.unknown = json.at("unknown").list(Stored::shown);
+        this.health = json.optional("health", Health::from).orElse(UNRECORDED);
+    }
+
+    private static UnfinishedWork work(Stored json) {
+        return new UnfinishedWork(
+                json.at("kind").shown(),
+                json.at("hosts").list(Stored::shown),
+                json.at("what").shown(),
+                json.at("remedy").shown());
+    }
+
+    private static Diagnostic warning(UnfinishedWork work) {
+        return Diagnostic.of(ErrorCode.UNFINISHED_WORK, Problem.warning(work.kind(), work.what(), work.remedy()))
+                .withHosts(work.hosts());
+    }
+
+    /**
+     * Reads the result of {@link #toJson()}, also that of another version of kha. Unknown keys are ignored, and what an earlier version did
+     * not write is unknown or empty. The JSON lacks only {@link CertificateStatus#certificate()}.
+     *
+     * @throws KhaException if the text is not a status; the message says where
+     */
+    public static ClusterStatus read(String json) {
+        return new ClusterStatus(Stored.parse("status", json));
+    }
+
+    /** The same as {@link #read} for the result of {@link #toMap()}, or for what a JSON library has parsed. Jackson calls this. */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public static ClusterStatus fromMap(Map<String, ?> map) {
+        return new ClusterStatus(Stored.of("status", map));
     }
 
     /** Returns a status with the values that the consumer sets, for tests of programs that use one. All other values are unknown. */
@@ -163,6 +223,16 @@ public final class ClusterStatus implements JsonDocument {
     @Override
     public String toJson() {
         return Forms.indented(this) + "\n";
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ClusterStatus status && toMap().equals(status.toMap());
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(cluster, at);
     }
 
     /** Returns this status as a table for people, at most 80 columns wide. Longer values are shortened. */
@@ -298,9 +368,7 @@ public final class ClusterStatus implements JsonDocument {
             var masked =
                     remedies.stream().map(it -> it.redacted(redactor::masked)).toList();
             unfinished.add(work);
-            diagnostics.add(Diagnostic.of(ErrorCode.UNFINISHED_WORK, Problem.warning(work.kind(), work.what(), ""))
-                    .withHosts(work.hosts())
-                    .withRemedies(work.remedy(), masked));
+            diagnostics.add(warning(work).withRemedies(work.remedy(), masked));
             return this;
         }
 

@@ -1,7 +1,10 @@
 package io.kha;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import io.kha.internal.document.Stored;
 import io.kha.internal.util.Shown;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -32,6 +35,38 @@ public final class Diagnostic implements JsonDocument {
         var remedies = problem.remedy().isEmpty() ? List.<Fix>of() : List.of(Fix.of(problem.remedy(), List.of()));
         var parts = new Parts(problem.what(), List.of(), List.of(), remedies);
         return new Diagnostic(code, problem, new Position("", 0, 0), parts);
+    }
+
+    /**
+     * Reads the result of {@link #toJson()}, also that of another version of kha. Unknown keys are ignored, and an unknown code becomes
+     * {@link ErrorCode#UNKNOWN}.
+     *
+     * @throws KhaException if the text is not a diagnostic; the message says where
+     */
+    public static Diagnostic read(String json) {
+        return from(Stored.parse("diagnostic", json));
+    }
+
+    /** The same as {@link #read} for the result of {@link #toMap()}, or for what a JSON library has parsed. Jackson calls this. */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public static Diagnostic fromMap(Map<String, ?> map) {
+        return from(Stored.of("diagnostic", map));
+    }
+
+    static Diagnostic from(Stored json) {
+        var severity = json.at("severity").among(Problem.Severity.values());
+        var what = json.at("what").text();
+        var remedy = json.at("remedy").text();
+        var code = ErrorCode.of(json.optional("code", Stored::text).orElse(""));
+        var plain = of(code, new Problem(severity, json.at("where").text(), what, remedy));
+        var source = json.optional("source", Stored::text).orElse("");
+        var headline = json.optional("headline", Stored::text).orElse(what);
+        var remedies = json.optional("remedies", it -> it.list(Fix::from)).orElse(plain.remedies());
+        int line = json.at("line").count().orElse(0);
+        return plain.at(source, line, json.at("column").count().orElse(0))
+                .withText(what, headline, json.at("details").listOrEmpty(Stored::text))
+                .withHosts(json.at("hosts").listOrEmpty(Stored::text))
+                .withRemedies(remedy, remedies);
     }
 
     /** Returns this diagnostic at a position in a text. An empty source and the number 0 stand for what is not known. */

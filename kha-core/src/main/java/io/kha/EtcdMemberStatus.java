@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.document.Stored;
 import io.kha.internal.util.Shown;
 import java.time.Instant;
 import java.util.List;
@@ -15,6 +16,18 @@ public final class EtcdMemberStatus implements JsonDocument {
 
     private EtcdMemberStatus(Builder values) {
         this.values = values;
+    }
+
+    static EtcdMemberStatus from(Stored json) {
+        var member = new Builder(json.at("name").text(), Shown::visible);
+        json.optional("healthy", Stored::flag).ifPresent(member::healthy);
+        json.optional("leader", Stored::flag).ifPresent(member::leader);
+        json.optional("learner", Stored::flag).ifPresent(member::learner);
+        json.optional("version", Stored::text).ifPresent(member::version);
+        json.optional("size", Stored::number).ifPresent(member::size);
+        json.optional("snapshot", Stored::time).ifPresent(member::snapshot);
+        json.at("alarms").list(Stored::text).forEach(member::alarm);
+        return member.build();
     }
 
     /** The name of the member's host; for a member that is not in the definition, its name in etcd. */

@@ -1,5 +1,7 @@
 package io.kha;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import io.kha.internal.document.Stored;
 import io.kha.internal.util.Shown;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +29,21 @@ public final class Fix implements JsonDocument {
                 text,
                 List.of(text),
                 actions.isEmpty() ? List.of(Action.of(Action.MANUAL, "manual", List.of(), Map.of())) : actions);
+    }
+
+    /**
+     * Reads the result of {@link #toMap()}, and ignores unknown keys. Jackson calls this.
+     *
+     * @throws KhaException if the map is not a fix
+     */
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    public static Fix fromMap(Map<String, ?> map) {
+        return from(Stored.of("fix", map));
+    }
+
+    static Fix from(Stored json) {
+        return of(json.at("text").text(), json.at("actions").list(Action::from))
+                .withLines(json.at("lines").listOrEmpty(Stored::text));
     }
 
     /** Returns this fix with other {@link #lines()}. Without any, its text is the only line. */
@@ -112,6 +129,24 @@ public final class Fix implements JsonDocument {
         /** Returns an action. */
         public static Action of(String kind, String id, List<String> hosts, Map<String, String> arguments) {
             return new Action(kind, id, hosts, arguments);
+        }
+
+        /**
+         * Reads the result of {@link #toMap()}, and ignores unknown keys. Jackson calls this.
+         *
+         * @throws KhaException if the map is not an action
+         */
+        @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+        public static Action fromMap(Map<String, ?> map) {
+            return from(Stored.of("action", map));
+        }
+
+        private static Action from(Stored json) {
+            return of(
+                    json.at("kind").text(),
+                    json.at("id").text(),
+                    json.at("hosts").list(Stored::text),
+                    json.at("arguments").map(Stored::text));
         }
 
         /** {@link #CALL}, {@link #EDIT}, {@link #COMMAND} or {@link #MANUAL}. */

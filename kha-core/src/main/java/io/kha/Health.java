@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.document.Stored;
 import java.util.OptionalInt;
 
 /** The state of a cluster, and how many failures its control plane can take now. Immutable. */
@@ -28,6 +29,14 @@ public final class Health implements JsonDocument {
         this.failuresTolerated = failuresTolerated;
         this.reason = reason;
         this.differs = differs;
+    }
+
+    static Health from(Stored json) {
+        return new Health(
+                json.at("state").among(State.values()),
+                json.at("failuresTolerated").count(),
+                json.at("reason").shown(),
+                json.at("differs").flag());
     }
 
     /** Adds what checks have found. */

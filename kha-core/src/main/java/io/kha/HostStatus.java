@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.document.Stored;
 import io.kha.internal.util.Shown;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,26 @@ public final class HostStatus implements JsonDocument {
 
     private HostStatus(Builder values) {
         this.values = values;
+    }
+
+    static HostStatus from(Stored json) {
+        var roles = json.at("roles").list(Stored::shown);
+        var host = new Builder(json.at("name").text(), json.at("address").text(), roles, Shown::visible);
+        if (!json.at("reachable").flag()) {
+            host.unreachable(json.at("unreachableReason").text());
+        }
+        host.outForRepair = json.optional("outForRepair", Stored::flag).orElse(false);
+        host.leaving = json.optional("leaving", Stored::flag).orElse(false);
+        host.holdsVersion = json.optional("holdsVersion", Stored::flag).orElse(false);
+        host.node = json.optional("node", Stored::shown).orElse(null);
+        host.ready = json.optional("ready", Stored::flag).orElse(null);
+        host.cordoned = json.optional("cordoned", Stored::flag).orElse(null);
+        json.optional("os", Stored::text).ifPresent(host::os);
+        json.optional("kubelet", Stored::text).ifPresent(host::kubelet);
+        json.optional("runtime", Stored::text).ifPresent(host::runtime);
+        json.optional("apiserver", Stored::flag).ifPresent(host::apiserver);
+        json.optional("apiserverVersion", Stored::text).ifPresent(host::apiserverVersion);
+        return host.pressure(json.at("pressure").listOrEmpty(Stored::text)).build();
     }
 
     /** The host's name in the definition. */

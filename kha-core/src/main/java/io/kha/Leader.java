@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.document.Stored;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.time.Instant;
@@ -54,6 +55,16 @@ public final class Leader implements JsonDocument {
 
     static Leader nobody(String component, String reason) {
         return new Leader(component, List.of(), true, reason, null, OptionalInt.empty());
+    }
+
+    static Leader from(String component, Stored json) {
+        return new Leader(
+                component,
+                json.at("hosts").list(Stored::text),
+                json.at("known").flag(),
+                json.at("reason").text(),
+                json.optional("since", Stored::time).orElse(null),
+                json.at("changes").count());
     }
 
     /** Returns this with another host that leads. */

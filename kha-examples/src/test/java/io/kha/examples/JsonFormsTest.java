@@ -15,6 +15,7 @@ import io.kha.Backup;
 import io.kha.Bundle;
 import io.kha.Cancellation;
 import io.kha.Cluster;
+import io.kha.ClusterStatus;
 import io.kha.Definition;
 import io.kha.Diagnostic;
 import io.kha.DownloadReport;
@@ -400,6 +401,13 @@ class JsonFormsTest {
                     assertEquals(JSON.readTree(own), JSON.readTree(jackson.write(value)));
                 }
                 assertEquals(began, jackson.read(jackson.write(began), Event.Began.class));
+                var status = ClusterStatus.of(
+                        Definition.parse(DEFINITION), Instant.EPOCH, it -> it.unfinished("a", List.of(), "b", "c"));
+                var warning = status.diagnostics().get(0);
+                var fix = warning.remedies().get(0);
+                for (var value : List.of(status, warning, fix, fix.actions().get(0))) {
+                    assertEquals(value, jackson.read(jackson.write(value), value.getClass()));
+                }
                 assertEquals("\"******\"", jackson.write(Secret.of(PASSWORD)));
             }
         }
