@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.definition.DefinitionEditor;
 import io.kha.internal.definition.DefinitionText;
 import io.kha.internal.definition.Located;
 import io.kha.internal.definition.Schema;
@@ -82,6 +83,72 @@ public final class Definition {
         return cluster(DefinitionText.parse(text, Optional.of(secrets), Wording.JAVA), Wording.JAVA);
     }
 
+    /**
+     * Returns the text of a file, changed so that it defines the wanted cluster. It writes nothing, and needs neither hosts nor the network.
+     *
+     * <p>Only the affected lines change. Comments, order, quotes, line endings, ranges, relative paths and references to secrets stay.
+     * Files that this one extends are left alone: the change overrides them.
+     *
+     * <p><b>Only for trusted definitions,</b> as {@link #read(Path)}.
+     *
+     * @throws InvalidClusterException if the file's keys or values cannot be read
+     * @throws KhaException with {@link ErrorCode#UNSUPPORTED} if the change cannot be made safely, such as one of a shared YAML anchor, or
+     *     a new secret that no definition has named
+     */
+    public static String edit(Path file, Cluster wanted) {
+        return editor(Optional.empty()).of(file).toward(wanted);
+    }
+
+    /** The same as {@link #edit(Path, Cluster)} for a file that {@linkplain #read(Path, Function) refers to secrets of the caller}. */
+    public static String edit(Path file, Cluster wanted, Function<String, Secret> secrets) {
+        return editor(Optional.of(secrets)).of(file).toward(wanted);
+    }
+
+    /** The same as {@link #edit(Path, Cluster)} for a text. Its relative paths begin at the working directory. */
+    public static String edit(String text, Cluster wanted) {
+        return editor(Optional.empty()).of(text).toward(wanted);
+    }
+
+    /** The same as {@link #edit(String, Cluster)} for a text that {@linkplain #parse(String, Function) refers to secrets of the caller}. */
+    public static String edit(String text, Cluster wanted, Function<String, Secret> secrets) {
+        return editor(Optional.of(secrets)).of(text).toward(wanted);
+    }
+
+    /**
+     * Returns the text of a file after a remedy's {@linkplain Fix.Action#EDIT edits}, which are made as by {@link #edit(Path, Cluster)}.
+     * The remedy's other actions are left to you.
+     *
+     * @throws IllegalArgumentException if the fix has no edit, or an edit lacks a value or a host that you have to choose, or names an
+     *     unknown host
+     * @throws KhaException with {@link ErrorCode#UNSUPPORTED} if the change cannot be made safely, or its result is not valid
+     */
+    public static String edit(Path file, Fix fix) {
+        return editor(Optional.empty()).of(file).following(fix);
+    }
+
+    /** The same as {@link #edit(Path, Fix)} for a file that refers to secrets of the caller. */
+    public static String edit(Path file, Fix fix, Function<String, Secret> secrets) {
+        return editor(Optional.of(secrets)).of(file).following(fix);
+    }
+
+    /** The same as {@link #edit(Path, Fix)} for a text. Its relative paths begin at the working directory. */
+    public static String edit(String text, Fix fix) {
+        return editor(Optional.empty()).of(text).following(fix);
+    }
+
+    /** The same as {@link #edit(String, Fix)} for a text that refers to secrets of the caller. */
+    public static String edit(String text, Fix fix, Function<String, Secret> secrets) {
+        return editor(Optional.of(secrets)).of(text).following(fix);
+    }
+
+    private static DefinitionEditor.Reading editor(Optional<Function<String, Secret>> secrets) {
+        Function<DefinitionText, Draft> offline = definition -> {
+            ManifestUrls.skip(definition.builder().values);
+            return draft(definition);
+        };
+        return new DefinitionEditor.Reading(secrets, offline, definition -> cluster(definition, Wording.JAVA));
+    }
+
     /** Returns {@link Cluster#warnings()} with their codes, and with the details of those from {@link Kha#adopt(Host)}. */
     public static List<Diagnostic> diagnostics(Cluster cluster) {
         return cluster.sources.diagnostics(cluster.warnings());
@@ -90,6 +157,9 @@ public final class Definition {
     /**
      * Returns a cluster as YAML, without the settings that have their default.
      *
+     * <p><b>This is not the text that was read:</b> it has no comments, ranges or {@code extends}, and its paths are absolute. To change
+     * a file, use {@link #edit(Path, Cluster)}.
+     *
      * @throws KhaException if the cluster has private keys or passwords that no definition has named; use {@link #toYaml(Cluster, Function)}
      */
     public static String toYaml(Cluster cluster) {
@@ -97,7 +167,8 @@ public final class Definition {
     }
 
     /**
-     * Returns a cluster as YAML, without the settings that have their default.
+     * Returns a cluster as YAML, without the settings that have their default. Like {@link #toYaml(Cluster)}, it keeps neither comments
+     * nor relative paths.
      *
      * @param references returns the reference to write instead of the private key of a setting such as {@code pki.clusterCa.key}:
      *     {@code Map.of("file", setting)}, or the same with {@code "env"} or {@code "secret"}

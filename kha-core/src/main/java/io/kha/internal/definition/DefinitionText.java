@@ -80,7 +80,7 @@ public final class DefinitionText {
         return of(layers, context);
     }
 
-    private static DefinitionText of(Layers layers, ReadContext context) {
+    static DefinitionText of(Layers layers, ReadContext context) {
         var builder = layers.merged().map(fields -> Settings.CLUSTER.read(fields, context));
         if (builder.isEmpty()) {
             context.stop();

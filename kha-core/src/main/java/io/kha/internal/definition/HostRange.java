@@ -47,6 +47,20 @@ public final class HostRange {
                 .toList();
     }
 
+    /** The text for some members of a range, counted from 0 and also beyond its end. A text without a range stays. */
+    static String part(String text, int from, int to) {
+        var range = RANGE.matcher(text);
+        if (!range.matches()) {
+            return text;
+        }
+        int first = Integer.parseInt(range.group(2));
+        int width = range.group(2).startsWith("0") ? range.group(2).length() : 1;
+        var numbers = padded(first + from, width);
+        return range.group(1)
+                + (from == to ? numbers : "[" + numbers + ":" + padded(first + to, width) + "]")
+                + range.group(4);
+    }
+
     private static String padded(int number, int width) {
         var digits = Integer.toString(number);
         return "0".repeat(Math.max(0, width - digits.length())) + digits;

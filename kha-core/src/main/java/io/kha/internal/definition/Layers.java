@@ -35,6 +35,21 @@ final class Layers {
         if (ended.contains(real) || context.totals.exceeded) {
             return;
         }
+        var bytes = bytes(file);
+        if (!begun.add(real)) {
+            throw ErrorCode.INVALID_DEFINITION.exception(
+                    file + " would extend itself", "remove the cycle from the files' extends keys");
+        }
+        if (begun.size() > MOST) {
+            context.totals.exceeded = true;
+            throw ErrorCode.INVALID_DEFINITION.exception("a definition can have at most " + MOST + " files");
+        }
+        add(new Layer(file), GivenText.of(bytes));
+        ended.add(real);
+    }
+
+    /** Throws a {@link KhaException} unless the file is a text that can be read. */
+    static byte[] bytes(Path file) {
         var given = GivenFile.read(file, LARGEST);
         if (!given.trouble().isEmpty()) {
             throw ErrorCode.LOCAL_IO.exception("the definition cannot be read: " + given.trouble());
@@ -44,16 +59,7 @@ final class Layers {
             throw ErrorCode.INVALID_DEFINITION.exception(
                     file + " cannot be read: " + garbled.get() + ": " + GivenText.REMEDY);
         }
-        if (!begun.add(real)) {
-            throw ErrorCode.INVALID_DEFINITION.exception(
-                    file + " would extend itself", "remove the cycle from the files' extends keys");
-        }
-        if (begun.size() > MOST) {
-            context.totals.exceeded = true;
-            throw ErrorCode.INVALID_DEFINITION.exception("a definition can have at most " + MOST + " files");
-        }
-        add(new Layer(file), GivenText.of(given.bytes()));
-        ended.add(real);
+        return given.bytes();
     }
 
     void add(Layer layer, String text) {
@@ -108,6 +114,13 @@ final class Layers {
         } catch (IOException e) {
             return file; // a pipe, or reading it will tell
         }
+    }
+
+    /** Returns all documents but the last as one; empty if there is only one. */
+    Optional<Value> beneath() {
+        return documents.size() < 2
+                ? Optional.empty()
+                : Optional.of(Overlay.of(documents.subList(0, documents.size() - 1), context));
     }
 
     /** Returns all documents as one; empty if any could not be read. */

@@ -1,0 +1,189 @@
+package io.kha.internal.definition;
+
+import io.kha.Cluster;
+import io.kha.ErrorCode;
+import io.kha.Fix;
+import io.kha.Host;
+import io.kha.InvalidClusterException;
+import io.kha.KhaException;
+import io.kha.Problem;
+import io.kha.Secret;
+import io.kha.Wording;
+import io.kha.internal.model.Draft;
+import io.kha.internal.util.GivenText;
+import io.kha.internal.util.LineEndings;
+import io.kha.internal.util.Shown;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Changes the text of a definition where it differs from a wanted cluster, and reads the result again to be sure of it. */
+public final class DefinitionEditor {
+    private static final String LEAVING = "leaving";
+    private static final String BOM = "\ufeff";
+
+    /**
+     * How texts are read.
+     *
+     * @param draft returns the unchecked cluster, and downloads nothing
+     * @param checked returns the cluster, or throws its errors
+     */
+    public record Reading(
+            Optional<Function<String, Secret>> secrets,
+            Function<DefinitionText, Draft> draft,
+            Function<DefinitionText, Cluster> checked) {
+        /** An editor of a file. */
+        public DefinitionEditor of(Path file) {
+            var bytes = Layers.bytes(Objects.requireNonNull(file, "file"));
+            boolean marked = bytes.length > 0 && bytes[0] == (byte) 0xef && bytes[1] == (byte) 0xbb;
+            return new DefinitionEditor(this, new Layer(file), (marked ? BOM : "") + GivenText.verbatim(bytes));
+        }
+
+        /** An editor of a text. */
+        public DefinitionEditor of(String text) {
+            return new DefinitionEditor(this, Layer.TEXT, Objects.requireNonNull(text, "text"));
+        }
+    }
+
+    private record State(String text, DefinitionText definition, Draft draft, Map<?, ?> tree) {}
+
+    private final Shape shape = Shape.of(Stream.of(Settings.CLUSTER.schema()));
+    private final Reading reading;
+    private final Layer layer;
+    private final String bom;
+    private final EditedTrees trees;
+    private final State original;
+    private final Optional<Value> base;
+
+    private DefinitionEditor(Reading reading, Layer layer, String given) {
+        this.reading = reading;
+        this.layer = layer;
+        var text = GivenText.unmarked(given);
+        if (TerraformOutput.is(text)) {
+            throw ErrorCode.UNSUPPORTED.exception(
+                    layer + " cannot be edited: it is the output of Terraform", "edit a file that extends it");
+        }
+        bom = given.startsWith(BOM) ? BOM : "";
+        trees = new EditedTrees(layer.folder());
+        original = read(text);
+        base = Span.of(text).entry(Layers.EXTENDS) == null
+                ? Optional.empty()
+                : layers(text, context()).beneath();
+    }
+
+    /** The text that defines this cluster. */
+    public String toward(Cluster wanted) {
+        var draft = Draft.of(Objects.requireNonNull(wanted, "wanted")).withHosts(host -> wanted.dnsName(host)
+                .map(name -> new Host(host.name(), name, host.port()))
+                .orElse(host));
+        var tree = trees.of(draft);
+        return edited(tree, () -> tree, Sources.in(wanted));
+    }
+
+    /** The text after the edits of a fix. */
+    public String following(Fix fix) {
+        var tree = FixEdits.applied(Objects.requireNonNull(fix, "fix"), original.tree(), original.draft(), shape);
+        // A fix's values may be shorthands or defaults, so only reading them tells which cluster is meant.
+        Supplier<Map<?, ?>> meant = () -> reread(new NewText(false, 2)
+                        .flow(trees.written(tree, List.of(original.definition().sources()))))
+                .tree();
+        return edited(tree, meant, Sources.NONE);
+    }
+
+    private String edited(Map<?, ?> tree, Supplier<Map<?, ?>> meant, Sources sources) {
+        var state = original;
+        if (base.isPresent()) {
+            // A host in leaving drops out of the base's lists, which then need not be repeated.
+            var first = new LinkedHashMap<Object, Object>(state.tree());
+            first.compute(LEAVING, (key, old) -> tree.get(LEAVING));
+            state = step(state, first, sources);
+        }
+        state = step(state, tree, sources);
+        var wanted = meant.get();
+        state = step(state, wanted, sources); // one setting can imply another, as binaries does etcd's mode
+        if (!state.tree().equals(wanted)) {
+            throw mismatch(state.tree(), wanted);
+        }
+        var result = state;
+        valid(() -> reading.checked().apply(result.definition()));
+        return bom + state.text();
+    }
+
+    private State step(State state, Map<?, ?> wanted, Sources sources) {
+        if (state.tree().equals(wanted)) {
+            return state;
+        }
+        var names = List.of(original.definition().sources(), sources);
+        var text = new Splices(layer.toString(), state.text(), value -> trees.written(value, names));
+        text.requireOwn(text.root);
+        return new TreeEdit(text).mapping(text.root, base.orElse(null), state.tree(), wanted, shape)
+                ? reread(text.result())
+                : state;
+    }
+
+    private KhaException mismatch(Map<?, ?> found, Map<?, ?> wanted) {
+        var text = new Splices(layer.toString(), original.text(), value -> value);
+        var span = text.root;
+        int index = span.start;
+        var where = "";
+        Object one = found;
+        Object other = wanted;
+        while (one instanceof Map<?, ?> left && other instanceof Map<?, ?> right) {
+            var key = Overrides.changed(left, right).iterator().next();
+            var entry = span.entry(key);
+            if (entry != null) {
+                index = entry.start();
+                span = entry.value();
+            }
+            where = Value.beneath(where, key);
+            one = left.get(key);
+            other = right.get(key);
+        }
+        return text.refusal(
+                index,
+                "kha found no edit that gives " + Shown.plain(where) + " the wanted value",
+                base.isPresent() ? "make this change by hand, or in the file that it extends" : "make this change by hand");
+    }
+
+    private State reread(String text) {
+        return valid(() -> read(text));
+    }
+
+    private <T> T valid(Supplier<T> result) {
+        try {
+            return result.get();
+        } catch (InvalidClusterException e) {
+            var refusal = ErrorCode.UNSUPPORTED.exception(layer + " cannot be edited. After the edit, " + e.getMessage());
+            refusal.addSuppressed(e);
+            throw refusal;
+        }
+    }
+
+    /** Leaves the checks of the whole cluster for the result, because an edit may be what makes it valid. */
+    private State read(String text) {
+        var context = context();
+        var definition = DefinitionText.of(layers(text, context), context);
+        var draft = reading.draft().apply(definition);
+        if (context.all(List.of()).stream().anyMatch(it -> it.problem().severity() == Problem.Severity.ERROR)) {
+            draft = Draft.of(reading.checked().apply(definition)); // throws them
+        }
+        return new State(text, definition, draft, trees.of(draft));
+    }
+
+    private ReadContext context() {
+        return new ReadContext(reading.secrets(), Wording.JAVA, Purpose.CHANGE, null);
+    }
+
+    private Layers layers(String text, ReadContext context) {
+        var layers = new Layers(context);
+        layers.add(layer, LineEndings.toLf(text));
+        context.top = layer;
+        return layers;
+    }
+}

@@ -1,0 +1,246 @@
+package io.kha.internal.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Fix;
+import io.kha.Fix.Action;
+import io.kha.Host;
+import io.kha.internal.definition.NewText.Null;
+import io.kha.internal.model.Draft;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
+import io.kha.internal.util.YamlTrees;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** Takes the edit actions of a fix on the tree of a cluster. {@link Null} stands for a key that is missing or removed. */
+final class FixEdits {
+    private static final String REPAIR = "outForRepair";
+    private static final List<String> HOST_LISTS =
+            List.of("masters", "workers", "pools.*.hosts", "etcd.members", "leaving", REPAIR);
+
+    private final List<Host> hosts;
+    private final Shape shape;
+    private Object tree;
+
+    private FixEdits(Object tree, Draft draft, Shape shape) {
+        this.tree = tree;
+        this.shape = shape;
+        hosts = new ArrayList<>(Lists.concat(draft.hosts(), draft.leaving()));
+    }
+
+    static Map<?, ?> applied(Fix fix, Map<?, ?> tree, Draft draft, Shape shape) {
+        var actions = fix.actions().stream()
+                .filter(it -> it.kind().equals(Action.EDIT))
+                .toList();
+        if (actions.isEmpty()) {
+            throw new IllegalArgumentException("the fix has no action of the kind edit: " + fix);
+        }
+        var edits = new FixEdits(tree, draft, shape);
+        actions.forEach(edits::take);
+        if (edits.tree instanceof Map<?, ?> result) {
+            return result;
+        }
+        throw new IllegalArgumentException("the fix leaves no definition: give its edit a path, or a mapping to merge");
+    }
+
+    private void take(Action action) {
+        var path = action.id().equals("rename-host") ? "" : argument(action, "path");
+        switch (action.id()) {
+            case "set" -> at(path, old -> value(action));
+            case "remove" -> at(path, old -> Null.NULL);
+            case "add" -> at(path, old -> with(old, list(value(action))));
+            case "merge" -> at(path, old -> merged(old, value(action)));
+            case "add-hosts" ->
+                at(path, old -> with(old, hosts(action).map(Host::name).toList()));
+            case "remove-hosts" -> hosts(action).forEach(host -> remove(host, path.isEmpty() ? HOST_LISTS : List.of(path)));
+            case "move-hosts" -> hosts(action).forEach(host -> move(host, path));
+            case "rename-host" -> hosts(action).forEach(host -> rename(host, argument(action, "name")));
+            default -> throw new IllegalArgumentException("this version of kha has no edit " + Shown.quoted(action.id()));
+        }
+    }
+
+    private void remove(Host host, List<String> paths) {
+        paths.forEach(path -> eachItem(path, item -> is(item, host) ? Null.NULL : item));
+    }
+
+    private void move(Host host, String path) {
+        var mentions = new ArrayList<Object>();
+        for (var list : HOST_LISTS) {
+            eachItem(list, item -> {
+                if (is(item, host)) {
+                    mentions.add(item);
+                }
+                return is(item, host) && !list.equals(path) ? Null.NULL : item;
+            });
+        }
+        // The first mention with its address has the host's name, port and SSH settings.
+        var entry = mentions.stream()
+                .filter(item -> RangedHosts.address(item).equals(host.address()))
+                .limit(1)
+                .toList();
+        at(path, old -> list(old).stream().anyMatch(item -> is(item, host)) ? old : with(old, entry));
+    }
+
+    private void rename(Host host, String name) {
+        for (var list : HOST_LISTS) {
+            eachItem(list, item -> {
+                if (!is(item, host)) {
+                    return item;
+                }
+                if (list.equals(REPAIR) || !RangedHosts.address(item).equals(host.address())) {
+                    return name;
+                }
+                boolean reference = list.startsWith("pools") && !(item instanceof Map) && mentions(host) > 1;
+                return reference
+                        ? item
+                        : merged(item instanceof Map ? item : Map.of("address", item), Map.of("name", name));
+            });
+        }
+        hosts.replaceAll(each -> each.equals(host) ? new Host(name, host.address(), host.port()) : each);
+    }
+
+    private long mentions(Host host) {
+        var all = new ArrayList<Object>();
+        HOST_LISTS.forEach(list -> eachItem(list, item -> {
+            all.add(item);
+            return item;
+        }));
+        return all.stream()
+                .filter(item -> RangedHosts.address(item).equals(host.address()))
+                .count();
+    }
+
+    private static boolean is(Object item, Host host) {
+        var address = RangedHosts.address(item);
+        return item instanceof Map<?, ?> map && map.containsKey("name")
+                ? host.name().equals(map.get("name"))
+                : address.equals(host.address()) || address.equals(host.name());
+    }
+
+    private void eachItem(String path, UnaryOperator<Object> change) {
+        at(path, old -> {
+            var items = list(old).stream().map(change).filter(it -> !(it instanceof Null)).toList();
+            return items.isEmpty() ? Null.NULL : items;
+        });
+    }
+
+    private void at(String path, UnaryOperator<Object> change) {
+        tree = changed(tree, path, shape, change);
+    }
+
+    private static Object changed(Object old, String path, Shape shape, UnaryOperator<Object> change) {
+        if (path.isEmpty()) {
+            return change.apply(old);
+        }
+        var first = path.split("\\.", 2)[0];
+        // A flag, a label or a kernel setting may have dots of its own.
+        boolean dotted = (old instanceof Map<?, ?> map && map.containsKey(path))
+                || (!shape.knows(first)
+                        && !shape.field(first).forms().isEmpty()
+                        && shape.field(first).forms().stream().noneMatch(form -> form.containsKey("properties")));
+        var key = dotted ? path : first;
+        var rest = path.substring(Math.min(path.length(), key.length() + 1));
+        if (old instanceof List<?> list) {
+            if (!key.equals("*") && list.stream().noneMatch(item -> Overrides.name(item).equals(key))) {
+                throw new IllegalArgumentException("the path of the edit names " + Shown.quoted(key) + ", which its list lacks");
+            }
+            return list.stream()
+                    .map(item -> key.equals("*") || Overrides.name(item).equals(key)
+                            ? changed(item, rest, shape.item(), change)
+                            : item)
+                    .filter(item -> !(item instanceof Null))
+                    .toList();
+        }
+        var fields = fields(old);
+        var value = changed(fields.getOrDefault(key, Null.NULL), rest, shape.field(key), change);
+        if (value instanceof Null) {
+            return fields.remove(key) == null ? old : fields;
+        }
+        if (shape.excludes(fields.keySet(), Set.of(key))) {
+            fields.clear();
+        }
+        fields.put(key, value);
+        return fields;
+    }
+
+    /** Lists grow, so that a remedy takes away nothing that the definition has. */
+    private static Object merged(Object old, Object value) {
+        if (!(value instanceof Map<?, ?> map)) {
+            return old instanceof List && value instanceof List<?> more ? with(old, more) : value;
+        }
+        var fields = fields(old);
+        map.forEach((key, each) -> fields.put(key.toString(), merged(fields.getOrDefault(key.toString(), Null.NULL), each)));
+        fields.values().removeIf(Null.class::isInstance);
+        return fields;
+    }
+
+    private static List<Object> with(Object old, List<?> more) {
+        var items = new ArrayList<Object>(list(old));
+        more.stream().filter(item -> !items.contains(item)).forEachOrdered(items::add);
+        return items;
+    }
+
+    private static List<?> list(Object value) {
+        return value instanceof List<?> list ? list : value instanceof Null ? List.of() : List.of(value);
+    }
+
+    private static Map<String, Object> fields(Object value) {
+        var fields = new LinkedHashMap<String, Object>();
+        if (value instanceof Map<?, ?> map) {
+            map.forEach((key, each) -> fields.put(key.toString(), each));
+        }
+        return fields;
+    }
+
+    private Stream<Host> hosts(Action action) {
+        if (action.hosts().isEmpty()) {
+            throw lacks(action, "hosts");
+        }
+        return action.hosts().stream().map(name -> hosts.stream()
+                .filter(host -> host.name().equals(name) || host.address().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("the definition has no host " + Shown.quoted(name))));
+    }
+
+    private static Object value(Action action) {
+        var documents = YamlTrees.ifReadable(argument(action, "value"));
+        if (documents.size() != 1) {
+            throw new IllegalArgumentException("the value of the edit " + action.id() + " is not one YAML value");
+        }
+        return plain(documents.get(0));
+    }
+
+    private static Object plain(JsonNode node) {
+        if (node.isObject()) {
+            var fields = new LinkedHashMap<String, Object>();
+            node.properties().forEach(field -> fields.put(field.getKey(), plain(field.getValue())));
+            return fields;
+        }
+        if (node.isArray()) {
+            return node.valueStream().map(FixEdits::plain).toList();
+        }
+        if (node.isNumber()) {
+            return node.decimalValue();
+        }
+        return node.isNull() ? Null.NULL : node.isBoolean() ? node.booleanValue() : node.asText();
+    }
+
+    private static String argument(Action action, String name) {
+        var value = action.arguments().get(name);
+        if (value == null) {
+            throw lacks(action, name);
+        }
+        return value;
+    }
+
+    private static IllegalArgumentException lacks(Action action, String what) {
+        var path = action.arguments().getOrDefault("path", "");
+        return new IllegalArgumentException("the edit " + action.id() + (path.isEmpty() ? "" : " of " + Shown.plain(path))
+                + " has no " + what + ", which you have to choose: make a Fix.Action that has it");
+    }
+}

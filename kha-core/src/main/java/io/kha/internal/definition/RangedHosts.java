@@ -1,0 +1,92 @@
+package io.kha.internal.definition;
+
+import io.kha.internal.util.Ip;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Folds a list of single hosts back into the ranges that a text has. A range shrinks, splits or grows at its end; none is made up. */
+final class RangedHosts {
+    private static final String ADDRESS = "address";
+    private static final String NAME = "name";
+
+    /** A place in an item of the text, whose name may be empty. */
+    private record Member(String addresses, String names, int index) {
+        Member next() {
+            return new Member(addresses, names, index + 1);
+        }
+
+        String address() {
+            return Ip.canonical(HostRange.part(addresses, index, index));
+        }
+    }
+
+    private final Map<String, Member> members = new HashMap<>();
+    private final Map<String, String> origins = new HashMap<>();
+
+    RangedHosts(List<Value> items) {
+        for (var item : items) {
+            var addresses = item instanceof Value.Scalar word ? word.text() : Overlay.text(item, ADDRESS);
+            int count = HostRange.expand(addresses).size();
+            for (int i = 0; i < count; i++) {
+                var member = new Member(addresses, Overlay.text(item, NAME), i);
+                members.put(member.address(), member);
+            }
+        }
+    }
+
+    /** The address of a host that is written as a word or as a mapping. */
+    static String address(Object host) {
+        return String.valueOf(host instanceof Map<?, ?> map ? map.get(ADDRESS) : host);
+    }
+
+    /** What a folded item has in common with the item of the text from which it comes. */
+    Object identity(Object item) {
+        return origins.getOrDefault(address(item), address(item));
+    }
+
+    List<Object> folded(List<?> hosts) {
+        var items = new ArrayList<Object>();
+        int at = 0;
+        while (at < hosts.size()) {
+            var host = hosts.get(at++);
+            var first = members.get(address(host));
+            if (first == null || !host.equals(as(host, first, first))) {
+                items.add(host);
+                continue;
+            }
+            var last = first;
+            while (at < hosts.size() && continues(hosts.get(at), host, last.next())) {
+                last = last.next();
+                at++;
+            }
+            var item = as(host, first, last);
+            origins.put(address(item), first.addresses());
+            items.add(item);
+        }
+        return items;
+    }
+
+    private boolean continues(Object host, Object first, Member next) {
+        return members.getOrDefault(next.address(), next).equals(next)
+                && host.equals(as(first, next, next))
+                && !(first instanceof Map<?, ?> map && map.containsKey(NAME) && next.names().isEmpty());
+    }
+
+    /** A host's settings with the addresses and names of these members. */
+    private static Object as(Object host, Member first, Member last) {
+        var address =
+                first.equals(last) ? first.address() : HostRange.part(first.addresses(), first.index(), last.index());
+        if (!(host instanceof Map<?, ?> map)) {
+            return address;
+        }
+        var item = new LinkedHashMap<Object, Object>(map);
+        item.put(ADDRESS, address);
+        if (!first.names().isEmpty()) {
+            item.replace(NAME, HostRange.part(first.names(), first.index(), last.index()));
+        }
+        return item;
+    }
+}
