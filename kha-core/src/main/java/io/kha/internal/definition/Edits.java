@@ -72,9 +72,10 @@ public final class Edits {
 
     public static List<Highlight> between(NormalForm before, NormalForm after) {
         var wanted = tree(after);
-        var former = tree(before);
-        var edits = new Edits(former, wanted);
-        edits.fields(new Place("", ""), former, wanted);
+        var known = tree(before);
+        var edits = new Edits(known, wanted);
+        PooledWorkers.align(known, wanted);
+        edits.fields(new Place("", ""), known, wanted);
         var addons = entries(wanted.path("addons").path("install"));
         after.contents().forEach((setting, digest) -> {
             if (!setting.endsWith(NormalForm.HIDDEN)
