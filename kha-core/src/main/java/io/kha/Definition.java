@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.definition.Confinement;
 import io.kha.internal.definition.DefinitionEditor;
 import io.kha.internal.definition.DefinitionText;
 import io.kha.internal.definition.Located;
@@ -13,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the definition of a cluster as YAML or JSON. The keys are the names of the methods of {@link Cluster.Builder} and of the
@@ -89,7 +91,7 @@ public final class Definition {
      * <p>Only the affected lines change. Comments, order, quotes, line endings, ranges, relative paths and references to secrets stay.
      * Files that this one extends are left alone: the change overrides them.
      *
-     * <p><b>Only for trusted definitions,</b> as {@link #read(Path)}.
+     * <p><b>Only for trusted definitions,</b> as {@link #read(Path)}. For others, use {@link DefinitionReader#edit}.
      *
      * @throws InvalidClusterException if the file's keys or values cannot be read
      * @throws KhaException with {@link ErrorCode#UNSUPPORTED} if the change cannot be made safely, such as one of a shared YAML anchor, or
@@ -142,11 +144,16 @@ public final class Definition {
     }
 
     private static DefinitionEditor.Reading editor(Optional<Function<String, Secret>> secrets) {
+        return editor(secrets, null, Wording.JAVA);
+    }
+
+    static DefinitionEditor.Reading editor(
+            Optional<Function<String, Secret>> secrets, @Nullable Confinement confinement, Wording wording) {
         Function<DefinitionText, Draft> offline = definition -> {
             ManifestUrls.skip(definition.builder().values);
             return draft(definition);
         };
-        return new DefinitionEditor.Reading(secrets, offline, definition -> cluster(definition, Wording.JAVA));
+        return new DefinitionEditor.Reading(secrets, confinement, wording, offline, it -> cluster(it, wording));
     }
 
     /** Returns {@link Cluster#warnings()} with their codes, and with the details of those from {@link Kha#adopt(Host)}. */

@@ -175,6 +175,23 @@ public final class DefinitionReader {
                 .toList();
     }
 
+    /**
+     * Returns this reader's text, changed so that it defines the wanted cluster, as {@link Definition#edit(Path, Cluster)} does for a trusted
+     * file. Both the given and the new text can use only what this reader allows.
+     *
+     * @throws IllegalStateException unless this reader has exactly one {@link #text}, and no {@link #file}
+     * @throws KhaException with {@link ErrorCode#NOT_ALLOWED} if either text uses anything else, or as that method does
+     */
+    public String edit(Cluster wanted) {
+        if (values.parts.size() != 1 || values.parts.get(0).text().isEmpty()) {
+            throw new IllegalStateException("an edit needs exactly one text and no file; name a base in its extends");
+        }
+        var part = values.parts.get(0);
+        return Definition.editor(values.secrets, values.confinement, values.wording)
+                .of(part.name(), part.text().orElseThrow())
+                .toward(wanted);
+    }
+
     private Cluster read(Purpose purpose) {
         return Definition.cluster(parsed(purpose), values.wording);
     }

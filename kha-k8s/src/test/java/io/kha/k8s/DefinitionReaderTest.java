@@ -78,6 +78,36 @@ class DefinitionReaderTest {
     }
 
     @Test
+    void anEditIsConfinedToo() throws IOException {
+        var own = Files.createDirectory(folder.resolve("own"));
+        Files.writeString(own.resolve("base.yaml"), BASE);
+        Files.writeString(own.resolve("map.yaml"), MAP);
+        var outside = Files.writeString(folder.resolve("other.yaml"), BASE);
+        var tenant = DefinitionReader.confined().networks("10.0.0.0/24").folder(own);
+        var text = """
+                extends: base.yaml
+                workers: [10.0.0.21] # rack 1
+                addons: {install: [{name: map, manifests: map.yaml}]}
+                system: {files: {/etc/token: {secret: {env: TOKEN}}}}
+                """;
+        var reader = tenant.variables(Map.of("TOKEN", "swordfish")::get).text("prod", text);
+        var cluster = reader.read();
+        assertEquals(text.replace(".21", ".21, 10.0.0.22"), reader.edit(cluster.with(c -> c.addWorkers("10.0.0.22"))));
+
+        for (var address : List.of("10.0.1.22", "w1.example.org")) {
+            var wanted = cluster.with(c -> c.addWorkers(address));
+            var e = assertThrows(KhaException.class, () -> reader.edit(wanted));
+            assertEquals(ErrorCode.NOT_ALLOWED, e.code(), e::getMessage);
+        }
+        var plain = READER.read();
+        for (var other : List.of("extends: " + outside, BASE + "system: {files: {/etc/a: {secret: {env: PATH}}}}")) {
+            var e = assertThrows(KhaException.class, () -> tenant.text("prod", other).edit(plain));
+            assertEquals(ErrorCode.NOT_ALLOWED, e.code(), e::getMessage);
+        }
+        assertThrows(IllegalStateException.class, () -> READER.text("more", "{}").edit(plain));
+    }
+
+    @Test
     void everyAddressIsListed_andHasToBeAllowed() {
         var reader = READER.text("more", """
                 workers: [W1.example.org, {address: 10.0.0.21, name: w2, ssh: {address: 10.9.0.1}}]

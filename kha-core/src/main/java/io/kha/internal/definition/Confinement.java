@@ -3,6 +3,7 @@ package io.kha.internal.definition;
 import io.kha.internal.userfiles.AllowedFolder;
 import io.kha.internal.util.Copyable;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,5 +67,10 @@ public final class Confinement extends Copyable<Confinement> {
             return false;
         }
         return true;
+    }
+
+    /** A text with this name, whose paths begin at the allowed directory. */
+    Layer layer(String name) {
+        return new Layer(folder.map(AllowedFolder::path).orElse(Path.of("")).resolve(Layer.TEXT.file()), name);
     }
 }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Changes the text of a definition where it differs from a wanted cluster, and reads the result again to be sure of it. */
 public final class DefinitionEditor {
@@ -31,11 +32,14 @@ public final class DefinitionEditor {
     /**
      * How texts are read.
      *
+     * @param confinement what an untrusted text may use; null for a trusted one
      * @param draft returns the unchecked cluster, and downloads nothing
      * @param checked returns the cluster, or throws its errors
      */
     public record Reading(
             Optional<Function<String, Secret>> secrets,
+            @Nullable Confinement confinement,
+            Wording wording,
             Function<DefinitionText, Draft> draft,
             Function<DefinitionText, Cluster> checked) {
         /** An editor of a file. */
@@ -48,6 +52,11 @@ public final class DefinitionEditor {
         /** An editor of a text. */
         public DefinitionEditor of(String text) {
             return new DefinitionEditor(this, Layer.TEXT, Objects.requireNonNull(text, "text"));
+        }
+
+        /** An editor of a text with a name, whose paths begin at the allowed directory. */
+        public DefinitionEditor of(String name, String text) {
+            return new DefinitionEditor(this, Objects.requireNonNull(confinement).layer(name), text);
         }
     }
 
@@ -159,7 +168,8 @@ public final class DefinitionEditor {
         try {
             return result.get();
         } catch (InvalidClusterException e) {
-            var refusal = ErrorCode.UNSUPPORTED.exception(layer + " cannot be edited. After the edit, " + e.getMessage());
+            var code = e.code().equals(ErrorCode.NOT_ALLOWED) ? e.code() : ErrorCode.UNSUPPORTED;
+            var refusal = code.exception(layer + " cannot be edited. After the edit, " + e.getMessage());
             refusal.addSuppressed(e);
             throw refusal;
         }
@@ -177,7 +187,7 @@ public final class DefinitionEditor {
     }
 
     private ReadContext context() {
-        return new ReadContext(reading.secrets(), Wording.JAVA, Purpose.CHANGE, null);
+        return new ReadContext(reading.secrets(), reading.wording(), Purpose.CHANGE, reading.confinement());
     }
 
     private Layers layers(String text, ReadContext context) {

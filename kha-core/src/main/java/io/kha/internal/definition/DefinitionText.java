@@ -11,7 +11,6 @@ import io.kha.Wording;
 import io.kha.internal.checks.Validation;
 import io.kha.internal.model.Draft;
 import io.kha.internal.remedy.Statement;
-import io.kha.internal.userfiles.AllowedFolder;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.SecretRule;
 import java.net.URI;
@@ -67,9 +66,8 @@ public final class DefinitionText {
             Purpose purpose) {
         var context = new ReadContext(secrets, wording, purpose, confinement);
         var layers = new Layers(context);
-        var folder = confinement.folder.map(AllowedFolder::path).orElse(Path.of(""));
         for (var part : parts) {
-            var layer = new Layer(folder.resolve(Layer.TEXT.file()), part.name());
+            var layer = confinement.layer(part.name());
             if (part.text().isPresent()) {
                 layers.add(layer, part.text().get());
                 context.top = layer;
