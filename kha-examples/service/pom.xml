@@ -25,6 +25,7 @@
     <dependency><groupId>io.kha</groupId><artifactId>kha-ssh</artifactId></dependency>
     <dependency><groupId>io.kha</groupId><artifactId>kha-k8s</artifactId></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-webmvc</artifactId></dependency>
+    <dependency><groupId>io.github.java-diff-utils</groupId><artifactId>java-diff-utils</artifactId><version>4.18</version></dependency>
   </dependencies>
 
   <build>

@@ -118,6 +118,56 @@ class ServiceTest {
         service.await(shrink, "applied");
     }
 
+    @Test
+    void aNewWorkerIsADiffAndAPlan(@TempDir Path other) throws Exception {
+        try (var own = new ServiceProcess(other, SIMULATED, "--kha.latency-ms=0")) {
+            var text = definition.replace(".75]", ".75] # rack 1");
+            var built = own.plan(text);
+            own.approve(built);
+            own.await(built, "applied");
+
+            var proposal = own.expect(200, "POST", built + "/workers?address=192.168.60.76", "");
+            var wanted = text.replace(".75]", ".75, 192.168.60.76]");
+            assertEquals(wanted, proposal.required("definition").asText());
+            assertEquals(
+                    List.of(
+                            "-workers: [192.168.60.74, 192.168.60.75] # rack 1",
+                            "+workers: [192.168.60.74, 192.168.60.75, 192.168.60.76] # rack 1"),
+                    proposal.required("diff").asText().lines().filter(it -> it.matches("[-+]\\w.*")).toList());
+            assertEquals(wanted, patched(other, text, proposal));
+            var edit = proposal.at("/plan/highlights/0");
+            assertEquals("add [\"ip-192-168-60-76\"]", edit.path("action").asText() + " " + edit.path("hosts"));
+
+            var grown = "/plans/" + proposal.at("/plan/id").asText();
+            own.approve(grown);
+            own.await(grown, "applied");
+            assertTrue(own.get(grown + "/status").at("/hosts/5/ready").asBoolean());
+
+            var windows = wanted.replace("\n", "\r\n").strip();
+            var named = own.expect(200, "POST", own.plan(windows) + "/workers?address=192.168.60.77&name=w4", "");
+            assertEquals("w4", named.at("/plan/highlights/0/hosts/0").asText());
+            assertEquals(named.required("definition").asText(), patched(other, windows, named));
+
+            for (var address : List.of("192.168.61.76", "w.example.org")) {
+                var error = own.expect(403, "POST", grown + "/workers?address=" + address, "");
+                assertEquals("not-allowed", error.path("code").asText());
+            }
+            for (var query : List.of("address=192.168.60.76", "address=", "address=192.168.60.77&name=a%0Ab:")) {
+                var error = own.expect(422, "POST", grown + "/workers?" + query, "");
+                assertEquals("invalid-definition", error.path("code").asText());
+            }
+            own.expect(400, "POST", grown + "/workers", "");
+            own.expect(404, "POST", "/plans/" + UUID.randomUUID() + "/workers?address=192.168.60.77", "");
+        }
+    }
+
+    private static String patched(Path folder, String text, JsonNode proposal) throws Exception {
+        var file = Files.writeString(folder.resolve("cluster.yaml"), text);
+        Files.writeString(folder.resolve("patch"), proposal.required("diff").asText());
+        Command.run(List.of("git", "-C", folder.toString(), "apply", "patch")).orFail("git apply");
+        return Files.readString(file);
+    }
+
     /** Leaves the stream early, which must not disturb the run. */
     private static void awaitAStep(String plan) throws Exception {
         try (var events = service.events(plan)) {

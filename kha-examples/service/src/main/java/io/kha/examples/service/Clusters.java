@@ -4,6 +4,7 @@ import io.kha.Cancellation;
 import io.kha.ClusterStatus;
 import io.kha.DefinitionReader;
 import io.kha.ErrorCode;
+import io.kha.Host;
 import io.kha.JsonDocument;
 import io.kha.Kha;
 import io.kha.KhaException;
@@ -64,6 +65,12 @@ class Clusters {
             store.put(new PlanStore.Entry(id, definition, plan.toJson(), false, Map.of()));
             return id;
         }
+    }
+
+    /** The reader edits, and not {@code Definition}, which would trust the text and the new host. */
+    String withWorker(String definition, Host worker) {
+        var file = reader.text("definition", definition);
+        return file.edit(file.read().with(c -> c.addWorkers(worker)));
     }
 
     Plan load(UUID id) {

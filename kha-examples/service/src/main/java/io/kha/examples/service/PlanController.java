@@ -2,14 +2,20 @@ package io.kha.examples.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.github.difflib.DiffUtils;
+import com.github.difflib.UnifiedDiffUtils;
 import io.kha.ClusterStatus;
 import io.kha.ErrorCode;
+import io.kha.Highlight;
+import io.kha.Host;
 import io.kha.KhaException;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.springframework.http.MediaType;
@@ -20,6 +26,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -29,7 +36,10 @@ class PlanController {
     private static final Map<ErrorCode, Integer> STATUS = Map.of(
             ErrorCode.NOT_ALLOWED, 403, ErrorCode.NOT_FOUND, 404, ErrorCode.LOCKED, 409, ErrorCode.LOCAL_IO, 500);
 
-    record Review(UUID id, String summary, String diff, List<String> losses) {}
+    record Review(UUID id, String summary, String diff, List<Highlight> highlights, List<String> losses) {}
+
+    /** What a pull request needs: the new text of the definition, its diff, and the plan for it. */
+    record Proposal(String definition, String diff, Review plan) {}
 
     private final Clusters clusters;
     private final PlanStore store;
@@ -48,11 +58,28 @@ class PlanController {
         return review(clusters.plan(definition));
     }
 
+    @PostMapping("/plans/{id}/workers")
+    Proposal addWorker(@PathVariable UUID id, @RequestParam String address, @RequestParam Optional<String> name) {
+        var before = store.get(id).definition();
+        var after = clusters.withWorker(before, name.map(it -> Host.of(it, address)).orElse(Host.of(address)));
+        var patch = DiffUtils.diff(lines(before), lines(after));
+        var diff = UnifiedDiffUtils.generateUnifiedDiff("a/cluster.yaml", "b/cluster.yaml", lines(before), patch, 3);
+        return new Proposal(after, String.join("\n", diff) + "\n", review(clusters.plan(after)));
+    }
+
+    /** Keeps carriage returns, and marks a last line that has no line end, so that {@code git apply} takes the diff. */
+    private static List<String> lines(String text) {
+        var mark = text.endsWith("\n") ? "" : "\n\\ No newline at end of file";
+        var lines = new ArrayList<>(List.of(text.replaceFirst("\n\\z", "").split("\n", -1)));
+        lines.set(lines.size() - 1, lines.get(lines.size() - 1) + mark);
+        return lines;
+    }
+
     @GetMapping("/plans/{id}")
     Review review(@PathVariable UUID id) {
         var plan = clusters.load(id);
         var losses = plan.destroys().stream().map(Object::toString).distinct().toList();
-        return new Review(id, plan.summary(), plan.diff(), losses);
+        return new Review(id, plan.summary(), plan.diff(), plan.highlights(), losses);
     }
 
     @PostMapping("/plans/{id}/run")
