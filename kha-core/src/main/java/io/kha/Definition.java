@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the definition of a cluster as YAML or JSON. The keys are the names of the methods of {@link Cluster.Builder} and of the
@@ -144,11 +143,11 @@ public final class Definition {
     }
 
     private static DefinitionEditor.Reading editor(Optional<Function<String, Secret>> secrets) {
-        return editor(secrets, null, Wording.JAVA);
+        return editor(secrets, Optional.empty(), Wording.JAVA);
     }
 
     static DefinitionEditor.Reading editor(
-            Optional<Function<String, Secret>> secrets, @Nullable Confinement confinement, Wording wording) {
+            Optional<Function<String, Secret>> secrets, Optional<Confinement> confinement, Wording wording) {
         Function<DefinitionText, Draft> offline = definition -> {
             ManifestUrls.skip(definition.builder().values);
             return draft(definition);

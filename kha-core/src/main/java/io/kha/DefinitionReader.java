@@ -187,7 +187,7 @@ public final class DefinitionReader {
             throw new IllegalStateException("an edit needs exactly one text and no file; name a base in its extends");
         }
         var part = values.parts.get(0);
-        return Definition.editor(values.secrets, values.confinement, values.wording)
+        return Definition.editor(values.secrets, Optional.of(values.confinement), values.wording)
                 .of(part.name(), part.text().orElseThrow())
                 .toward(wanted);
     }

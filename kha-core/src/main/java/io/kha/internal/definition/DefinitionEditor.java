@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Changes the text of a definition where it differs from a wanted cluster, and reads the result again to be sure of it. */
 public final class DefinitionEditor {
@@ -32,13 +31,13 @@ public final class DefinitionEditor {
     /**
      * How texts are read.
      *
-     * @param confinement what an untrusted text may use; null for a trusted one
+     * @param confinement what an untrusted text may use; empty for a trusted one
      * @param draft returns the unchecked cluster, and downloads nothing
      * @param checked returns the cluster, or throws its errors
      */
     public record Reading(
             Optional<Function<String, Secret>> secrets,
-            @Nullable Confinement confinement,
+            Optional<Confinement> confinement,
             Wording wording,
             Function<DefinitionText, Draft> draft,
             Function<DefinitionText, Cluster> checked) {
@@ -56,7 +55,7 @@ public final class DefinitionEditor {
 
         /** An editor of a text with a name, whose paths begin at the allowed directory. */
         public DefinitionEditor of(String name, String text) {
-            return new DefinitionEditor(this, Objects.requireNonNull(confinement).layer(name), text);
+            return new DefinitionEditor(this, confinement.orElseThrow().layer(name), text);
         }
     }
 
@@ -187,7 +186,8 @@ public final class DefinitionEditor {
     }
 
     private ReadContext context() {
-        return new ReadContext(reading.secrets(), reading.wording(), Purpose.CHANGE, reading.confinement());
+        return new ReadContext(
+                reading.secrets(), reading.wording(), Purpose.CHANGE, reading.confinement().orElse(null));
     }
 
     private Layers layers(String text, ReadContext context) {

@@ -433,6 +433,7 @@ class SavedPlanTest {
         if (format == 3) {
             tree.remove("origin");
         }
+        tree.get("highlights").forEach(it -> ((ObjectNode) it).remove(List.of("action", "components")));
         var read = Plan.read(bench.cluster, tree.toString());
         assertEquals(code, read.diagnostics().get(0).code().id());
         assertEquals(List.of(read.problems().get(1)), read.postponed());
