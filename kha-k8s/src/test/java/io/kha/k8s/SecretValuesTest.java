@@ -187,6 +187,13 @@ class SecretValuesTest extends WithSnapshots {
         var second = with(
                 store(inline, values.formatted(2, "v1.3.0", "1Gi", "new")).publicValues("host"));
         var plan = kha.plan(second);
+        assertEquals(
+                List.of("add [shop]", "change [shop]"),
+                plan.highlights().stream()
+                        .filter(it -> it.kind().equals(Highlight.EDIT))
+                        .map(it -> it.action() + " " + it.components())
+                        .distinct()
+                        .toList());
         var edits = plan.highlights().stream()
                 .filter(it -> it.kind().equals(Highlight.EDIT))
                 .map(it -> it.subject().replace("addons.install.shop.", "") + " " + it.before() + " " + it.after());

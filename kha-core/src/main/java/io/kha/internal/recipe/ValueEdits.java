@@ -5,6 +5,7 @@ import io.kha.Chart;
 import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Highlight;
+import io.kha.internal.definition.Edits;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.model.Charts;
 import io.kha.internal.model.PublicValues;
@@ -36,7 +37,7 @@ final class ValueEdits {
                                 () -> Releases.valueChanges(chart, PlannedFleet.advisory(fleet)),
                                 List.<ValueChange>of());
                         if (!changes.stream().allMatch(ValueChange::isHidden)) {
-                            tell(changes, place.group(), "chart " + chart.name() + " values", all);
+                            tell(changes, place.group(), chart, all);
                         }
                     });
         }
@@ -54,7 +55,8 @@ final class ValueEdits {
     }
 
     /** Replaces the edits that say less. */
-    private static void tell(List<ValueChange> changes, String place, String words, List<Highlight> all) {
+    private static void tell(List<ValueChange> changes, String place, Chart chart, List<Highlight> all) {
+        var words = "chart " + chart.name() + " values";
         int at = all.stream()
                 .takeWhile(edit -> !edit.subject().startsWith(place))
                 .toList()
@@ -67,21 +69,23 @@ final class ValueEdits {
             all.removeIf(edit ->
                     edit.subject().equals(subject) && (edit.before() + edit.after()).contains(NormalForm.WITHHELD));
             if (all.stream().noneMatch(edit -> edit.subject().equals(subject))) {
-                var edit = edit(subject, side(change.before()), side(change.after()), words + " " + change);
+                var edit = edit(chart, subject, side(change.before()), side(change.after()), words + " " + change);
                 all.add(Math.min(at++, all.size()), edit);
             }
         }
         if (changes.stream().anyMatch(ValueChange::isHidden)) {
-            var edit = edit(place, UNTOLD, UNTOLD, words + ": hidden values change; the diff names them");
+            var edit = edit(chart, place, UNTOLD, UNTOLD, words + ": hidden values change; the diff names them");
             all.add(Math.min(at, all.size()), edit);
         }
     }
 
     private static String side(JsonNode value) {
-        return value.equals(PublicValues.HIDDEN) ? UNTOLD : value.isContainerNode() ? value.toString() : value.asText();
+        boolean asJson = value.isContainerNode() || "".equals(value.textValue()); // an empty side means no value
+        return value.equals(PublicValues.HIDDEN) ? UNTOLD : asJson ? value.toString() : value.asText();
     }
 
-    private static Highlight edit(String subject, String before, String after, String text) {
-        return Highlight.of(Highlight.EDIT, subject, before, after, List.of(), text);
+    private static Highlight edit(Chart chart, String subject, String before, String after, String text) {
+        var edit = Edits.edit(subject, before, after, List.of(), text);
+        return edit.withAction(edit.action(), List.of(chart.name()));
     }
 }
