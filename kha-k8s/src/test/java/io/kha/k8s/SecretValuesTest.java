@@ -193,6 +193,7 @@ class SecretValuesTest extends WithSnapshots {
                         .filter(it -> it.kind().equals(Highlight.EDIT))
                         .map(it -> it.action() + " " + it.components())
                         .distinct()
+                        .sorted()
                         .toList());
         var edits = plan.highlights().stream()
                 .filter(it -> it.kind().equals(Highlight.EDIT))
