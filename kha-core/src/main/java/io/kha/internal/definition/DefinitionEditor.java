@@ -41,7 +41,7 @@ public final class DefinitionEditor {
         /** An editor of a file. */
         public DefinitionEditor of(Path file) {
             var bytes = Layers.bytes(Objects.requireNonNull(file, "file"));
-            boolean marked = bytes.length > 0 && bytes[0] == (byte) 0xef && bytes[1] == (byte) 0xbb;
+            boolean marked = bytes.length > 1 && bytes[0] == (byte) 0xef && bytes[1] == (byte) 0xbb;
             return new DefinitionEditor(this, new Layer(file), (marked ? BOM : "") + GivenText.verbatim(bytes));
         }
 
@@ -83,21 +83,24 @@ public final class DefinitionEditor {
                 .map(name -> new Host(host.name(), name, host.port()))
                 .orElse(host));
         var tree = trees.of(draft);
-        return edited(tree, () -> tree, Sources.in(wanted));
+        return checked(edited(original, tree, () -> tree, Sources.in(wanted)));
     }
 
     /** The text after the edits of a fix. */
     public String following(Fix fix) {
-        var tree = FixEdits.applied(Objects.requireNonNull(fix, "fix"), original.tree(), original.draft(), shape);
-        // A fix's values may be shorthands or defaults, so only reading them tells which cluster is meant.
-        Supplier<Map<?, ?>> meant = () -> reread(new NewText(false, 2)
-                        .flow(trees.written(tree, List.of(original.definition().sources()))))
-                .tree();
-        return edited(tree, meant, Sources.NONE);
+        var state = original;
+        for (var action : FixEdits.in(Objects.requireNonNull(fix, "fix"))) {
+            var tree = FixEdits.applied(action, state.draft(), trees, shape);
+            var sources = state.definition().sources();
+            // A fix's values may be shorthands or defaults, so only reading them tells which cluster is meant.
+            Supplier<String> whole = () -> new NewText(false, 2).flow(trees.written(tree, List.of(sources)));
+            state = edited(state, tree, () -> reread(whole.get()).tree(), sources);
+        }
+        return checked(state);
     }
 
-    private String edited(Map<?, ?> tree, Supplier<Map<?, ?>> meant, Sources sources) {
-        var state = original;
+    private State edited(State before, Map<?, ?> tree, Supplier<Map<?, ?>> meant, Sources sources) {
+        var state = before;
         if (base.isPresent()) {
             // A host in leaving drops out of the base's lists, which then need not be repeated.
             var first = new LinkedHashMap<Object, Object>(state.tree());
@@ -110,9 +113,12 @@ public final class DefinitionEditor {
         if (!state.tree().equals(wanted)) {
             throw mismatch(state.tree(), wanted);
         }
-        var result = state;
+        return state;
+    }
+
+    private String checked(State result) {
         valid(() -> reading.checked().apply(result.definition()));
-        return bom + state.text();
+        return bom + result.text();
     }
 
     private State step(State state, Map<?, ?> wanted, Sources sources) {
@@ -159,9 +165,7 @@ public final class DefinitionEditor {
         try {
             return result.get();
         } catch (InvalidClusterException e) {
-            var refusal = ErrorCode.UNSUPPORTED.exception(layer + " cannot be edited. After the edit, " + e.getMessage());
-            refusal.addSuppressed(e);
-            throw refusal;
+            throw ErrorCode.UNSUPPORTED.exception(layer + " cannot be edited. After the edit, " + e.getMessage());
         }
     }
 

@@ -42,10 +42,10 @@ final class EditedTrees implements SecretReferences {
 
     @Override
     public Map<String, String> of(String where, Object secret) {
-        if (hidden.putIfAbsent(secret, new Hidden(secrets.size())) == null) {
+        return Map.of("secret", marked(hidden.computeIfAbsent(secret, any -> {
             secrets.add(new Named(where, secret));
-        }
-        return Map.of("secret", marked(hidden.getOrDefault(secret, new Hidden(0))));
+            return new Hidden(secrets.size() - 1);
+        })));
     }
 
     @Override
@@ -61,7 +61,8 @@ final class EditedTrees implements SecretReferences {
     }
 
     private Object comparable(Object value) {
-        if (value instanceof Map<?, ?> map && leaves.get(String.valueOf(map.get("secret"))) instanceof Hidden secret) {
+        if (value instanceof Map<?, ?> map && map.get("secret") instanceof String mark
+                && leaves.get(mark) instanceof Hidden secret) {
             return secret;
         }
         if (value instanceof Number number && !(value instanceof Double || value instanceof Float)) {

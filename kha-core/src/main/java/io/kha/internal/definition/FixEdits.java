@@ -6,6 +6,8 @@ import io.kha.Fix.Action;
 import io.kha.Host;
 import io.kha.internal.definition.NewText.Null;
 import io.kha.internal.model.Draft;
+import io.kha.internal.model.HostMoves;
+import io.kha.internal.model.MutableDraft;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YamlTrees;
@@ -30,22 +32,31 @@ final class FixEdits {
     private FixEdits(Object tree, Draft draft, Shape shape) {
         this.tree = tree;
         this.shape = shape;
-        hosts = new ArrayList<>(Lists.concat(draft.hosts(), draft.leaving()));
+        hosts = Lists.concat(draft.hosts(), draft.leaving());
     }
 
-    static Map<?, ?> applied(Fix fix, Map<?, ?> tree, Draft draft, Shape shape) {
+    static List<Action> in(Fix fix) {
         var actions = fix.actions().stream()
                 .filter(it -> it.kind().equals(Action.EDIT))
                 .toList();
         if (actions.isEmpty()) {
             throw new IllegalArgumentException("the fix has no action of the kind edit: " + fix);
         }
-        var edits = new FixEdits(tree, draft, shape);
-        actions.forEach(edits::take);
+        return actions;
+    }
+
+    static Map<?, ?> applied(Action action, Draft draft, EditedTrees trees, Shape shape) {
+        var edits = new FixEdits(trees.of(draft), draft, shape);
+        if (action.id().equals("move-hosts") && argument(action, "path").equals("leaving")) {
+            var values = new MutableDraft(draft); // retiring also keeps the SSH settings from a pool
+            new HostMoves(values).retire(edits.hosts(action).map(Host::name).toList());
+            return trees.of(values.draft().normalised());
+        }
+        edits.take(action);
         if (edits.tree instanceof Map<?, ?> result) {
             return result;
         }
-        throw new IllegalArgumentException("the fix leaves no definition: give its edit a path, or a mapping to merge");
+        throw new IllegalArgumentException("the edit leaves no definition: give it a path, or a mapping to merge");
     }
 
     private void take(Action action) {
@@ -86,7 +97,9 @@ final class FixEdits {
         at(path, old -> list(old).stream().anyMatch(item -> is(item, host)) ? old : with(old, entry));
     }
 
+    /** The first mention with the address defines the host. A later address alone only refers to it. */
     private void rename(Host host, String name) {
+        var definitions = new ArrayList<Object>();
         for (var list : HOST_LISTS) {
             eachItem(list, item -> {
                 if (!is(item, host)) {
@@ -95,24 +108,12 @@ final class FixEdits {
                 if (list.equals(REPAIR) || !RangedHosts.address(item).equals(host.address())) {
                     return name;
                 }
-                boolean reference = list.startsWith("pools") && !(item instanceof Map) && mentions(host) > 1;
-                return reference
-                        ? item
-                        : merged(item instanceof Map ? item : Map.of("address", item), Map.of("name", name));
+                definitions.add(item);
+                return item instanceof Map || definitions.size() == 1 || !list.startsWith("pools")
+                        ? merged(item instanceof Map ? item : Map.of("address", item), Map.of("name", name))
+                        : item;
             });
         }
-        hosts.replaceAll(each -> each.equals(host) ? new Host(name, host.address(), host.port()) : each);
-    }
-
-    private long mentions(Host host) {
-        var all = new ArrayList<Object>();
-        HOST_LISTS.forEach(list -> eachItem(list, item -> {
-            all.add(item);
-            return item;
-        }));
-        return all.stream()
-                .filter(item -> RangedHosts.address(item).equals(host.address()))
-                .count();
     }
 
     private static boolean is(Object item, Host host) {
@@ -125,7 +126,7 @@ final class FixEdits {
     private void eachItem(String path, UnaryOperator<Object> change) {
         at(path, old -> {
             var items = list(old).stream().map(change).filter(it -> !(it instanceof Null)).toList();
-            return items.isEmpty() ? Null.NULL : items;
+            return items.isEmpty() && !(old instanceof List<?> all && all.isEmpty()) ? Null.NULL : items;
         });
     }
 

@@ -15,6 +15,7 @@ import io.kha.internal.definition.Span.Entry;
 import io.kha.internal.definition.Span.Kind;
 import io.kha.internal.definition.Splices.Added;
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,7 +60,13 @@ record TreeEdit(Splices text) {
             var merge = span.entry("<<");
             var old = inherited.get(key);
             var value = after.get(key);
-            if (own == null && merge != null && before.containsKey(key)) {
+            if (key.equals("values") && isFiles(before.get(key)) && value != null && !isFiles(value)) {
+                // They may be the files' values with a few more, and those files may hold secrets.
+                throw text.refusal(
+                        own == null ? span.start : own.start(),
+                        "the chart's values come from a file, and would be copied into the definition",
+                        "change that file, or give the chart one more values file");
+            } else if (own == null && merge != null && before.containsKey(key)) {
                 throw text.refusal(
                         merge.start(),
                         "the value comes from a YAML merge key",
@@ -78,6 +85,10 @@ record TreeEdit(Splices text) {
         }
         text.update(span, removed, added);
         return true;
+    }
+
+    private static boolean isFiles(@Nullable Object values) {
+        return (values instanceof List<?> list && !list.isEmpty() ? list.get(0) : values) instanceof Path;
     }
 
     /** A new key follows the one that precedes it in the reference of keys, or else goes last. */

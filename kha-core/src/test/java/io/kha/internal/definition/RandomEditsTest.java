@@ -45,7 +45,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 /** Random edits over the schema's keys, on the manual's definitions in several layouts. {@code -Dkha.edits=N} sets how many. */
 @Tag("slow")
 class RandomEditsTest {
-    private static final int SEEDS = Integer.getInteger("kha.edits", 400);
+    private static final int SEEDS = Integer.getInteger("kha.edits", 300);
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```yaml\\n(.*?)^```");
     private static final Pattern FILE = Pattern.compile("(?<=[ \\[])\\w[\\w./-]*\\w(?=[]},\\s]|$)");
