@@ -70,7 +70,7 @@ class DefinitionEditTest {
     void hostCalls_changeOnlyTheirEntries() {
         var pool = "-    hosts: [w4, \"10.0.0.[31:32]\"]\n";
         assertAll(
-                edit(HOSTS, c -> c.addWorkers(Host.of("x", "10.0.0.50")), "+  - {address: 10.0.0.50, name: x}"),
+                edit(HOSTS, c -> c.addWorkers(Host.of("x", "10.0.0.50")), "+  - {name: x, address: 10.0.0.50}"),
                 edit(HOSTS, c -> c.addToPool("gpu", "10.0.0.33"), pool + "+    hosts: [w4, \"10.0.0.[31:33]\"]"),
                 edit(HOSTS, c -> c.addToPool("gpu", "w1"), pool + "+    hosts: [w4, \"10.0.0.[31:32]\", w1]"),
                 edit(HOSTS, c -> c.retire("10.0.0.40"), "-  - 10.0.0.40 # old\n+leaving: [10.0.0.40]"),
@@ -78,12 +78,12 @@ class DefinitionEditTest {
                 edit(HOSTS, c -> c.retire("w2"), RANGE + """
                         +  - {name: "w1", address: "10.0.0.21"}
                         +  - {name: "w[3:4]", address: "10.0.0.[23:24]"}
-                        +leaving: [{address: 10.0.0.22, name: w2}]"""),
+                        +leaving: [{name: w2, address: 10.0.0.22}]"""),
                 edit(HOSTS, c -> c.replace("w4", Host.of("w9", "10.0.0.29")), RANGE + pool + """
                         +  - {name: "w[1:3]", address: "10.0.0.[21:23]"}
                         +  - {name: w9, address: 10.0.0.29}
                         +    hosts: [w9, "10.0.0.[31:32]"]
-                        +leaving: [{address: 10.0.0.24, name: w4}]"""),
+                        +leaving: [{name: w4, address: 10.0.0.24}]"""),
                 edit(HOSTS, c -> c.takeOutForRepair("10.0.0.22"), "+outForRepair: [w2]"),
                 edit(HOSTS + "outForRepair: [10.0.0.22]\n", c -> c.bringBack("w2"), "-outForRepair: [10.0.0.22]"),
                 edit(
@@ -128,18 +128,18 @@ class DefinitionEditTest {
         assertAll(
                 edit(text, c -> c.kubernetes("1.36.4"), "+kubernetes: 1.36.4"),
                 edit(text, c -> c.dnsDomain("cluster.local"), "+dnsDomain: null"),
-                edit(text, c -> c.retire("w2"), "+leaving: [{address: 10.0.0.22, name: w2}]"),
-                edit(text, c -> c.retire("w4"), "+leaving: [{address: 10.0.0.24, name: w4}]"),
+                edit(text, c -> c.retire("w2"), "+leaving: [{name: w2, address: 10.0.0.22}]"),
+                edit(text, c -> c.retire("w4"), "+leaving: [{name: w4, address: 10.0.0.24}]"),
                 edit(text, c -> c.retire("10.0.0.31"), "+leaving: [10.0.0.31]"),
                 edit(text, c -> c.takeOutForRepair("w2"), "+outForRepair: [w2]"),
                 edit(
                         text + "leaving: [10.0.0.40]\n",
                         c -> c.forget("10.0.0.40"),
-                        "-leaving: [10.0.0.40]\n+workers: [{address: \"10.0.0.[21:24]\", name: \"w[1:4]\"}]"),
+                        "-leaving: [10.0.0.40]\n+workers: [{name: \"w[1:4]\", address: \"10.0.0.[21:24]\"}]"),
                 edit(
                         text,
                         c -> c.addWorkers("10.0.0.50"),
-                        "+workers: [{address: \"10.0.0.[21:24]\", name: \"w[1:4]\"}, 10.0.0.40, 10.0.0.50]"),
+                        "+workers: [{name: \"w[1:4]\", address: \"10.0.0.[21:24]\"}, 10.0.0.40, 10.0.0.50]"),
                 edit(
                         text,
                         c -> c.addToPool("gpu", "10.0.0.33"),
@@ -286,11 +286,11 @@ class DefinitionEditTest {
                         """
                         -masters: [10.0.0.11]
                         -leaving: [10.0.0.12, {name: m3, address: 10.0.0.13}]
-                        +masters: [10.0.0.11, 10.0.0.12, {address: 10.0.0.13, name: m3}]"""),
+                        +masters: [10.0.0.11, 10.0.0.12, {name: m3, address: 10.0.0.13}]"""),
                 follow(
                         HOSTS,
                         fix("rename-host", Map.of("name", "old"), "ip-10-0-0-40"),
-                        "-  - 10.0.0.40 # old\n+  - {address: 10.0.0.40, name: old} # old"));
+                        "-  - 10.0.0.40 # old\n+  - {name: old, address: 10.0.0.40} # old"));
     }
 
     @Test

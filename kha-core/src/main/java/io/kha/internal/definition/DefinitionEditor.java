@@ -104,7 +104,8 @@ public final class DefinitionEditor {
         if (base.isPresent()) {
             // A host in leaving drops out of the base's lists, which then need not be repeated.
             var first = new LinkedHashMap<Object, Object>(state.tree());
-            first.compute(LEAVING, (key, old) -> tree.get(LEAVING));
+            first.remove(LEAVING);
+            Optional.ofNullable(tree.get(LEAVING)).ifPresent(hosts -> first.put(LEAVING, hosts));
             state = step(state, first, sources);
         }
         state = step(state, tree, sources);

@@ -95,7 +95,17 @@ final class EditedTrees implements SecretReferences {
                     Shown.plain(content.where()) + " is a new or changed secret, which cannot be written into a definition",
                     "put it where the definition's reference points; or first write a reference to it by hand, such as {env: NAME}");
         }
-        return mapped(value, each -> written(each, sources));
+        return mapped(nameFirst(value), each -> written(each, sources));
+    }
+
+    /** People begin a host or an add-on with its name. */
+    private static Object nameFirst(Object value) {
+        if (!(value instanceof Map<?, ?> map && map.containsKey("name"))) {
+            return value;
+        }
+        var ordered = new LinkedHashMap<Object, Object>(Map.of("name", ""));
+        ordered.putAll(map);
+        return ordered;
     }
 
     /** As the definition has it already; else relative, unless it is in a hidden directory of the home or far from the file. */
@@ -115,7 +125,7 @@ final class EditedTrees implements SecretReferences {
     }
 
     /** A copy of a mapping or a list with each of its values changed; any other value itself. */
-    static Object mapped(Object value, UnaryOperator<Object> change) {
+    private static Object mapped(Object value, UnaryOperator<Object> change) {
         if (value instanceof Map<?, ?> map) {
             var copy = new LinkedHashMap<String, Object>();
             map.forEach((key, each) -> copy.put(key.toString(), change.apply(each)));

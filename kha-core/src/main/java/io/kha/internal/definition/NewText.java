@@ -20,7 +20,8 @@ record NewText(boolean json, int step) {
 
     private static final int WIDEST = 100;
     private static final Pattern WORD = Pattern.compile("(?:~/|[\\w/.])[\\w./@=+%-]*");
-    private static final Pattern PHRASE = Pattern.compile("[a-zA-Z/](?!.*: )[\\w./@=+%:,{}* -]*(?<![: ])");
+    private static final Pattern PHRASE =
+            Pattern.compile("[a-zA-Z/](?!.*: )[\\w./@=+%:,{}* -]*(?<![: ])|\\w[\\w.-]*\\[\\d+:\\d+][\\w.-]*");
     private static final Pattern ESCAPED = Pattern.compile("[\\p{Cc}\\u00a0\\u2028\\u2029\\ufeff\\ufffe\\uffff]");
 
     /** The value in one line, as it can stand within brackets. */
