@@ -94,6 +94,7 @@ class DefinitionEditTest {
                         HEAD + "endpoint: nodeProxy\n",
                         c -> c.addMasters("10.0.0.12", "10.0.0.13"),
                         "-masters: [10.0.0.11]\n+masters: [10.0.0.11, 10.0.0.12, 10.0.0.13]"),
+                edit(HOSTS + "leaving: [w2]\n", c -> c.addWorkers("10.0.0.50"), "+  - 10.0.0.50"),
                 edit(HEAD, c -> c.addWorkers("10.0.0.21"), "+workers: [10.0.0.21]"));
     }
 

@@ -129,7 +129,8 @@ public final class DefinitionEditor {
         var names = List.of(original.definition().sources(), sources);
         var text = new Splices(layer.toString(), state.text(), value -> trees.written(value, names));
         text.requireOwn(text.root);
-        return new TreeEdit(text).mapping(text.root, base.orElse(null), state.tree(), wanted, shape)
+        List<?> leaving = wanted.get(LEAVING) instanceof List<?> hosts ? hosts : List.of();
+        return new TreeEdit(text, leaving).mapping(text.root, base.orElse(null), state.tree(), wanted, shape)
                 ? reread(text.result())
                 : state;
     }

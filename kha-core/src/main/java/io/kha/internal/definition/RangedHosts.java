@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Folds a list of single hosts back into the ranges that a text has. A range shrinks, splits or grows at its end; none is made up. */
 final class RangedHosts {
@@ -23,7 +25,7 @@ final class RangedHosts {
         }
     }
 
-    private final Map<String, Member> members = new HashMap<>();
+    private final Map<String, Member> members = new LinkedHashMap<>();
     private final Map<String, String> origins = new HashMap<>();
 
     RangedHosts(List<Value> items) {
@@ -45,6 +47,35 @@ final class RangedHosts {
     /** What a folded item has in common with the item of the text from which it comes. */
     Object identity(Object item) {
         return origins.getOrDefault(address(item), address(item));
+    }
+
+    /**
+     * A host that {@code leaving} names may still stand in the text, although the list that was read lacks it. Puts such hosts into a
+     * list, each after its predecessor in the text, if their name or address passes the test.
+     */
+    List<?> withLeaving(List<?> read, List<?> hosts, Predicate<String> leaves) {
+        if (read.size() >= members.size()) {
+            return hosts;
+        }
+        var known = read.stream().map(RangedHosts::address).collect(Collectors.toSet());
+        var all = new ArrayList<Object>(hosts);
+        var addresses = new ArrayList<>(hosts.stream().map(RangedHosts::address).toList());
+        int place = 0;
+        for (var member : members.values()) {
+            int at = addresses.indexOf(member.address());
+            var name = HostRange.part(member.names(), member.index(), member.index());
+            if (at >= 0) {
+                place = at + 1;
+            } else if (!known.contains(member.address()) && (leaves.test(member.address()) || leaves.test(name))) {
+                var sibling = read.stream()
+                        .filter(it -> members.getOrDefault(address(it), member).addresses().equals(member.addresses()))
+                        .<Object>map(it -> it)
+                        .findFirst();
+                all.add(place, as(sibling.orElse(name.isEmpty() ? "" : Map.of(NAME, name)), member, member));
+                addresses.add(place++, member.address());
+            }
+        }
+        return all;
     }
 
     List<Object> folded(List<?> hosts) {

@@ -106,7 +106,7 @@ final class Splices {
         if (!parent.flow && old.start >= nextLine(entry.start())) {
             splice(entry.mark(), entry.mark(), lines[0]);
             splice(lineStart(old.start), nextLine(old.end), "");
-        } else if (lines[0].isEmpty() || old.start == old.end) {
+        } else if (lines[0].isEmpty() || old.start == old.end || lines.length > 1) {
             splice(entry.mark(), old.end, lines[0]);
         } else {
             splice(old.start, old.end, lines[0].substring(1));

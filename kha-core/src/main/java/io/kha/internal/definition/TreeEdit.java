@@ -31,8 +31,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries the differences of two clusters' trees over to a text. In each method, {@code before} is what the text gives, {@code after}
  * what it should give, and {@code base} what the files that it extends have there; {@link Overlay} has the rules for those.
+ *
+ * @param leaving the wanted hosts in {@code leaving}
  */
-record TreeEdit(Splices text) {
+record TreeEdit(Splices text, List<?> leaving) {
     /** Returns false, and changes nothing, if the mapping has to be written anew. */
     boolean mapping(Span span, @Nullable Value base, Map<?, ?> before, Map<?, ?> after, Shape shape) {
         var changed = changed(before, after);
@@ -150,8 +152,8 @@ record TreeEdit(Splices text) {
         Function<Object, Object> identity = shape.needsName() ? Overrides::name : item -> item;
         if (isHost(shape)) {
             var ranges = new RangedHosts(items(span.value()));
-            before = ranges.folded(old);
-            after = ranges.folded(wanted);
+            before = ranges.folded(ranges.withLeaving(old, old, any -> true));
+            after = ranges.folded(ranges.withLeaving(old, wanted, this::leaves));
             identity = ranges::identity;
         }
         if (before.size() != span.entries.size()) {
@@ -183,6 +185,11 @@ record TreeEdit(Splices text) {
         }
         text.update(span, removed, added);
         return true;
+    }
+
+    private boolean leaves(String word) {
+        return leaving.stream()
+                .anyMatch(host -> RangedHosts.address(host).equals(word) || name(host).equals(word));
     }
 
     private void item(Span list, int index, @Nullable Value base, Object before, Object after, Shape shape) {

@@ -329,9 +329,15 @@ class RandomEditsTest {
         }
         var affected = new HashSet<Integer>();
         changes.forEach(path -> affected(compose(text), path, affected));
+        if (changes.contains(List.of("leaving"))) { // it hides hosts that workers still lists
+            affected(compose(text), List.of("workers"), affected);
+        }
         var old = text.replace("\ufeff", "").replace(",", "").lines().toList();
         var rest = edited.replace("\ufeff", "").replace(",", "").lines().toList();
         for (int i = 0; i < old.size(); i++) {
+            if (old.get(i).isBlank() && !text.lines().toList().get(i).isBlank()) {
+                continue; // a comma alone
+            }
             int at = rest.indexOf(old.get(i));
             if (!affected.contains(i) && at < 0) {
                 return Optional.of("line " + (i + 1) + " has changed");
