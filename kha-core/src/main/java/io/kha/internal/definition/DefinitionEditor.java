@@ -44,7 +44,7 @@ public final class DefinitionEditor {
         /** An editor of a file. */
         public DefinitionEditor of(Path file) {
             var bytes = Layers.bytes(Objects.requireNonNull(file, "file"));
-            boolean marked = bytes.length > 0 && bytes[0] == (byte) 0xef && bytes[1] == (byte) 0xbb;
+            boolean marked = bytes.length > 1 && bytes[0] == (byte) 0xef && bytes[1] == (byte) 0xbb;
             return new DefinitionEditor(this, new Layer(file), (marked ? BOM : "") + GivenText.verbatim(bytes));
         }
 
@@ -91,25 +91,29 @@ public final class DefinitionEditor {
                 .map(name -> new Host(host.name(), name, host.port()))
                 .orElse(host));
         var tree = trees.of(draft);
-        return edited(tree, () -> tree, Sources.in(wanted));
+        return checked(edited(original, tree, () -> tree, Sources.in(wanted)));
     }
 
     /** The text after the edits of a fix. */
     public String following(Fix fix) {
-        var tree = FixEdits.applied(Objects.requireNonNull(fix, "fix"), original.tree(), original.draft(), shape);
-        // A fix's values may be shorthands or defaults, so only reading them tells which cluster is meant.
-        Supplier<Map<?, ?>> meant = () -> reread(new NewText(false, 2)
-                        .flow(trees.written(tree, List.of(original.definition().sources()))))
-                .tree();
-        return edited(tree, meant, Sources.NONE);
+        var state = original;
+        for (var action : FixEdits.in(Objects.requireNonNull(fix, "fix"))) {
+            var tree = FixEdits.applied(action, state.draft(), trees, shape);
+            var sources = state.definition().sources();
+            // A fix's values may be shorthands or defaults, so only reading them tells which cluster is meant.
+            Supplier<String> whole = () -> new NewText(false, 2).flow(trees.written(tree, List.of(sources)));
+            state = edited(state, tree, () -> reread(whole.get()).tree(), sources);
+        }
+        return checked(state);
     }
 
-    private String edited(Map<?, ?> tree, Supplier<Map<?, ?>> meant, Sources sources) {
-        var state = original;
+    private State edited(State before, Map<?, ?> tree, Supplier<Map<?, ?>> meant, Sources sources) {
+        var state = before;
         if (base.isPresent()) {
             // A host in leaving drops out of the base's lists, which then need not be repeated.
             var first = new LinkedHashMap<Object, Object>(state.tree());
-            first.compute(LEAVING, (key, old) -> tree.get(LEAVING));
+            first.remove(LEAVING);
+            Optional.ofNullable(tree.get(LEAVING)).ifPresent(hosts -> first.put(LEAVING, hosts));
             state = step(state, first, sources);
         }
         state = step(state, tree, sources);
@@ -118,9 +122,12 @@ public final class DefinitionEditor {
         if (!state.tree().equals(wanted)) {
             throw mismatch(state.tree(), wanted);
         }
-        var result = state;
+        return state;
+    }
+
+    private String checked(State result) {
         valid(() -> reading.checked().apply(result.definition()));
-        return bom + state.text();
+        return bom + result.text();
     }
 
     private State step(State state, Map<?, ?> wanted, Sources sources) {
@@ -130,7 +137,8 @@ public final class DefinitionEditor {
         var names = List.of(original.definition().sources(), sources);
         var text = new Splices(layer.toString(), state.text(), value -> trees.written(value, names));
         text.requireOwn(text.root);
-        return new TreeEdit(text).mapping(text.root, base.orElse(null), state.tree(), wanted, shape)
+        List<?> leaving = wanted.get(LEAVING) instanceof List<?> hosts ? hosts : List.of();
+        return new TreeEdit(text, leaving).mapping(text.root, base.orElse(null), state.tree(), wanted, shape)
                 ? reread(text.result())
                 : state;
     }
@@ -168,9 +176,7 @@ public final class DefinitionEditor {
             return result.get();
         } catch (InvalidClusterException e) {
             var code = e.code().equals(ErrorCode.NOT_ALLOWED) ? e.code() : ErrorCode.UNSUPPORTED;
-            var refusal = code.exception(layer + " cannot be edited. After the edit, " + e.getMessage());
-            refusal.addSuppressed(e);
-            throw refusal;
+            throw code.exception(layer + " cannot be edited. After the edit, " + e.getMessage());
         }
     }
 

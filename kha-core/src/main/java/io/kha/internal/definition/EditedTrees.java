@@ -42,10 +42,10 @@ final class EditedTrees implements SecretReferences {
 
     @Override
     public Map<String, String> of(String where, Object secret) {
-        if (hidden.putIfAbsent(secret, new Hidden(secrets.size())) == null) {
+        return Map.of("secret", marked(hidden.computeIfAbsent(secret, any -> {
             secrets.add(new Named(where, secret));
-        }
-        return Map.of("secret", marked(hidden.getOrDefault(secret, new Hidden(0))));
+            return new Hidden(secrets.size() - 1);
+        })));
     }
 
     @Override
@@ -61,7 +61,8 @@ final class EditedTrees implements SecretReferences {
     }
 
     private Object comparable(Object value) {
-        if (value instanceof Map<?, ?> map && leaves.get(String.valueOf(map.get("secret"))) instanceof Hidden secret) {
+        if (value instanceof Map<?, ?> map && map.get("secret") instanceof String mark
+                && leaves.get(mark) instanceof Hidden secret) {
             return secret;
         }
         if (value instanceof Number number && !(value instanceof Double || value instanceof Float)) {
@@ -94,7 +95,17 @@ final class EditedTrees implements SecretReferences {
                     Shown.plain(content.where()) + " is a new or changed secret, which cannot be written into a definition",
                     "put it where the definition's reference points; or first write a reference to it by hand, such as {env: NAME}");
         }
-        return mapped(value, each -> written(each, sources));
+        return mapped(nameFirst(value), each -> written(each, sources));
+    }
+
+    /** People begin a host or an add-on with its name. */
+    private static Object nameFirst(Object value) {
+        if (!(value instanceof Map<?, ?> map && map.containsKey("name"))) {
+            return value;
+        }
+        var ordered = new LinkedHashMap<Object, Object>(Map.of("name", ""));
+        ordered.putAll(map);
+        return ordered;
     }
 
     /** As the definition has it already; else relative, unless it is in a hidden directory of the home or far from the file. */
@@ -114,7 +125,7 @@ final class EditedTrees implements SecretReferences {
     }
 
     /** A copy of a mapping or a list with each of its values changed; any other value itself. */
-    static Object mapped(Object value, UnaryOperator<Object> change) {
+    private static Object mapped(Object value, UnaryOperator<Object> change) {
         if (value instanceof Map<?, ?> map) {
             var copy = new LinkedHashMap<String, Object>();
             map.forEach((key, each) -> copy.put(key.toString(), change.apply(each)));

@@ -15,6 +15,7 @@ import io.kha.internal.definition.Span.Entry;
 import io.kha.internal.definition.Span.Kind;
 import io.kha.internal.definition.Splices.Added;
 import java.math.BigInteger;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,8 +31,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries the differences of two clusters' trees over to a text. In each method, {@code before} is what the text gives, {@code after}
  * what it should give, and {@code base} what the files that it extends have there; {@link Overlay} has the rules for those.
+ *
+ * @param leaving the wanted hosts in {@code leaving}
  */
-record TreeEdit(Splices text) {
+record TreeEdit(Splices text, List<?> leaving) {
     /** Returns false, and changes nothing, if the mapping has to be written anew. */
     boolean mapping(Span span, @Nullable Value base, Map<?, ?> before, Map<?, ?> after, Shape shape) {
         var changed = changed(before, after);
@@ -59,7 +62,13 @@ record TreeEdit(Splices text) {
             var merge = span.entry("<<");
             var old = inherited.get(key);
             var value = after.get(key);
-            if (own == null && merge != null && before.containsKey(key)) {
+            if (key.equals("values") && isFiles(before.get(key)) && value != null && !isFiles(value)) {
+                // They may be the files' values with a few more, and those files may hold secrets.
+                throw text.refusal(
+                        own == null ? span.start : own.start(),
+                        "the chart's values come from a file, and would be copied into the definition",
+                        "change that file, or give the chart one more values file");
+            } else if (own == null && merge != null && before.containsKey(key)) {
                 throw text.refusal(
                         merge.start(),
                         "the value comes from a YAML merge key",
@@ -78,6 +87,10 @@ record TreeEdit(Splices text) {
         }
         text.update(span, removed, added);
         return true;
+    }
+
+    private static boolean isFiles(@Nullable Object values) {
+        return (values instanceof List<?> list && !list.isEmpty() ? list.get(0) : values) instanceof Path;
     }
 
     /** A new key follows the one that precedes it in the reference of keys, or else goes last. */
@@ -139,8 +152,8 @@ record TreeEdit(Splices text) {
         Function<Object, Object> identity = shape.needsName() ? Overrides::name : item -> item;
         if (isHost(shape)) {
             var ranges = new RangedHosts(items(span.value()));
-            before = ranges.folded(old);
-            after = ranges.folded(wanted);
+            before = ranges.folded(ranges.withLeaving(old, old, any -> true));
+            after = ranges.folded(ranges.withLeaving(old, wanted, this::leaves));
             identity = ranges::identity;
         }
         if (before.size() != span.entries.size()) {
@@ -172,6 +185,11 @@ record TreeEdit(Splices text) {
         }
         text.update(span, removed, added);
         return true;
+    }
+
+    private boolean leaves(String word) {
+        return leaving.stream()
+                .anyMatch(host -> RangedHosts.address(host).equals(word) || name(host).equals(word));
     }
 
     private void item(Span list, int index, @Nullable Value base, Object before, Object after, Shape shape) {
