@@ -74,7 +74,10 @@ class DefinitionEditTest {
                 edit(HOSTS, c -> c.addToPool("gpu", "10.0.0.33"), pool + "+    hosts: [w4, \"10.0.0.[31:33]\"]"),
                 edit(HOSTS, c -> c.addToPool("gpu", "w1"), pool + "+    hosts: [w4, \"10.0.0.[31:32]\", w1]"),
                 edit(HOSTS, c -> c.retire("10.0.0.40"), "-  - 10.0.0.40 # old\n+leaving: [10.0.0.40]"),
-                edit(HOSTS, c -> c.retire("10.0.0.31"), pool + "+    hosts: [w4, \"10.0.0.32\"]\n+leaving: [10.0.0.31]"),
+                edit(
+                        HOSTS,
+                        c -> c.retire("10.0.0.31"),
+                        pool + "+    hosts: [w4, \"10.0.0.32\"]\n+leaving: [10.0.0.31]"),
                 edit(HOSTS, c -> c.retire("w2"), RANGE + """
                         +  - {name: "w1", address: "10.0.0.21"}
                         +  - {name: "w[3:4]", address: "10.0.0.[23:24]"}
@@ -108,10 +111,7 @@ class DefinitionEditTest {
                         c -> c.addWorkers(Host.of("w10", "10.0.0.10").port(2222)),
                         line + "+- {name: 'w[08:10]', address: '10.0.0.[8:10]', port: 2222}"),
                 edit(named, c -> c.addWorkers(Host.of("w10", "10.0.0.10")), "+- {name: w10, address: 10.0.0.10}"),
-                edit(
-                        HEAD + "workers:\n  - 10.0.0.21\n",
-                        c -> c.addWorkers("10.0.0.22"),
-                        "+  - 10.0.0.22"),
+                edit(HEAD + "workers:\n  - 10.0.0.21\n", c -> c.addWorkers("10.0.0.22"), "+  - 10.0.0.22"),
                 edit(
                         HEAD + "workers:\n  - {name: w1, address: 10.0.0.21}\n",
                         c -> c.addWorkers(Host.of("w2", "10.0.0.22")),
@@ -177,9 +177,11 @@ class DefinitionEditTest {
     @Test
     void newPath_isRelativeToTheFile() throws IOException {
         var manifest = Files.writeString(folder.resolve("web.yaml"), MANIFEST);
-        var file = Files.writeString(Files.createDirectory(folder.resolve("prod")).resolve("cluster.yaml"), HEAD);
+        var file =
+                Files.writeString(Files.createDirectory(folder.resolve("prod")).resolve("cluster.yaml"), HEAD);
         var wanted = Definition.read(file).with(c -> c.addons(Addons.of(Manifests.of("web", manifest))));
-        assertEquals(HEAD + "addons:\n  install: [{name: web, manifests: ../web.yaml}]\n", Definition.edit(file, wanted));
+        assertEquals(
+                HEAD + "addons:\n  install: [{name: web, manifests: ../web.yaml}]\n", Definition.edit(file, wanted));
     }
 
     @Test
@@ -190,8 +192,7 @@ class DefinitionEditTest {
                 .networks("10.0.0.0/8")
                 .manifests(url -> MANIFEST)
                 .read();
-        assertEquals(
-                text.replace("1.35.8", "1.36.4"), Definition.edit(text, wanted.with(c -> c.kubernetes("1.36.4"))));
+        assertEquals(text.replace("1.35.8", "1.36.4"), Definition.edit(text, wanted.with(c -> c.kubernetes("1.36.4"))));
     }
 
     @Test
@@ -206,7 +207,8 @@ class DefinitionEditTest {
                 text.replace(first, ""), Definition.edit(text, cluster.with(c -> c.addons(Addons.of(chart))), secrets));
 
         var changed = cluster.with(c -> c.addons(Addons.of(chart.secretValue("pw", Secret.of("swordfish")))));
-        var refusal = refused("secretValue.pw is a new or changed secret", () -> Definition.edit(text, changed, secrets));
+        var refusal =
+                refused("secretValue.pw is a new or changed secret", () -> Definition.edit(text, changed, secrets));
         assertFalse(refusal.contains("swordfish") || refusal.contains("hunter2"), refusal);
     }
 
@@ -235,14 +237,15 @@ class DefinitionEditTest {
                       own: x
                 """;
         var cluster = Definition.parse(text);
-        Function<String, Executable> relabel = pool -> () -> Definition.edit(
-                text, fix("set", Map.of("path", "pools." + pool + ".labels.tier", "value", "db")));
+        Function<String, Executable> relabel = pool -> () ->
+                Definition.edit(text, fix("set", Map.of("path", "pools." + pool + ".labels.tier", "value", "db")));
         refused("line 7: the value has a YAML anchor", relabel.apply("a"));
         refused("line 8: the value is a YAML alias", relabel.apply("b"));
         refused("line 11: the value comes from a YAML merge key", relabel.apply("c"));
         refused(
                 "line 7: the value has a YAML anchor",
-                () -> Definition.edit(text, cluster.with(c -> c.pools(cluster.pools().subList(1, 3)))));
+                () -> Definition.edit(
+                        text, cluster.with(c -> c.pools(cluster.pools().subList(1, 3)))));
         assertEquals(
                 text.replace("own: x", "own: z"),
                 Definition.edit(text, fix("set", Map.of("path", "pools.c.labels.own", "value", "z"))));
@@ -266,7 +269,10 @@ class DefinitionEditTest {
                         HEAD + "dnsDomain: corp.local\n",
                         fix("remove", Map.of("path", "dnsDomain")),
                         "-dnsDomain: corp.local"),
-                follow(flags, fix("add", Map.of("path", "kubeadm.ignorePreflight", "value", "[Mem, NumCPU]")), preflight),
+                follow(
+                        flags,
+                        fix("add", Map.of("path", "kubeadm.ignorePreflight", "value", "[Mem, NumCPU]")),
+                        preflight),
                 follow(
                         flags,
                         fix("merge", Map.of("path", "", "value", "kubeadm: {ignorePreflight: [NumCPU]}")),
@@ -314,8 +320,10 @@ class DefinitionEditTest {
         var wanted = Definition.parse(HEAD);
         for (var text : List.of("", HEAD + "wokers: []\n", HEAD + "workers: [\n")) {
             assertEquals(
-                    assertThrows(InvalidClusterException.class, () -> Definition.parse(text)).getMessage(),
-                    assertThrows(InvalidClusterException.class, () -> Definition.edit(text, wanted)).getMessage());
+                    assertThrows(InvalidClusterException.class, () -> Definition.parse(text))
+                            .getMessage(),
+                    assertThrows(InvalidClusterException.class, () -> Definition.edit(text, wanted))
+                            .getMessage());
         }
     }
 
@@ -331,7 +339,8 @@ class DefinitionEditTest {
     private static long cost(int hosts) throws ReflectiveOperationException {
         var text = HEAD.replace("10.244.0.0/16", "10.128.0.0/12") + "workers:\n"
                 + IntStream.range(0, hosts)
-                        .mapToObj(i -> "  - {name: w%d, address: 10.1.%d.%d} # rack\n".formatted(i, i / 200, i % 200 + 1))
+                        .mapToObj(
+                                i -> "  - {name: w%d, address: 10.1.%d.%d} # rack\n".formatted(i, i / 200, i % 200 + 1))
                         .collect(Collectors.joining());
         var wanted = Definition.parse(text)
                 .with(c -> c.kubernetes("1.36.4").retire("w50").addWorkers("10.2.0.1"));

@@ -58,7 +58,8 @@ class FixTest {
         var hosts = List.of(Host.of("w1", "10.0.0.21"), Host.of("w2", "10.0.0.22"));
         var text = ProblemLayout.all(both, hosts, Optional.of(Wording.JAVA));
         assertTrue(
-                text.contains("make w1, w2 reachable\n  help: or plan without them: plan(cluster, Absent.hosts(\"w1\", \"w2\"))"),
+                text.contains(
+                        "make w1, w2 reachable\n  help: or plan without them: plan(cluster, Absent.hosts(\"w1\", \"w2\"))"),
                 text);
     }
 

@@ -57,9 +57,8 @@ class HostChangesTest {
 
     @Test
     void addingKeepsTheOthers() {
-        var grown = CLUSTER.with(c -> c.addMasters(Host.of("m5", "10.0.0.15"))
-                .addWorkers("10.0.0.24")
-                .addToPool("gpu", "w1", "10.0.0.34"));
+        var grown = CLUSTER.with(c ->
+                c.addMasters(Host.of("m5", "10.0.0.15")).addWorkers("10.0.0.24").addToPool("gpu", "w1", "10.0.0.34"));
         assertEquals(Lists.with(CLUSTER.masters(), Host.of("m5", "10.0.0.15")), grown.masters());
         assertTrue(grown.workers().containsAll(Lists.concat(CLUSTER.workers(), Hosts.of("10.0.0.24", "10.0.0.34"))));
         assertEquals(CLUSTER.workers().size() + 2, grown.workers().size());
@@ -106,16 +105,16 @@ class HostChangesTest {
     void leavingTakesRanges_andTheAddressesOfARange() {
         var cluster = Definition.parse(TEXT + "leaving: [\"w[1:2]\", 10.0.0.32]");
         assertEquals(CLUSTER.with(c -> c.retire("w1", "w2", "10.0.0.32")), cluster);
-        assertTrue(cluster.warnings().toString().contains("although workers[0] lists it"), cluster.warnings()::toString);
+        assertTrue(
+                cluster.warnings().toString().contains("although workers[0] lists it"), cluster.warnings()::toString);
     }
 
     @Test
     void leavingKnowsAHostThatTheSameChangeDeletes() {
         var rest = CLUSTER.workers().subList(1, 4);
         for (var word : List.of("w1", "10.0.0.21")) {
-            assertEquals(
-                    CLUSTER.with(c -> c.retire("w1")),
-                    CLUSTER.with(c -> c.leaving(word).workers(rest)));
+            assertEquals(CLUSTER.with(c -> c.retire("w1")), CLUSTER.with(c -> c.leaving(word)
+                    .workers(rest)));
         }
     }
 

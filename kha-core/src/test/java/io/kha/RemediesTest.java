@@ -162,7 +162,10 @@ class RemediesTest {
                     .text("cluster.yaml", with(form.replace("FIELD", field)))
                     .validate();
             assertEquals(
-                    List.of(field.matches("maxPod:.*|memorySwap.*") ? Problem.Severity.WARNING : Problem.Severity.ERROR),
+                    List.of(
+                            field.matches("maxPod:.*|memorySwap.*")
+                                    ? Problem.Severity.WARNING
+                                    : Problem.Severity.ERROR),
                     judged.stream().map(Diagnostic::severity).toList(),
                     judged::toString);
         }

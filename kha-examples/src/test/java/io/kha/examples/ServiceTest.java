@@ -133,7 +133,11 @@ class ServiceTest {
                     List.of(
                             "-workers: [192.168.60.74, 192.168.60.75] # rack 1",
                             "+workers: [192.168.60.74, 192.168.60.75, 192.168.60.76] # rack 1"),
-                    proposal.required("diff").asText().lines().filter(it -> it.matches("[-+]\\w.*")).toList());
+                    proposal.required("diff")
+                            .asText()
+                            .lines()
+                            .filter(it -> it.matches("[-+]\\w.*"))
+                            .toList());
             assertEquals(wanted, patched(other, text, proposal));
             var edit = proposal.at("/plan/highlights/0");
             assertEquals("add [\"ip-192-168-60-76\"]", edit.path("action").asText() + " " + edit.path("hosts"));

@@ -74,7 +74,8 @@ class StoredJsonTest {
     }
 
     private static void isReadBack(ClusterStatus status, List<Jackson> mappers) throws Exception {
-        var copies = new ArrayList<>(List.of(ClusterStatus.read(status.toJson()), ClusterStatus.fromMap(status.toMap())));
+        var copies =
+                new ArrayList<>(List.of(ClusterStatus.read(status.toJson()), ClusterStatus.fromMap(status.toMap())));
         for (var jackson : mappers) {
             copies.add((ClusterStatus) jackson.read(jackson.write(status), ClusterStatus.class));
         }
@@ -109,7 +110,8 @@ class StoredJsonTest {
             kha.apply(kha.plan(CLUSTER)).orThrow();
             var healthy = kha.status(CLUSTER);
             assertEquals(Health.State.HEALTHY, healthy.health().state());
-            assertTrue(healthy.certificates().stream().anyMatch(it -> !it.names().isEmpty()));
+            assertTrue(
+                    healthy.certificates().stream().anyMatch(it -> !it.names().isEmpty()));
             isReadBack(healthy, mappers);
 
             var upgraded = CLUSTER.with(c -> c.kubernetes("1.36.4"));
@@ -160,7 +162,8 @@ class StoredJsonTest {
         int refused = 0;
         for (int seed = 0; seed < 1000; seed++) {
             var random = new Random(seed);
-            var tree = JSON.readTree(seed % 4 == 0 ? EARLIER : new Dice(random).status().toJson());
+            var tree = JSON.readTree(
+                    seed % 4 == 0 ? EARLIER : new Dice(random).status().toJson());
             var parents = containers(tree).toList();
             var parent = parents.get(random.nextInt(parents.size()));
             int at = random.nextInt(parent.size());
@@ -198,7 +201,9 @@ class StoredJsonTest {
         var unfinished = ClusterStatus.read(EARLIER.replace("\"unknown\"", """
                 "unfinished": [{"kind": "upgrade", "hosts": ["m1"], "what": "half done", "remedy": "apply"}], "unknown"
                 """));
-        assertEquals("[unfinished-work: upgrade: half done: apply]", unfinished.diagnostics().toString());
+        assertEquals(
+                "[unfinished-work: upgrade: half done: apply]",
+                unfinished.diagnostics().toString());
 
         assertEquals(
                 Diagnostic.of(ErrorCode.LOCKED, Problem.error("m1", "it is locked", "wait")), Diagnostic.read("""
@@ -214,7 +219,9 @@ class StoredJsonTest {
                 {name: prod, kubernetes: 1.36.2, masters: [10.0.0.11], network: {bridge: 10.244.0.0/16}}
                 """), saved);
         assertEquals("", plan.highlights().get(0).action());
-        assertEquals(JSON.readTree(saved).get("highlights"), JSON.readTree(plan.toJson()).get("highlights"));
+        assertEquals(
+                JSON.readTree(saved).get("highlights"),
+                JSON.readTree(plan.toJson()).get("highlights"));
     }
 
     @Test

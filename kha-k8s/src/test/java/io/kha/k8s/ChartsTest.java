@@ -522,8 +522,8 @@ class ChartsTest extends WithSnapshots {
                 fleet.ask("GET", "/apis/apps/v1/namespaces/kube-system/daemonsets/cilium", "", "")
                         .body());
         var resized = with(shop).with(c -> c.network(Cni.chart("10.244.0.0/16", agent.values("size: 2Gi")))
-                .cloudProvider(cloud.controller(
-                        agent.name("cloud-controller-manager").values("size: 3Gi"))));
+                .cloudProvider(
+                        cloud.controller(agent.name("cloud-controller-manager").values("size: 3Gi"))));
         var summary = kha.plan(resized).summary();
         says("chart cilium values size: (not set) -> 2Gi", summary);
         says("chart cloud-controller-manager values size: (not set) -> 3Gi", summary);

@@ -101,10 +101,12 @@ class DefinitionReaderTest {
         }
         var plain = READER.read();
         for (var other : List.of("extends: " + outside, BASE + "system: {files: {/etc/a: {secret: {env: PATH}}}}")) {
-            var e = assertThrows(KhaException.class, () -> tenant.text("prod", other).edit(plain));
+            var e = assertThrows(
+                    KhaException.class, () -> tenant.text("prod", other).edit(plain));
             assertEquals(ErrorCode.NOT_ALLOWED, e.code(), e::getMessage);
         }
-        assertThrows(IllegalStateException.class, () -> READER.text("more", "{}").edit(plain));
+        assertThrows(
+                IllegalStateException.class, () -> READER.text("more", "{}").edit(plain));
     }
 
     @Test

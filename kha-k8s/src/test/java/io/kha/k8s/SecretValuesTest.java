@@ -64,7 +64,9 @@ class SecretValuesTest extends WithSnapshots {
         kha.backup(of, backup);
         var text = unzipped(backup.file());
         var history = Pattern.compile("H4sI[\\w+/=]+").matcher(text).results().findFirst();
-        return text + History.unpacked(Secret.of(Base64.getDecoder().decode(history.orElseThrow().group())));
+        return text
+                + History.unpacked(Secret.of(
+                        Base64.getDecoder().decode(history.orElseThrow().group())));
     }
 
     private static String unzipped(Path file) throws IOException {
@@ -184,8 +186,8 @@ class SecretValuesTest extends WithSnapshots {
         var declared = kha.plan(with(first.publicValues("host")));
         assertTrue(declared.isEmpty(), declared::diff);
 
-        var second = with(
-                store(inline, values.formatted(2, "v1.3.0", "1Gi", "new")).publicValues("host"));
+        var second =
+                with(store(inline, values.formatted(2, "v1.3.0", "1Gi", "new")).publicValues("host"));
         var plan = kha.plan(second);
         assertEquals(
                 List.of("add [shop]", "change [shop]"),
@@ -245,7 +247,8 @@ class SecretValuesTest extends WithSnapshots {
         var shown = new ArrayList<Object>();
         applied(disguised(inline, 1), shown);
         var second = disguised(inline, 2);
-        shown.addAll(List.of(diagnosis(second), kha.verify(second), kha.plan(second).toJson()));
+        shown.addAll(
+                List.of(diagnosis(second), kha.verify(second), kha.plan(second).toJson()));
         shown.add(assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(second), shown::add)));
         fleet.failAt(
                 point -> point.op() != null && point.op().describe().contains("helm upgrade"),

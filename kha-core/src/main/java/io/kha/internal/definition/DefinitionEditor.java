@@ -164,7 +164,9 @@ public final class DefinitionEditor {
         return text.refusal(
                 index,
                 "kha found no edit that gives " + Shown.plain(where) + " the wanted value",
-                base.isPresent() ? "make this change by hand, or in the file that it extends" : "make this change by hand");
+                base.isPresent()
+                        ? "make this change by hand, or in the file that it extends"
+                        : "make this change by hand");
     }
 
     private State reread(String text) {
@@ -193,7 +195,10 @@ public final class DefinitionEditor {
 
     private ReadContext context() {
         return new ReadContext(
-                reading.secrets(), reading.wording(), Purpose.CHANGE, reading.confinement().orElse(null));
+                reading.secrets(),
+                reading.wording(),
+                Purpose.CHANGE,
+                reading.confinement().orElse(null));
     }
 
     private Layers layers(String text, ReadContext context) {

@@ -61,7 +61,8 @@ final class EditedTrees implements SecretReferences {
     }
 
     private Object comparable(Object value) {
-        if (value instanceof Map<?, ?> map && map.get("secret") instanceof String mark
+        if (value instanceof Map<?, ?> map
+                && map.get("secret") instanceof String mark
                 && leaves.get(mark) instanceof Hidden secret) {
             return secret;
         }
@@ -77,7 +78,8 @@ final class EditedTrees implements SecretReferences {
             return spelled(path, sources.get(0));
         }
         var content = value instanceof Hidden it ? secrets.get(it.number()) : new Named("", value);
-        // A certificate or a policy from a file stays a reference too. A password's origin has a Secret, and so fits no plain text.
+        // A certificate or a policy from a file stays a reference too. A password's origin has a Secret, and so fits no
+        // plain text.
         var reference = sources.stream()
                 .flatMap(each -> Stream.concat(
                         Stream.of(each.of(content.where(), content.secret())),
@@ -88,11 +90,14 @@ final class EditedTrees implements SecretReferences {
                 .findFirst();
         if (reference.isPresent()) {
             var file = reference.get().get("file");
-            return file == null ? reference.get() : Map.of("file", spelled(Path.of(file).normalize(), sources.get(0)));
+            return file == null
+                    ? reference.get()
+                    : Map.of("file", spelled(Path.of(file).normalize(), sources.get(0)));
         }
         if (value instanceof Hidden) {
             throw ErrorCode.UNSUPPORTED.exception(
-                    Shown.plain(content.where()) + " is a new or changed secret, which cannot be written into a definition",
+                    Shown.plain(content.where())
+                            + " is a new or changed secret, which cannot be written into a definition",
                     "put it where the definition's reference points; or first write a reference to it by hand, such as {env: NAME}");
         }
         return mapped(nameFirst(value), each -> written(each, sources));

@@ -68,10 +68,12 @@ final class FixEdits {
             case "merge" -> at(path, old -> merged(old, value(action)));
             case "add-hosts" ->
                 at(path, old -> with(old, hosts(action).map(Host::name).toList()));
-            case "remove-hosts" -> hosts(action).forEach(host -> remove(host, path.isEmpty() ? HOST_LISTS : List.of(path)));
+            case "remove-hosts" ->
+                hosts(action).forEach(host -> remove(host, path.isEmpty() ? HOST_LISTS : List.of(path)));
             case "move-hosts" -> hosts(action).forEach(host -> move(host, path));
             case "rename-host" -> hosts(action).forEach(host -> rename(host, argument(action, "name")));
-            default -> throw new IllegalArgumentException("this version of kha has no edit " + Shown.quoted(action.id()));
+            default ->
+                throw new IllegalArgumentException("this version of kha has no edit " + Shown.quoted(action.id()));
         }
     }
 
@@ -125,7 +127,10 @@ final class FixEdits {
 
     private void eachItem(String path, UnaryOperator<Object> change) {
         at(path, old -> {
-            var items = list(old).stream().map(change).filter(it -> !(it instanceof Null)).toList();
+            var items = list(old).stream()
+                    .map(change)
+                    .filter(it -> !(it instanceof Null))
+                    .toList();
             return items.isEmpty() && !(old instanceof List<?> all && all.isEmpty()) ? Null.NULL : items;
         });
     }
@@ -147,8 +152,10 @@ final class FixEdits {
         var key = dotted ? path : first;
         var rest = path.substring(Math.min(path.length(), key.length() + 1));
         if (old instanceof List<?> list) {
-            if (!key.equals("*") && list.stream().noneMatch(item -> Overrides.name(item).equals(key))) {
-                throw new IllegalArgumentException("the path of the edit names " + Shown.quoted(key) + ", which its list lacks");
+            if (!key.equals("*")
+                    && list.stream().noneMatch(item -> Overrides.name(item).equals(key))) {
+                throw new IllegalArgumentException(
+                        "the path of the edit names " + Shown.quoted(key) + ", which its list lacks");
             }
             return list.stream()
                     .map(item -> key.equals("*") || Overrides.name(item).equals(key)
@@ -175,7 +182,8 @@ final class FixEdits {
             return old instanceof List && value instanceof List<?> more ? with(old, more) : value;
         }
         var fields = fields(old);
-        map.forEach((key, each) -> fields.put(key.toString(), merged(fields.getOrDefault(key.toString(), Null.NULL), each)));
+        map.forEach((key, each) ->
+                fields.put(key.toString(), merged(fields.getOrDefault(key.toString(), Null.NULL), each)));
         fields.values().removeIf(Null.class::isInstance);
         return fields;
     }
@@ -241,7 +249,8 @@ final class FixEdits {
 
     private static IllegalArgumentException lacks(Action action, String what) {
         var path = action.arguments().getOrDefault("path", "");
-        return new IllegalArgumentException("the edit " + action.id() + (path.isEmpty() ? "" : " of " + Shown.plain(path))
-                + " has no " + what + ", which you have to choose: make a Fix.Action that has it");
+        return new IllegalArgumentException(
+                "the edit " + action.id() + (path.isEmpty() ? "" : " of " + Shown.plain(path)) + " has no " + what
+                        + ", which you have to choose: make a Fix.Action that has it");
     }
 }

@@ -104,7 +104,9 @@ final class LeavingHosts {
         context.warning(
                 entry,
                 Shown.quoted(address(host)) + " leaves the cluster, although "
-                        + (layer(host) == layer(entry) ? host.where() : host.position().layer()) + " lists it",
+                        + (layer(host) == layer(entry)
+                                ? host.where()
+                                : host.position().layer()) + " lists it",
                 "remove this entry from leaving once the host is gone, because it would keep a new host with that name or address from joining");
         var fields = new LinkedHashMap<String, Value>();
         Lists.concat(List.of(entry), all.stream().map(Listed::host).toList())

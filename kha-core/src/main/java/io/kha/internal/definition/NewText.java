@@ -42,10 +42,13 @@ record NewText(boolean json, int step) {
         if (!(value instanceof String text)) {
             return value instanceof Null ? "null" : value.toString();
         }
-        if (!json && quotes == ScalarStyle.SINGLE_QUOTED && !ESCAPED.matcher(text).find()) {
+        if (!json
+                && quotes == ScalarStyle.SINGLE_QUOTED
+                && !ESCAPED.matcher(text).find()) {
             return "'" + text.replace("'", "''") + "'";
         }
-        boolean plain = WORD.matcher(text).matches() || (!inFlow && PHRASE.matcher(text).matches());
+        boolean plain =
+                WORD.matcher(text).matches() || (!inFlow && PHRASE.matcher(text).matches());
         if (!json
                 && quotes != ScalarStyle.DOUBLE_QUOTED
                 && plain

@@ -68,7 +68,9 @@ final class RangedHosts {
                 place = at + 1;
             } else if (!known.contains(member.address()) && (leaves.test(member.address()) || leaves.test(name))) {
                 var sibling = read.stream()
-                        .filter(it -> members.getOrDefault(address(it), member).addresses().equals(member.addresses()))
+                        .filter(it -> members.getOrDefault(address(it), member)
+                                .addresses()
+                                .equals(member.addresses()))
                         .<Object>map(it -> it)
                         .findFirst();
                 all.add(place, as(sibling.orElse(name.isEmpty() ? "" : Map.of(NAME, name)), member, member));
@@ -103,7 +105,9 @@ final class RangedHosts {
     private boolean continues(Object host, Object first, Member next) {
         return members.getOrDefault(next.address(), next).equals(next)
                 && host.equals(as(first, next, next))
-                && !(first instanceof Map<?, ?> map && map.containsKey(NAME) && next.names().isEmpty());
+                && !(first instanceof Map<?, ?> map
+                        && map.containsKey(NAME)
+                        && next.names().isEmpty());
     }
 
     /** A host's settings with the addresses and names of these members. */

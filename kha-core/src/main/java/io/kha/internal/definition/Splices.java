@@ -41,7 +41,8 @@ final class Splices {
         int step = root.entries.stream()
                 .map(Entry::value)
                 .filter(it -> it.kind == Kind.MAPPING && !it.flow)
-                .map(it -> column(it.entries.get(0).start()) - column(root.entries.get(0).start()))
+                .map(it -> column(it.entries.get(0).start())
+                        - column(root.entries.get(0).start()))
                 .findFirst()
                 .orElse(2);
         writer = new NewText(root.flow && text.startsWith("\"", Span.token(text, root.start + 1)), step);

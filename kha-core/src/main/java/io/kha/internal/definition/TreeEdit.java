@@ -121,7 +121,8 @@ record TreeEdit(Splices text, List<?> leaving) {
         }
         if (!done) {
             // What a mapping inherits stays in force when its own keys go.
-            var known = span.kind == Kind.MAPPING && isEmptied(span, after) && merges(base, span, shape) ? before : null;
+            var known =
+                    span.kind == Kind.MAPPING && isEmptied(span, after) && merges(base, span, shape) ? before : null;
             text.replace(parent, entry, unquoted(span, before, over(base, known, after, shape)));
         }
     }
@@ -136,7 +137,9 @@ record TreeEdit(Splices text, List<?> leaving) {
 
     /** Where the text has a number or a switch without quotes for a string, as in a flag, so has the new value. */
     private static Object unquoted(Span span, @Nullable Object before, Object after) {
-        if (!(span.value() instanceof Value.Scalar old && old.plain() && old.text().equals(before))
+        if (!(span.value() instanceof Value.Scalar old
+                        && old.plain()
+                        && old.text().equals(before))
                 || !(after instanceof String word)) {
             return after;
         }
@@ -189,7 +192,8 @@ record TreeEdit(Splices text, List<?> leaving) {
 
     private boolean leaves(String word) {
         return leaving.stream()
-                .anyMatch(host -> RangedHosts.address(host).equals(word) || name(host).equals(word));
+                .anyMatch(host ->
+                        RangedHosts.address(host).equals(word) || name(host).equals(word));
     }
 
     private void item(Span list, int index, @Nullable Value base, Object before, Object after, Shape shape) {

@@ -112,7 +112,8 @@ public final class ApplyPage {
                 .map(RunEvent::event)
                 .filter(it -> it instanceof Event.Proven && !all.containsKey(List.of(it.host(), it.step())))
                 .count();
-        return applied.changes() + (applied.changes() == 1 ? " change" : " changes")
+        return applied.changes()
+                + (applied.changes() == 1 ? " change" : " changes")
                 + (along > 0 ? ", " + along + " of them made by another step. " : ". ");
     }
 

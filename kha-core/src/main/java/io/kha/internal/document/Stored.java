@@ -44,7 +44,8 @@ public record Stored(String document, String path, @Nullable Object value) {
             var reader = JsonTrees.JSON.readerFor(Object.class).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
             return new Stored(document, "", reader.readValue(text));
         } catch (JsonProcessingException e) { // its message would quote the text
-            var line = e.getLocation() == null ? "" : " (line " + e.getLocation().getLineNr() + ")";
+            var line =
+                    e.getLocation() == null ? "" : " (line " + e.getLocation().getLineNr() + ")";
             throw whole.wrong((e instanceof JsonEOFException ? "is cut off" : "is not one JSON document") + line);
         }
     }

@@ -34,7 +34,11 @@ record Work(String host, String step, Instant began, Instant ended, String failu
         var free = new HashMap<String, Instant>();
         all.forEach((place, it) -> {
             var own = free.getOrDefault(it.host, Instant.EPOCH);
-            var began = it.waitedFor.map(turns::get).map(Work::ended).filter(own::isBefore).orElse(own);
+            var began = it.waitedFor
+                    .map(turns::get)
+                    .map(Work::ended)
+                    .filter(own::isBefore)
+                    .orElse(own);
             free.put(it.host, began.plusSeconds(1));
             turns.put(place, new Work(it.host, it.step, began, began.plusSeconds(1), it.failure, it.waitedFor));
         });

@@ -47,8 +47,9 @@ public final class HostMoves {
     public void replace(String word, Host replacement) {
         var host = find("host", List.of(word), before.hosts()).get(0);
         if (isCalled(host, replacement.name()) || isCalled(host, replacement.address())) {
-            throw new IllegalArgumentException("the replacement of " + host + " needs another name and another address,"
-                    + " because both are in the cluster for a while; a new machine with the same name and address needs no change of the definition");
+            throw new IllegalArgumentException(
+                    "the replacement of " + host + " needs another name and another address,"
+                            + " because both are in the cluster for a while; a new machine with the same name and address needs no change of the definition");
         }
         leave(host, before, replacement);
     }
@@ -79,9 +80,8 @@ public final class HostMoves {
      */
     void resolve(Host entry, Draft earlier) {
         var word = entry.address();
-        var named = before.hosts().stream()
-                .filter(host -> host.name().equals(word))
-                .findFirst();
+        var named =
+                before.hosts().stream().filter(host -> host.name().equals(word)).findFirst();
         if (named.isEmpty() && lookUp(word, before.hosts()).isPresent()) {
             return;
         }

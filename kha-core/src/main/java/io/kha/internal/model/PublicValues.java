@@ -83,7 +83,8 @@ public final class PublicValues {
         suspected = Lists.concat(SecretRule.inTree("", former), SecretRule.inTree("", wanted));
         for (var key : Lists.concat(formerKeys, chart.secretValues().keySet())) {
             Stream.of(former, wanted)
-                    .forEach(it -> secrets.add(ChartValues.at(it, key).asText("").strip()));
+                    .forEach(
+                            it -> secrets.add(ChartValues.at(it, key).asText("").strip()));
         }
         secrets.removeIf(String::isEmpty);
         rendered = new ArrayList<>(ChartValues.decoded(ChartValues.inSecrets(objects)));
@@ -136,7 +137,8 @@ public final class PublicValues {
         all.replaceAll((key, value) -> {
             var item = ITEM.matcher(key);
             var flag = item.matches() ? item.group(1) + "[" + (Integer.parseInt(item.group(2)) - 1) + "]" : key;
-            return item.matches() && SecretRule.looksSecret(ChartValues.at(tree, flag).asText(), value.asText())
+            return item.matches()
+                            && SecretRule.looksSecret(ChartValues.at(tree, flag).asText(), value.asText())
                     ? TextNode.valueOf(SecretRule.MASK)
                     : value;
         });

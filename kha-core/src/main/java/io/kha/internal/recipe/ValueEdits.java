@@ -47,7 +47,9 @@ final class ValueEdits {
     private static Pattern subjects(Chart chart, Cluster cluster) {
         var own = cluster.network().chart().equals(Optional.of(chart))
                 ? "|network(\\.chart)?"
-                : cluster.cloudProvider().flatMap(CloudProvider::controllerChart).equals(Optional.of(chart))
+                : cluster.cloudProvider()
+                                .flatMap(CloudProvider::controllerChart)
+                                .equals(Optional.of(chart))
                         ? "|cloudProvider\\.external\\.controller"
                         : "";
         return Pattern.compile(

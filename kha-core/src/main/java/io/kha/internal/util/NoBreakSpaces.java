@@ -42,7 +42,10 @@ public final class NoBreakSpaces {
 
     /** What to add to an error in this line: the non-breaking space that may have caused it. Empty if there is none. */
     public static String hint(String text, int line) {
-        var near = text.lines().skip(Math.max(0, line - 2)).limit(Math.min(line, 2)).toList();
+        var near = text.lines()
+                .skip(Math.max(0, line - 2))
+                .limit(Math.min(line, 2))
+                .toList();
         return IntStream.concat(
                         misplaced(text).stream(),
                         IntStream.range(0, near.size())

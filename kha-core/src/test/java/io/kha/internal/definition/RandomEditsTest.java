@@ -50,7 +50,18 @@ class RandomEditsTest {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```yaml\\n(.*?)^```");
     private static final Pattern FILE = Pattern.compile("(?<=[ \\[])\\w[\\w./-]*\\w(?=[]},\\s]|$)");
     private static final List<String> WORDS = List.of(
-            "a: b", "it's", "x #y", "no", "1.30", "007", "[z]", "caf\u00e9 \ud83d\ude00", "two\nlines\n", "\"", "*x", "");
+            "a: b",
+            "it's",
+            "x #y",
+            "no",
+            "1.30",
+            "007",
+            "[z]",
+            "caf\u00e9 \ud83d\ude00",
+            "two\nlines\n",
+            "\"",
+            "*x",
+            "");
 
     /** A fragment gets the lines whose keys it lacks. */
     private static final String REST = """
@@ -71,7 +82,8 @@ class RandomEditsTest {
     void editsGiveTheWantedCluster_andLeaveOtherLines() throws IOException {
         var definitions = definitionsOfTheManual();
         assertTrue(definitions.size() >= 50, "only " + definitions.size() + " definitions");
-        var overlays = definitions.stream().filter(it -> it.contains("extends:")).toList();
+        var overlays =
+                definitions.stream().filter(it -> it.contains("extends:")).toList();
         var refused = new ArrayList<String>();
         var wrong = new ArrayList<String>();
         long first = Sample.firstSeed(SEEDS, 1_000_000_000);
@@ -108,7 +120,8 @@ class RandomEditsTest {
     private List<String> definitionsOfTheManual() throws IOException {
         var blocks = new ArrayList<String>();
         try (var pages = Files.walk(Path.of("../docs"))) {
-            for (var page : pages.filter(it -> it.toString().endsWith(".md")).sorted().toList()) {
+            for (var page :
+                    pages.filter(it -> it.toString().endsWith(".md")).sorted().toList()) {
                 BLOCK.matcher(Files.readString(page)).results().forEach(it -> blocks.add(it.group(1)));
             }
         }
@@ -146,7 +159,12 @@ class RandomEditsTest {
             if ((yaml || text.contains("file: " + name)) && !name.contains("..") && Files.notExists(file)) {
                 Files.createDirectories(file.getParent());
                 var word = "%043d=".formatted(Math.abs((long) name.hashCode()));
-                Files.writeString(file, yaml ? "{apiVersion: v1, kind: Namespace, metadata: {name: n" + word.substring(30, 43) + "}}\n" : word);
+                Files.writeString(
+                        file,
+                        yaml
+                                ? "{apiVersion: v1, kind: Namespace, metadata: {name: n" + word.substring(30, 43)
+                                        + "}}\n"
+                                : word);
             }
         }
     }
@@ -199,7 +217,8 @@ class RandomEditsTest {
     }
 
     private static void texts(Node node, Set<Integer> lines) {
-        if (node instanceof ScalarNode && node.getStartMark().getLine() < node.getEndMark().getLine()) {
+        if (node instanceof ScalarNode
+                && node.getStartMark().getLine() < node.getEndMark().getLine()) {
             linesOf(node, lines);
         }
         children(node).forEach(child -> texts(child, lines));
@@ -257,7 +276,9 @@ class RandomEditsTest {
         if (!(node instanceof ObjectNode fields)) {
             return where;
         }
-        var keys = sections.stream().<Key<?, ?, ?>>flatMap(it -> it.keys().stream()).toList();
+        var keys = sections.stream()
+                .<Key<?, ?, ?>>flatMap(it -> it.keys().stream())
+                .toList();
         var present = fields.properties().stream().map(it -> it.getKey()).toList();
         boolean free = keys.isEmpty() || (!present.isEmpty() && keys.stream().noneMatch(it -> fields.has(it.name())));
         var name = !present.isEmpty() && random.nextBoolean()
@@ -307,7 +328,9 @@ class RandomEditsTest {
 
     private static String next(String text) {
         var number = Pattern.compile("(?s)(.*?)(\\d{1,6})(\\D*)").matcher(text);
-        return number.matches() ? number.group(1) + (Integer.parseInt(number.group(2)) + 1) + number.group(3) : text + "2";
+        return number.matches()
+                ? number.group(1) + (Integer.parseInt(number.group(2)) + 1) + number.group(3)
+                : text + "2";
     }
 
     private static void changes(JsonNode before, JsonNode after, List<String> path, List<List<String>> found) {
@@ -355,7 +378,9 @@ class RandomEditsTest {
     }
 
     private static void affected(Node node, List<String> path, Set<Integer> lines) {
-        if (path.isEmpty() || !(node instanceof MappingNode mapping) || mapping.getValue().isEmpty()) {
+        if (path.isEmpty()
+                || !(node instanceof MappingNode mapping)
+                || mapping.getValue().isEmpty()) {
             linesOf(node, lines);
             return;
         }
@@ -366,7 +391,9 @@ class RandomEditsTest {
             if (((ScalarNode) entry.getKeyNode()).getValue().equals(path.get(0))) {
                 // An emptied mapping becomes {} beside its key.
                 if (path.size() == 1 || children(entry.getValueNode()).size() <= 3) {
-                    IntStream.range(entry.getKeyNode().getStartMark().getLine(), entry.getValueNode().getStartMark().getLine())
+                    IntStream.range(
+                                    entry.getKeyNode().getStartMark().getLine(),
+                                    entry.getValueNode().getStartMark().getLine())
                             .forEach(lines::add);
                 }
                 affected(entry.getValueNode(), path.subList(1, path.size()), lines);

@@ -61,7 +61,8 @@ class PlanController {
     @PostMapping("/plans/{id}/workers")
     Proposal addWorker(@PathVariable UUID id, @RequestParam String address, @RequestParam Optional<String> name) {
         var before = store.get(id).definition();
-        var after = clusters.withWorker(before, name.map(it -> Host.of(it, address)).orElse(Host.of(address)));
+        var after =
+                clusters.withWorker(before, name.map(it -> Host.of(it, address)).orElse(Host.of(address)));
         var patch = DiffUtils.diff(lines(before), lines(after));
         var diff = UnifiedDiffUtils.generateUnifiedDiff("a/cluster.yaml", "b/cluster.yaml", lines(before), patch, 3);
         return new Proposal(after, String.join("\n", diff) + "\n", review(clusters.plan(after)));
