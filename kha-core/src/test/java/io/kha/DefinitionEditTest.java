@@ -213,6 +213,44 @@ class DefinitionEditTest {
     }
 
     @Test
+    void inlineManifestWithASecret_stays_andIsNeverWritten() {
+        var manifest = "apiVersion: v1\nkind: Secret\nmetadata: {name: db, namespace: web}\nstringData: {pw: hunter2}\n";
+        var text = HEAD + "addons:\n  install:\n  - name: db\n    manifests: |\n" + manifest.indent(6);
+        var cluster = Definition.parse(text);
+        var bumped = text.replace("1.35.8", "1.36.4");
+        assertEquals(bumped, Definition.edit(text, cluster.with(c -> c.kubernetes("1.36.4"))));
+        assertEquals(bumped, Definition.edit(text, fix("set", Map.of("path", "kubernetes", "value", "1.36.4"))));
+
+        var changed = cluster.with(c -> c.addons(Addons.of(Manifests.of("db", manifest.replace("2", "3")))));
+        assertFalse(refused("the data of a Secret", () -> Definition.edit(text, changed))
+                .contains("hunter"));
+        refused("the data of a Secret", () -> Definition.edit(HEAD, cluster));
+    }
+
+    @Test
+    void changedContent_doesNotReplaceItsReference() throws IOException {
+        var policy = "apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: None}]\n";
+        var other = policy.replace("None", "Metadata");
+        Files.writeString(folder.resolve("old.yaml"), policy);
+        Files.writeString(folder.resolve("new.yaml"), other);
+        var text = HEAD + """
+                kubeadm: {auditPolicy: {file: old.yaml}}
+                system: {files: {/etc/a: {file: old.yaml}}}
+                """;
+        var file = Files.writeString(folder.resolve("cluster.yaml"), text);
+        var overlay = Files.writeString(folder.resolve("prod.yaml"), "extends: cluster.yaml\n");
+        var wanted = Definition.read(file).with(c -> c.kubeadm(k -> k.auditPolicy(other)));
+        refused("kubeadm.auditPolicy would replace its reference at line 6", () -> Definition.edit(file, wanted));
+        refused("cluster.yaml, line 6", () -> Definition.edit(overlay, wanted));
+
+        var copy = folder.resolve("copy.yaml");
+        var onHosts = Definition.read(Files.writeString(copy, text.replace("a: {file: old", "a: {file: new")));
+        refused("at line 7", () -> Definition.edit(file, onHosts));
+        var moved = text.replace("Policy: {file: old", "Policy: {file: new");
+        assertEquals(moved, Definition.edit(file, Definition.read(Files.writeString(copy, moved))));
+    }
+
+    @Test
     void valuesOfAFile_areNotCopiedIntoTheDefinition() throws IOException {
         Files.writeString(folder.resolve("values.yaml"), "dsn: hunter2\n");
         var file = Files.writeString(

@@ -131,6 +131,21 @@ class HostChangesTest {
     }
 
     @Test
+    void aSuccessorInARange_orWithTheOldName_isNotRemoved() {
+        var text = TEXT.replace("workers: [", "workers: [\"10.0.0.[41:43]\", ");
+        var ranged = assertThrows(
+                InvalidClusterException.class,
+                () -> Definition.parse(text + "leaving: [{name: old, address: 10.0.0.42}]"));
+        assertTrue(ranged.getMessage().contains("a new host at an old address"), ranged::getMessage);
+
+        var workers = Lists.with(CLUSTER.workers().subList(1, 4), Host.of("w1", "10.0.0.99"));
+        var named = assertThrows(
+                InvalidClusterException.class,
+                () -> CLUSTER.with(c -> c.workers(workers).leaving("w1")));
+        assertTrue(named.getMessage().contains("give it a name of its own"), named::getMessage);
+    }
+
+    @Test
     void aWrongRangeIsStillReportedOnce() {
         var text = TEXT.replace("w[1:3]", "w[1:4]") + "leaving: [g3]";
         var message = assertThrows(InvalidClusterException.class, () -> Definition.parse(text))

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Changes the text of a definition where it differs from a wanted cluster, and reads the result again to be sure of it. */
 public final class DefinitionEditor {
@@ -101,13 +102,15 @@ public final class DefinitionEditor {
             var tree = FixEdits.applied(action, state.draft(), trees, shape);
             var sources = state.definition().sources();
             // A fix's values may be shorthands or defaults, so only reading them tells which cluster is meant.
-            Supplier<String> whole = () -> new NewText(false, 2).flow(trees.written(tree, List.of(sources)));
+            Supplier<String> whole =
+                    () -> new NewText(false, 2).flow(trees.written(trees.withManifests(tree), List.of(sources)));
             state = edited(state, tree, () -> reread(whole.get()).tree(), sources);
         }
         return checked(state);
     }
 
     private State edited(State before, Map<?, ?> tree, Supplier<Map<?, ?>> meant, Sources sources) {
+        layers(before.text(), context()).merged().ifPresent(all -> keepReferences(all, before.tree(), tree, sources));
         var state = before;
         if (base.isPresent()) {
             // A host in leaving drops out of the base's lists, which then need not be repeated.
@@ -123,6 +126,36 @@ public final class DefinitionEditor {
             throw mismatch(state.tree(), wanted);
         }
         return state;
+    }
+
+    /** Changed content may still have parts that its author kept out of the definition, so it does not replace its reference. */
+    private void keepReferences(Value given, @Nullable Object before, @Nullable Object after, Sources sources) {
+        if (before == null || after == null || before.equals(after)) {
+            return;
+        }
+        var fields = Overrides.fields(given);
+        Map<?, ?> old = before instanceof Map<?, ?> map ? map : Map.of();
+        Map<?, ?> wanted = after instanceof Map<?, ?> map ? map : Map.of();
+        // A file for a host is {file: PATH} in the text, and {text: ..} in the trees.
+        if (Stream.of("file", "env", "secret").anyMatch(key -> fields.containsKey(key) && !old.containsKey(key))
+                && (after instanceof Map ? wanted.get("text") : after) instanceof String content
+                && !content.equals(old.get("text"))
+                && trees.written(content, List.of(original.definition().sources(), sources)) instanceof String) {
+            throw ErrorCode.UNSUPPORTED.exception(
+                    layer + " cannot be edited: the new content of " + Shown.plain(given.where())
+                            + " would replace its reference at "
+                            + (base.isPresent() ? given.position().withFile() : given.position()),
+                    "put the content where the reference points");
+        }
+        fields.forEach((key, value) -> keepReferences(value, old.get(key), wanted.get(key), sources));
+        if (before instanceof List<?> earlier && after instanceof List<?> later) {
+            Map<String, Object> from = Overrides.byName(earlier, Overrides::name);
+            Map<String, Object> to = Overrides.byName(later, Overrides::name);
+            for (var item : Overrides.items(given)) {
+                var name = Overlay.text(item, Overrides.NAME);
+                keepReferences(item, from.get(name), to.get(name), sources);
+            }
+        }
     }
 
     private String checked(State result) {

@@ -164,6 +164,11 @@ public final class DefinitionText {
         }
 
         @Override
+        public Optional<String> standIn(String where, String manifest) {
+            return references.standIn(where, manifest);
+        }
+
+        @Override
         public SshLogin login(Host host) {
             return Objects.requireNonNullElse(left.remove(host.name()), SshLogin.defaults());
         }

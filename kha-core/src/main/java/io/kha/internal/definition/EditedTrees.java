@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -25,6 +26,9 @@ final class EditedTrees implements SecretReferences {
     private record Hidden(int number) {}
 
     private record Named(String where, Object secret) {}
+
+    /** An inline manifest with a Secret's data. */
+    private record Manifest(String text) {}
 
     private final Path folder;
     private final String marker = UUID.randomUUID().toString();
@@ -42,10 +46,26 @@ final class EditedTrees implements SecretReferences {
 
     @Override
     public Map<String, String> of(String where, Object secret) {
-        return Map.of("secret", marked(hidden.computeIfAbsent(secret, any -> {
+        return Map.of("secret", marked(hide(where, secret)));
+    }
+
+    @Override
+    public Optional<String> standIn(String where, String manifest) {
+        return Optional.of(marked(hide(where, new Manifest(manifest))));
+    }
+
+    private Hidden hide(String where, Object secret) {
+        return hidden.computeIfAbsent(secret, any -> {
             secrets.add(new Named(where, secret));
             return new Hidden(secrets.size() - 1);
-        })));
+        });
+    }
+
+    /** A tree with its inline manifests, for a text that is only read again and never returned. */
+    Object withManifests(Object value) {
+        return value instanceof Hidden it && secrets.get(it.number()).secret() instanceof Manifest manifest
+                ? manifest.text()
+                : mapped(value, this::withManifests);
     }
 
     @Override
@@ -93,6 +113,11 @@ final class EditedTrees implements SecretReferences {
             return file == null
                     ? reference.get()
                     : Map.of("file", spelled(Path.of(file).normalize(), sources.get(0)));
+        }
+        if (content.secret() instanceof Manifest) {
+            throw ErrorCode.UNSUPPORTED.exception(
+                    Shown.plain(content.where()) + " cannot be written: the manifest has the data of a Secret",
+                    "put the manifest into a file, and name that file");
         }
         if (value instanceof Hidden) {
             throw ErrorCode.UNSUPPORTED.exception(

@@ -1,5 +1,7 @@
 package io.kha.internal.definition;
 
+import static io.kha.internal.definition.Overrides.fields;
+
 import io.kha.Host;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
@@ -90,14 +92,14 @@ final class LeavingHosts {
     private Value moved(Value entry, Value merged) {
         var found = mentions(entry)
                 .filter(it -> !it.list.equals("outForRepair") && mayTake(entry, it))
-                .filter(it -> names(entry, it.host) || names(it.host, entry))
+                .filter(it -> (names(entry, it.host) || names(it.host, entry)) && !succeeds(it, entry))
                 .findFirst();
         if (found.isEmpty()) {
             return entry;
         }
         var host = found.get().host;
         var all = Stream.concat(mentions(entry), mentions(host))
-                .filter(it -> layer(it.host) <= layer(entry))
+                .filter(it -> layer(it.host) <= layer(entry) && !succeeds(it, entry))
                 .filter(it -> names(it.host, host) || names(it.host, entry))
                 .toList();
         all.forEach(it -> gone.add(it.host));
@@ -127,6 +129,14 @@ final class LeavingHosts {
     private boolean mayTake(Value entry, Listed it) {
         boolean byName = entry instanceof Value.Scalar && address(entry).equals(name(it.host));
         return layer(it.host) < layer(entry) || (layer(it.host) == layer(entry) && (it.inRange || byName));
+    }
+
+    /** A range of masters or workers defines its hosts, so one at the address of an entry with another name is not that host. */
+    private static boolean succeeds(Listed it, Value entry) {
+        return it.inRange
+                && List.of("masters", "workers").contains(it.list)
+                && !Overlay.text(entry, "name").isEmpty()
+                && !name(entry).equals(name(it.host));
     }
 
     private static Optional<Value> pool(List<Listed> mentions, Value merged) {
@@ -175,10 +185,6 @@ final class LeavingHosts {
                 .map(document -> document.position().layer())
                 .toList()
                 .indexOf(value.position().layer());
-    }
-
-    private static Map<String, Value> fields(Value value) {
-        return value instanceof Value.Fields mapping ? mapping.fields() : Map.of();
     }
 
     private static Optional<Value> field(Value value, String key) {

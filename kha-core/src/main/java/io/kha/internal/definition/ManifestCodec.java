@@ -111,15 +111,14 @@ record ManifestCodec<T>(
             return given.isFromUrl() ? given.source() : references.path(where, given.source());
         }
         var secret = secret(given);
-        if (secret.isPresent() && references.withholds()) {
-            return NormalForm.WITHHELD;
+        if (secret.isEmpty()) {
+            return given.text();
         }
-        if (secret.isPresent()) {
-            throw ErrorCode.UNSUPPORTED.exception(
-                    where + " cannot be written: " + secret.get(),
-                    "put the manifest into a file, and give that file to " + setter);
-        }
-        return given.text();
+        return references
+                .standIn(where, given.text())
+                .orElseThrow(() -> ErrorCode.UNSUPPORTED.exception(
+                        where + " cannot be written: " + secret.get(),
+                        "put the manifest into a file, and give that file to " + setter));
     }
 
     private static Optional<String> secret(GivenManifest given) {

@@ -3,6 +3,7 @@ package io.kha.internal.definition;
 import io.kha.Host;
 import io.kha.SshLogin;
 import java.util.Map;
+import java.util.Optional;
 
 /** Returns what to write into a document instead of a secret. */
 @FunctionalInterface
@@ -23,5 +24,10 @@ public interface SecretReferences {
     /** Whether a text with secrets is written as {@link NormalForm#WITHHELD}. Otherwise it is refused. */
     default boolean withholds() {
         return false;
+    }
+
+    /** Returns what stands for an inline manifest with a Secret's data. Without it, the manifest is refused. */
+    default Optional<String> standIn(String where, String manifest) {
+        return withholds() ? Optional.of(NormalForm.WITHHELD) : Optional.empty();
     }
 }

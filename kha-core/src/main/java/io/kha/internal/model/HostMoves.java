@@ -75,14 +75,18 @@ public final class HostMoves {
     }
 
     /**
-     * Puts the host that an entry of {@code leaving} stands for in its place. An address that a host still has is left to the checks,
-     * because it may be that of a successor.
+     * Puts the host that an entry of {@code leaving} stands for in its place. An address that a host still has, or a name that
+     * has just moved to another address, is left to the checks, because it may be that of a successor.
      */
     void resolve(Host entry, Draft earlier) {
         var word = entry.address();
         var named =
                 before.hosts().stream().filter(host -> host.name().equals(word)).findFirst();
-        if (named.isEmpty() && lookUp(word, before.hosts()).isPresent()) {
+        boolean moved = named.filter(host -> !host.equals(entry))
+                .flatMap(host -> lookUp(word, Lists.concat(earlier.hosts(), earlier.leaving()))
+                        .filter(old -> !old.address().equals(host.address())))
+                .isPresent();
+        if (moved || (named.isEmpty() && lookUp(word, before.hosts()).isPresent())) {
             return;
         }
         // A pool may still have the bare name of a host that is gone from the workers.

@@ -116,6 +116,17 @@ class RandomEditsTest {
         assertTrue(refused.size() * 50 <= SEEDS, refused.size() + " were refused");
     }
 
+    @Test
+    void aChangeOfAnotherLine_isAFlaw() {
+        var text = "# top\nname: prod\nkubernetes: 1.36.2\ndns:\n  replicas: 2 # few\n";
+        var edited = text.replace("1.36.2", "1.36.4");
+        var changes = List.of(List.of("kubernetes"));
+        assertEquals(Optional.empty(), flaw(text, edited, changes));
+        assertEquals(Optional.of("line 1 has changed"), flaw(text, edited.replace("# top\n", ""), changes));
+        assertEquals(Optional.of("line 2 has changed"), flaw(text, edited.replace("prod", "'prod'"), changes));
+        assertEquals(Optional.of("line 5 has changed"), flaw(text, edited.replace(" # few", ""), changes));
+    }
+
     /** Those that need only manifests, values and passwords beside them. */
     private List<String> definitionsOfTheManual() throws IOException {
         var blocks = new ArrayList<String>();
@@ -354,6 +365,10 @@ class RandomEditsTest {
         changes.forEach(path -> affected(compose(text), path, affected));
         if (changes.contains(List.of("leaving"))) { // it hides hosts that workers still lists
             affected(compose(text), List.of("workers"), affected);
+        }
+        if (changes.contains(List.of("workers"))
+                && !YamlTrees.read(edited.replace("\ufeff", "")).get(0).has("workers")) {
+            affected(compose(text), List.of("leaving"), affected); // a name there has lost its address
         }
         var old = text.replace("\ufeff", "").replace(",", "").lines().toList();
         var rest = edited.replace("\ufeff", "").replace(",", "").lines().toList();
