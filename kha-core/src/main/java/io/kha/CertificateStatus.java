@@ -1,12 +1,15 @@
 package io.kha;
 
 import io.kha.internal.document.Stored;
+import io.kha.internal.pki.BadPemException;
+import io.kha.internal.pki.CertificateText;
 import io.kha.internal.util.Shown;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A certificate in a file on a host. Immutable. */
@@ -18,7 +21,7 @@ public final class CertificateStatus implements JsonDocument {
     private final Instant end;
     private final List<String> storedNames;
 
-    /** Null if this was read from JSON. */
+    /** Null if this was read from JSON without {@code pem}. */
     @Nullable
     private final X509Certificate certificate;
 
@@ -35,11 +38,20 @@ public final class CertificateStatus implements JsonDocument {
     CertificateStatus(Stored json) {
         this.host = json.at("host").shown();
         this.file = json.at("file").shown();
-        this.certificate = null;
+        this.certificate = json.optional("pem", CertificateStatus::parsed).orElse(null);
         this.subject = json.at("subject").shown();
         this.issuer = json.at("issuer").shown();
         this.end = json.at("end").time();
         this.storedNames = json.at("names").listOrEmpty(Stored::shown);
+    }
+
+    private static X509Certificate parsed(Stored pem) {
+        var refusal = "is not a certificate in PEM";
+        try {
+            return CertificateText.read(pem.text()).stream().findFirst().orElseThrow(() -> pem.wrong(refusal));
+        } catch (BadPemException e) { // its message may quote the text
+            throw pem.wrong(refusal);
+        }
     }
 
     /** The host's name. */
@@ -86,15 +98,20 @@ public final class CertificateStatus implements JsonDocument {
         return end;
     }
 
+    /** The certificate in PEM. Empty if the status was {@linkplain ClusterStatus#read read} from JSON that lacks it, as that of earlier versions does. */
+    public Optional<String> pem() {
+        return Optional.ofNullable(certificate).map(CertificateText::of);
+    }
+
     /**
      * The certificate itself.
      *
-     * @throws IllegalStateException if the status was {@linkplain ClusterStatus#read read from JSON}, which has only the other values
+     * @throws IllegalStateException if {@link #pem()} is empty
      */
     public X509Certificate certificate() {
         if (certificate == null) {
-            throw new IllegalStateException("a status that was read from JSON has only the subject, issuer, names and"
-                    + " expiry date of " + file + ": for the certificate itself, ask the cluster for a new status");
+            throw new IllegalStateException(
+                    "the status was stored without the certificate " + file + ": ask the cluster for a new status");
         }
         return certificate;
     }

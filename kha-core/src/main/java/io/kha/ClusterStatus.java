@@ -103,7 +103,7 @@ public final class ClusterStatus implements JsonDocument {
 
     /**
      * Reads the result of {@link #toJson()}, also that of another version of kha. Unknown keys are ignored, and what an earlier version did
-     * not write is unknown or empty. The JSON lacks only {@link CertificateStatus#certificate()}.
+     * not write is unknown or empty.
      *
      * @throws KhaException if the text is not a status; the message says where
      */

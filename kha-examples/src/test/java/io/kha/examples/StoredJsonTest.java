@@ -1,5 +1,6 @@
 package io.kha.examples;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -10,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.CertificateStatus;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Definition;
@@ -31,6 +33,7 @@ import io.kha.transport.Op;
 import io.temporal.common.converter.JacksonJsonPayloadConverter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +41,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -102,8 +107,14 @@ class StoredJsonTest {
         }
     }
 
+    private static List<X509Certificate> certificates(ClusterStatus status) {
+        return status.certificates().stream()
+                .map(CertificateStatus::certificate)
+                .toList();
+    }
+
     @Test
-    void aHealthyAndADamagedCluster() throws Exception {
+    void aHealthyAndADamagedCluster(@TempDir Path folder) throws Exception {
         var mappers = mappers();
         var fleet = SimulatedFleet.of(CLUSTER);
         try (var kha = Kha.over(fleet)) {
@@ -113,6 +124,14 @@ class StoredJsonTest {
             assertTrue(
                     healthy.certificates().stream().anyMatch(it -> !it.names().isEmpty()));
             isReadBack(healthy, mappers);
+            assertEquals(certificates(healthy), certificates(ClusterStatus.read(healthy.toJson())));
+            try (var zip = new ZipFile(
+                    kha.diagnose(CLUSTER, folder.resolve("zip")).file().toFile())) {
+                var entry = zip.stream().filter(it -> it.getName().endsWith("status.json"));
+                var bytes = zip.getInputStream(entry.findFirst().orElseThrow()).readAllBytes();
+                var archived = ClusterStatus.read(new String(bytes, UTF_8));
+                assertEquals(healthy.certificates().size(), archived.certificates().size());
+            }
 
             var upgraded = CLUSTER.with(c -> c.kubernetes("1.36.4"));
             var plan = kha.plan(upgraded);
@@ -264,6 +283,12 @@ class StoredJsonTest {
                 "the status cannot be read: /hosts/0/ready is not true or false: pass the JSON of one status, as kha wrote it",
                 assertThrows(KhaException.class, () -> ClusterStatus.read(EARLIER.replace("dy\": true", "dy\": 1")))
                         .getMessage());
+        for (var pem : List.of("", "swordfish", "-----BEGIN CERTIFICATE-----\\nAAAA\\n-----END CERTIFICATE-----")) {
+            var damaged = EARLIER.replace("\"issuer\"", "\"pem\": \"" + pem + "\", \"issuer\"");
+            var said = assertThrows(KhaException.class, () -> ClusterStatus.read(damaged))
+                    .getMessage();
+            assertTrue(said.contains("/certificates/0/pem is not a certificate in PEM"), said);
+        }
         var e = assertThrows(KhaException.class, () -> Diagnostic.read(EARLIER));
         assertTrue(e.getMessage().startsWith("the diagnostic cannot be read: /severity is missing"), e::getMessage);
     }

@@ -78,6 +78,16 @@ class PlanOriginTest extends WithSeededHosts {
     }
 
     @Test
+    void theRefusalOmitsSharedEditsOfAPlanWithoutActions() {
+        running(c -> {});
+        var plan = planWith(c -> c.kubernetes("1.36.2"));
+        cluster = plan.cluster().with(c -> c.mastersRunPods(true));
+        var earlier = plan.toJson().replace("\"action\" : \"change\",", "");
+        assertEquals("", Plan.read(cluster, earlier).highlights().get(0).action());
+        refused(earlier, "another definition: only this definition has \"+ mastersRunPods=true\"");
+    }
+
+    @Test
     void theSummaryNamesAChangedSecretBesideAnotherEdit() {
         running(c -> {});
         given(c -> c.system(s -> s.file("/etc/password", ConfigFile.secret(Secret.of("first")))));

@@ -13,7 +13,7 @@ import java.util.Map;
  * and because definitions that earlier releases of kha accepted must still open. Validating and planning are {@link #strict}.
  */
 public final class KubeletFieldsCheck {
-    private static final String DURATION = "[-+]?(0|([0-9.]++(ns|us|\u00b5s|ms|s|m|h))++)";
+    private static final String DURATION = "[-+]?(0|([0-9.]++(ns|[u\u00b5\u03bc]s|ms|s|m|h))++)";
     private static final String UNLOADABLE = " here. It cannot load a configuration with this value";
 
     private final Findings findings;

@@ -113,7 +113,9 @@ public final class Forms {
             new Form<>(EtcdMemberStatus.class)
                     .keys("name", "healthy", "leader", "learner", "version", "size", "alarms", "snapshot")
                     .optional("snapshot"),
-            new Form<>(CertificateStatus.class).keys("host", "file", "subject", "issuer", "end", "names"),
+            new Form<>(CertificateStatus.class)
+                    .keys("host", "file", "subject", "issuer", "end", "names", "pem")
+                    .optional("pem"),
             new Form<>(Metrics.class).keys("samples"),
             new Form<>(Drill.class).key("cluster", it -> it.cluster().name()).keys("parts", "skipped"),
             new Form<>(DrillReport.class)

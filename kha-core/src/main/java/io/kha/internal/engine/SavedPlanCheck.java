@@ -106,8 +106,9 @@ final class SavedPlanCheck {
     }
 
     private static Stream<String> only(String side, List<Highlight> own, List<Highlight> other) {
+        var texts = other.stream().map(Highlight::toString).toList(); // earlier formats lack an edit's action and hosts
         var edits = own.stream()
-                .filter(it -> it.kind().equals(Highlight.EDIT) && !other.contains(it))
+                .filter(it -> it.kind().equals(Highlight.EDIT) && !texts.contains(it.toString()))
                 .map(it -> "\"" + it + "\"")
                 .toList();
         return edits.isEmpty() ? Stream.empty() : Stream.of("only " + side + " has " + Lists.few(edits));

@@ -71,7 +71,8 @@ public record DiagnosisRun(
         var all = report.findings().stream().map(finding -> "\n  " + finding).collect(Collectors.joining());
         documents.put("findings.txt", report + (all.isEmpty() ? "" : "\n\nall findings:" + all));
         documents.put("status.txt", found.status().toString());
-        documents.put("status.json", found.status().toJson());
+        // The filter takes base64 for a key, and would leave certificates that cannot be read back.
+        documents.put("status.json", found.status().toJson().replaceAll(",\\s+\"pem\" : \"[^\"]*\"", ""));
         failure.ifPresent(last -> documents.put("failure.txt", last.message()));
         try {
             documents.put("plan.txt", planning.plan().summary());

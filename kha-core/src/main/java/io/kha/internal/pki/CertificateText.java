@@ -37,6 +37,10 @@ public final class CertificateText {
         return pem.isBlank() ? List.of() : Certificates.read(pem);
     }
 
+    public static String of(X509Certificate certificate) {
+        return Certificates.write(certificate);
+    }
+
     private static void blocks(String text, StringBuilder found) {
         BLOCK.matcher(text).results().forEach(m -> found.append(m.group()).append('\n'));
     }
