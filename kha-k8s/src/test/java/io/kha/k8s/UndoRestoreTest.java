@@ -483,6 +483,16 @@ class UndoRestoreTest {
     }
 
     @Test
+    void withNothingToUndo_aSilentMemberCannotBeLeftOut() {
+        layout("init");
+        backedUp();
+        fleet.crash(host(2));
+        var errors = kha.undoRestore(cluster).errors();
+        says(errors, "reachable, then plan again");
+        lacks(errors, "without it");
+    }
+
+    @Test
     void aWorkerCanBeLeftOut() {
         cluster = cluster.with(c -> c.workers(hosts.subList(3, 5)));
         var backup = backedUp();

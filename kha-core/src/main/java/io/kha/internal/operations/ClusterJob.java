@@ -105,6 +105,11 @@ public record ClusterJob(
         return new ClusterJob(ROTATE, List.of(stage), RotationRecipe.hostsAnswer(stage), Inventory.EMPTY, Set.of());
     }
 
+    /** Only for a refusal, which must not offer to leave out a member: an undo cannot do without one. */
+    static Job beforeUndo(Recipe recipe, Job apply) {
+        return new ClusterJob("undo", List.of(), recipe, apply.inventory(), apply.absent());
+    }
+
     /** Adds the steps of a restore to the job that applies the definition. */
     static Job restore(Job apply, Restore restore) {
         var recipe = RestoreRecipe.of(apply.recipe(), restore);

@@ -73,7 +73,9 @@ public final class Restores implements AutoCloseable {
                 Placement.on(Cluster::etcdMembers, new RestoreFinished()),
                 Placement.on(Cluster::etcdMembers, new EtcdQuorum())));
         var plan = engine.plan(cluster, ClusterJob.apply(notes, apply.inventory(), apply.absent()));
-        return plan.errors().isEmpty() ? with(plan, members, List.of(RestoreWarnings.nothingToUndo(members))) : plan;
+        return plan.errors().isEmpty()
+                ? with(plan, members, List.of(RestoreWarnings.nothingToUndo(members)))
+                : engine.plan(cluster, ClusterJob.beforeUndo(notes, apply));
     }
 
     private Fleet members(Cluster cluster) throws InterruptedException {
