@@ -77,9 +77,9 @@ class DefinitionEditTest {
                 edit(
                         HOSTS,
                         c -> c.retire("10.0.0.31"),
-                        pool + "+    hosts: [w4, \"10.0.0.32\"]\n+leaving: [10.0.0.31]"),
+                        pool + "+    hosts: [w4, 10.0.0.32]\n+leaving: [10.0.0.31]"),
                 edit(HOSTS, c -> c.retire("w2"), RANGE + """
-                        +  - {name: "w1", address: "10.0.0.21"}
+                        +  - {name: w1, address: 10.0.0.21}
                         +  - {name: "w[3:4]", address: "10.0.0.[23:24]"}
                         +leaving: [{name: w2, address: 10.0.0.22}]"""),
                 edit(HOSTS, c -> c.replace("w4", Host.of("w9", "10.0.0.29")), RANGE + pool + """
@@ -150,6 +150,95 @@ class DefinitionEditTest {
                         c -> c.addons(Addons.of(shop)),
                         "+addons:\n+  install: [{name: shop, values: {a: 5, b: null}}, {name: web, remove: true}]"));
         assertEquals(base, Files.readString(folder.resolve("base/base.yaml")));
+    }
+
+    @Test
+    void ociAddress_staysInOneLine() throws IOException {
+        var text = HEAD + "addons:\n  install:\n    - name: a\n      chart: " + SHOP + "\n      version: 1.0.0\n";
+        Files.writeString(folder.resolve("base.yaml"), text);
+        var old = "-      chart: " + SHOP + "\n";
+        for (var address : List.of("oci://registry.example.org/b", "oci://mirror.example.org/shop")) {
+            Consumer<Cluster.Builder> move = c -> c.addons(Addons.of(Chart.of("a", address, "1.0.0")));
+            var entry = "install: [{name: a, chart: \"" + address + "\"}]";
+            var own = "addons: {install: [{name: a, version: 2.0.0}]}";
+            assertAll(
+                    edit(text, move, old + "+      chart: " + address),
+                    edit("extends: base.yaml\n", move, "+addons:\n+  " + entry),
+                    edit(
+                            "extends: base.yaml\n" + own + "\n",
+                            move,
+                            "-" + own + "\n+addons: {" + entry.replace("a, chart", "a, version: 1.0.0, chart") + "}"));
+        }
+        assertAll(edit(
+                text,
+                c -> c.addons(Addons.of(Chart.of("a", "https://example.org", "shop", "1.0.0"))),
+                old + "+      chart: shop\n+      repository: https://example.org"));
+    }
+
+    @Test
+    void overlay_removesTheLastAddonOrPoolByName() throws IOException {
+        Files.writeString(
+                folder.resolve("base.yaml"),
+                HEAD + "pools: [{name: gpu, hosts: [10.0.0.31]}]\naddons: {install: [{name: shop, chart: " + SHOP
+                        + ", version: 1.0.0}]}\n");
+        var text = "extends: base.yaml\n";
+        assertAll(
+                edit(text, c -> c.addons(Addons.none()), "+addons:\n+  install: [{name: shop, remove: true}]"),
+                edit(
+                        text + "addons:\n  install:\n    - {name: shop, version: 2.0.0}\n",
+                        c -> c.addons(Addons.none()),
+                        "-    - {name: shop, version: 2.0.0}\n+    - {name: shop, remove: true}"),
+                edit(text, c -> c.pools(List.of()), "+pools: [{name: gpu, remove: true}]"));
+    }
+
+    @Test
+    void overlayThatReplacesAMaster_repeatsTheName() throws IOException {
+        Files.writeString(
+                folder.resolve("base.yaml"),
+                HEAD.replace("10.0.0.11", "10.0.0.11, 10.0.0.12, 10.0.0.13") + "endpoint: nodeProxy\n");
+        assertAll(edit(
+                "extends: base.yaml\n",
+                c -> c.replace("10.0.0.13", Host.of("10.0.0.14")),
+                "+leaving: [10.0.0.13]\n+name: prod\n+masters: [10.0.0.11, 10.0.0.12, 10.0.0.14]"));
+    }
+
+    @Test
+    void commentOfAHost_goesToNoOtherHost() {
+        assertAll(
+                edit(
+                        HOSTS,
+                        c -> c.retire("10.0.0.40").addWorkers("10.0.0.50"),
+                        "-  - 10.0.0.40 # old\n+  - 10.0.0.50\n+leaving: [10.0.0.40]"),
+                edit(
+                        HOSTS + "outForRepair:\n  - w1 # disk\n",
+                        c -> c.bringBack("w1").takeOutForRepair("w2"),
+                        "-  - w1 # disk\n+  - w2"),
+                edit(
+                        HEAD + "workers:\n  # spare\n  - {name: a, address: 10.0.0.21} # Dell\n",
+                        c -> c.workers(Host.of("a", "10.0.0.22")),
+                        "-  - {name: a, address: 10.0.0.21} # Dell\n+  - {name: a, address: 10.0.0.22} # Dell"));
+    }
+
+    @Test
+    void emptiedKeyWithAComment_stays() {
+        assertAll(
+                edit(
+                        HEAD + "leaving: [10.0.0.21]  # none yet\n",
+                        c -> c.forget("10.0.0.21"),
+                        "-leaving: [10.0.0.21]  # none yet\n+leaving: []  # none yet"),
+                edit(
+                        HOSTS + "outForRepair:  # see runbook\n  - w1\n",
+                        c -> c.bringBack("w1"),
+                        "-outForRepair:  # see runbook\n-  - w1\n+outForRepair: []  # see runbook"));
+    }
+
+    @Test
+    void newKey_followsTheCommentsUnderThePreviousOne() {
+        var workers = HEAD + "workers:\n  - 10.0.0.21\n  - 10.0.0.22\n  # - 10.0.0.29 (ordered)\n";
+        var text = workers + "# the end\n";
+        assertEquals(
+                workers.replace("  - 10.0.0.21\n", "") + "leaving: [10.0.0.21]\n# the end\n",
+                Definition.edit(text, Definition.parse(text).with(c -> c.retire("10.0.0.21"))));
     }
 
     @Test
@@ -350,7 +439,9 @@ class DefinitionEditTest {
                     var error = assertThrows(IllegalArgumentException.class, () -> Definition.edit(HOSTS, fix));
                     assertTrue(error.getMessage().contains(words), error.getMessage());
                 });
-        refused("line 3", () -> Definition.edit(HEAD, fix("set", Map.of("path", "kubernetes", "value", "latest"))));
+        var invalid = fix("set", Map.of("path", "kubernetes", "value", "latest"));
+        var message = refused("line 3", () -> Definition.edit(HEAD, invalid));
+        assertTrue(message.contains("line numbers are those of the edited text"), message);
     }
 
     @Test

@@ -171,7 +171,13 @@ public final class DefinitionEditor {
         var text = new Splices(layer.toString(), state.text(), value -> trees.written(value, names));
         text.requireOwn(text.root);
         List<?> leaving = wanted.get(LEAVING) instanceof List<?> hosts ? hosts : List.of();
-        return new TreeEdit(text, leaving).mapping(text.root, base.orElse(null), state.tree(), wanted, shape)
+        var before = new LinkedHashMap<Object, Object>(state.tree());
+        if (Overrides.fields(base.orElse(null)).containsKey("masters")
+                && text.root.entry(Overrides.NAME) == null
+                && !Objects.equals(before.get("masters"), wanted.get("masters"))) {
+            before.remove(Overrides.NAME); // a file that replaces the masters has to repeat the name
+        }
+        return new TreeEdit(text, leaving).mapping(text.root, base.orElse(null), before, wanted, shape)
                 ? reread(text.result())
                 : state;
     }
@@ -211,7 +217,8 @@ public final class DefinitionEditor {
             return result.get();
         } catch (InvalidClusterException e) {
             var code = e.code().equals(ErrorCode.NOT_ALLOWED) ? e.code() : ErrorCode.UNSUPPORTED;
-            throw code.exception(layer + " cannot be edited. After the edit, " + e.getMessage());
+            throw code.exception(layer + " cannot be edited. After the edit (line numbers are those of the edited text), "
+                    + e.getMessage());
         }
     }
 

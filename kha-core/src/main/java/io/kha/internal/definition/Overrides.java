@@ -20,12 +20,13 @@ final class Overrides {
 
     /** What to write over the base. Without {@code before}, nothing is known of what the base gives. */
     static Object over(@Nullable Value base, @Nullable Object before, Object after, Shape shape) {
-        if (base instanceof Value.Fields old && after instanceof Map<?, ?> map) {
-            Map<?, ?> known = before instanceof Map<?, ?> it ? it : old.fields();
+        if (base instanceof Value.Fields old && after instanceof Map<?, ?> given) {
+            var map = spelledLike(old, given, shape);
+            Map<?, ?> known = before instanceof Map<?, ?> it ? spelledLike(old, it, shape) : old.fields();
             var patch = new LinkedHashMap<String, Object>();
             var set = new HashSet<String>();
             for (var key : changed(known, map)) {
-                var value = map.get(key);
+                var value = wanted(map, key, old.fields().get(key), shape);
                 if (value != null) {
                     set.add(key);
                     var was = before instanceof Map ? known.get(key) : null;
@@ -36,7 +37,7 @@ final class Overrides {
             }
             return shape.excludes(old.fields().keySet(), set) ? after : patch;
         }
-        if (!(after instanceof List<?> list) || list.isEmpty() || items(base).isEmpty()) {
+        if (!(after instanceof List<?> list) || items(base).isEmpty()) {
             return after;
         }
         if (shape.item().needsName()) {
@@ -47,6 +48,36 @@ final class Overrides {
             return overEntries(inherited, names, known, wanted, shape.item());
         }
         return isHost(shape.item()) ? new RangedHosts(items(base)).folded(list) : after;
+    }
+
+    /** A chart with its repository and name in one oci:// address, if the text has it so. */
+    static Map<?, ?> spelledLike(@Nullable Value text, Map<?, ?> chart, Shape shape) {
+        var address = chart.get("repository") + "/" + chart.get("chart");
+        if (text == null
+                || !shape.knows("chart")
+                || !Overlay.text(text, "chart").startsWith("oci://")
+                || !address.startsWith("oci://")) {
+            return chart;
+        }
+        var brief = new LinkedHashMap<Object, Object>(chart);
+        brief.remove("repository");
+        brief.put("chart", address);
+        return brief;
+    }
+
+    /** The value of a key. The last add-ons and pools go by name, since null would hide those that the base gets later. */
+    static @Nullable Object wanted(Map<?, ?> after, String key, @Nullable Value base, Shape shape) {
+        if (after.containsKey(key) || !shape.knows(key)) {
+            return after.get(key);
+        }
+        if (key.equals("addons") && !items(fields(base).get("install")).isEmpty()) {
+            return Map.of();
+        }
+        return key.matches("install|pools") && mergesByName(base, shape.field(key)) ? List.of() : null;
+    }
+
+    static boolean mergesByName(@Nullable Value base, Shape list) {
+        return list.item().needsName() && !items(base).isEmpty();
     }
 
     static List<Object> overEntries(

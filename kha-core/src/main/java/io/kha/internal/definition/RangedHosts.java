@@ -44,6 +44,12 @@ final class RangedHosts {
         return String.valueOf(host instanceof Map<?, ?> map ? map.get(ADDRESS) : host);
     }
 
+    /** Whether an item has the address or the name of a host. */
+    static boolean covers(Object item, Object host) {
+        return HostRange.expand(address(item)).contains(address(host))
+                || (item instanceof Map<?, ?> map && Overrides.name(host).equals(map.get(NAME)));
+    }
+
     /** What a folded item has in common with the item of the text from which it comes. */
     Object identity(Object item) {
         return origins.getOrDefault(address(item), address(item));

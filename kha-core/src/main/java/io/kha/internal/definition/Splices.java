@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 
 /** Replaces, removes and adds the entries of a YAML text, and leaves every other character. It knows nothing of definitions. */
@@ -92,10 +93,14 @@ final class Splices {
         requireUnused(old);
         var value = written.apply(given);
         boolean single = !(value instanceof Map || value instanceof List);
-        boolean quoted = old.style == ScalarStyle.SINGLE_QUOTED || old.style == ScalarStyle.DOUBLE_QUOTED;
+        // The quotes of a range are there for its brackets.
+        var style = old.text.matches(".*\\[\\d+:\\d+].*") && !value.toString().contains("[")
+                ? ScalarStyle.PLAIN
+                : old.style;
+        boolean quoted = style == ScalarStyle.SINGLE_QUOTED || style == ScalarStyle.DOUBLE_QUOTED;
         String all;
         if (single && (parent.flow || quoted)) {
-            all = " " + writer.scalar(value, old.style, parent.flow);
+            all = " " + writer.scalar(value, style, parent.flow);
         } else if (parent.flow) {
             all = " " + writer.flow(value);
         } else {
@@ -127,7 +132,7 @@ final class Splices {
         int column = column(span.entries.get(0).start());
         for (var each : added) {
             var neighbour = span.entries.get(Math.max(0, each.index() - 1));
-            int at = each.index() == 0 ? lineStart(neighbour.start()) : nextLine(neighbour.value().end);
+            int at = each.index() == 0 ? lineStart(neighbour.start()) : below(neighbour);
             boolean item = span.kind == Kind.LIST;
             boolean brief = item && (neighbour.value().flow || neighbour.value().kind != Kind.MAPPING);
             var value = writer.block(like(neighbour, each), column, item, brief);
@@ -147,6 +152,23 @@ final class Splices {
                 splice(blanksBefore(entry.start()), end, "\n");
             }
         }
+    }
+
+    /** The line after an entry and the comments that are indented under it. */
+    private int below(Entry entry) {
+        var comment = "(?s) {" + (column(entry.start()) + 1) + ",}#.*";
+        int at = nextLine(entry.value().end);
+        while (at < text.length() && text.substring(at, nextLine(at)).matches(comment)) {
+            at = nextLine(at);
+        }
+        return at;
+    }
+
+    /** Whether a comment follows a key, or its value in brackets. */
+    boolean hasComment(Entry entry) {
+        int end = entry.value().flow ? entry.value().end : entry.mark();
+        return IntStream.of(entry.mark(), end)
+                .anyMatch(at -> text.substring(at, nextLine(at)).strip().startsWith("#"));
     }
 
     private void updateFlow(Span span, Set<Integer> removed, List<Added> added) {

@@ -6,9 +6,11 @@ import static io.kha.internal.definition.Overrides.changed;
 import static io.kha.internal.definition.Overrides.fields;
 import static io.kha.internal.definition.Overrides.isHost;
 import static io.kha.internal.definition.Overrides.items;
+import static io.kha.internal.definition.Overrides.mergesByName;
 import static io.kha.internal.definition.Overrides.name;
 import static io.kha.internal.definition.Overrides.over;
 import static io.kha.internal.definition.Overrides.overEntries;
+import static io.kha.internal.definition.Overrides.spelledLike;
 
 import io.kha.internal.definition.NewText.Null;
 import io.kha.internal.definition.Span.Entry;
@@ -36,7 +38,10 @@ import org.jspecify.annotations.Nullable;
  */
 record TreeEdit(Splices text, List<?> leaving) {
     /** Returns false, and changes nothing, if the mapping has to be written anew. */
-    boolean mapping(Span span, @Nullable Value base, Map<?, ?> before, Map<?, ?> after, Shape shape) {
+    boolean mapping(Span span, @Nullable Value base, Map<?, ?> read, Map<?, ?> wanted, Shape shape) {
+        var spelling = span.entry("chart") == null ? base : span.value();
+        var before = spelledLike(spelling, read, shape);
+        var after = spelledLike(spelling, wanted, shape);
         var changed = changed(before, after);
         var set = new HashSet<>(changed);
         set.removeIf(key -> !after.containsKey(key));
@@ -61,7 +66,7 @@ record TreeEdit(Splices text, List<?> leaving) {
             var own = span.entry(key);
             var merge = span.entry("<<");
             var old = inherited.get(key);
-            var value = after.get(key);
+            var value = Overrides.wanted(after, key, old, shape);
             if (key.equals("values") && isFiles(before.get(key)) && value != null && !isFiles(value)) {
                 // They may be the files' values with a few more, and those files may hold secrets.
                 throw text.refusal(
@@ -81,12 +86,21 @@ record TreeEdit(Splices text, List<?> leaving) {
                 change(span, own, old, before.get(key), value, shape.field(key));
             } else if (own != null && old != null) {
                 text.replace(span, own, Null.NULL);
+            } else if (own != null && mayBeEmpty(span, own, shape) && text.hasComment(own)) {
+                text.replace(span, own, List.of());
             } else if (own != null) {
                 removed.add(span.entries.indexOf(own));
             }
         }
         text.update(span, removed, added);
         return true;
+    }
+
+    /** Elsewhere, an empty list can be an error, or differ from the default. */
+    private boolean mayBeEmpty(Span parent, Entry list, Shape shape) {
+        return list.value().kind == Kind.LIST
+                && shape.knows(list.key())
+                && list.key().matches(parent.equals(text.root) ? "workers|leaving|outForRepair|pools" : "hosts");
     }
 
     private static boolean isFiles(@Nullable Object values) {
@@ -113,11 +127,11 @@ record TreeEdit(Splices text, List<?> leaving) {
         boolean done = false;
         if (span.kind == Kind.MAPPING && after instanceof Map<?, ?> map && (before == null || before instanceof Map)) {
             done = mapping(span, base, before instanceof Map<?, ?> old ? old : Map.of(), map, shape);
-        } else if (span.kind == Kind.LIST && after instanceof List<?> list && !list.isEmpty()) {
+        } else if (span.kind == Kind.LIST && after instanceof List<?> list) {
             List<?> old = before instanceof List<?> items ? items : List.of();
-            done = shape.item().needsName() && !items(base).isEmpty()
+            done = mergesByName(base, shape)
                     ? entries(span, byName(items(base), it -> Overlay.text(it, NAME)), old, list, shape.item())
-                    : list(span, old, list, shape.item());
+                    : !list.isEmpty() && list(span, entry.key(), old, list, shape.item());
         }
         if (!done) {
             // What a mapping inherits stays in force when its own keys go.
@@ -149,7 +163,7 @@ record TreeEdit(Splices text, List<?> leaving) {
         return word.matches("true|false") && old.text().matches("true|false") ? Boolean.valueOf(word) : after;
     }
 
-    private boolean list(Span span, List<?> old, List<?> wanted, Shape shape) {
+    private boolean list(Span span, String key, List<?> old, List<?> wanted, Shape shape) {
         List<?> before = old;
         List<?> after = wanted;
         Function<Object, Object> identity = shape.needsName() ? Overrides::name : item -> item;
@@ -168,10 +182,14 @@ record TreeEdit(Splices text, List<?> leaving) {
         pairs.put(before.size(), after.size());
         var removed = new HashSet<Integer>();
         var added = new ArrayList<Added>();
+        boolean hosts = isHost(shape) || key.equals("outForRepair");
         int i = 0;
         int j = 0;
         for (var pair : pairs.entrySet()) {
             for (; !shape.needsName() && i < pair.getKey() && j < pair.getValue(); i++, j++) {
+                if (hosts && !RangedHosts.covers(before.get(i), after.get(j))) {
+                    break; // another host must not get this one's comments
+                }
                 item(span, i, null, before.get(i), after.get(j), shape);
             }
             for (; j < pair.getValue(); j++) {
