@@ -217,8 +217,8 @@ public final class DefinitionEditor {
             return result.get();
         } catch (InvalidClusterException e) {
             var code = e.code().equals(ErrorCode.NOT_ALLOWED) ? e.code() : ErrorCode.UNSUPPORTED;
-            throw code.exception(layer + " cannot be edited. After the edit (line numbers are those of the edited text), "
-                    + e.getMessage());
+            throw code.exception(layer + " cannot be edited. After the edit"
+                    + " (line numbers are those of the edited text), " + e.getMessage());
         }
     }
 

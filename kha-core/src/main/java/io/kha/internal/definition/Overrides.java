@@ -65,7 +65,7 @@ final class Overrides {
         return brief;
     }
 
-    /** The value of a key. The last add-ons and pools go by name, since null would hide those that the base gets later. */
+    /** The value of a key. Add-ons and pools go by name, since null would also hide the base's later ones. */
     static @Nullable Object wanted(Map<?, ?> after, String key, @Nullable Value base, Shape shape) {
         if (after.containsKey(key) || !shape.knows(key)) {
             return after.get(key);
