@@ -202,7 +202,7 @@ class SecretValuesTest extends WithSnapshots {
                 .map(it -> it.subject().replace("addons.install.shop.", "") + " " + it.before() + " " + it.after());
         assertEquals(
                 List.of(
-                        "publicValues.host  host",
+                        "publicValues  [host]",
                         "values ... ...",
                         "values.end 1 2",
                         "values.host old.example.org new.example.org",
@@ -220,6 +220,19 @@ class SecretValuesTest extends WithSnapshots {
         says("args[0] (old.example.org -> new.example.org)", rendered);
         says("image (app:v1.2.3 -> app:v1.3.0)", rendered);
         says("limits.memory (10Gi -> 1Gi)", rendered);
+    }
+
+    @Test
+    void manyPublicValuesDoNotHideAShrinkingVolume() throws IOException {
+        build("units");
+        var values = "{end: 1, a: #, b: #, c: #, d: #, e: #, f: #, g: #, h: #, image: {tag: %s}, volume: {size: %s}}";
+        applied(with(store(false, values.replace("#", "old").formatted("v1.2.3", "10Gi"))), new ArrayList<>());
+        var plan = kha.plan(with(store(false, values.replace("#", "new").formatted("v1.3.0", "1Gi"))
+                .publicValues("a", "b", "c", "d", "e", "f", "g", "h")));
+        says("Changed:  chart shop values volume.size: 10Gi -> 1Gi\n", plan.summary());
+        says("chart shop values image.tag: v1.2.3 -> v1.3.0\n", plan.summary());
+        says("more: addons.install (the diff has them all)", plan.summary());
+        says("h: old -> new\n          chart shop: + publicValues=[a,b,c,d,e,f,g,h]\n", plan.diff());
     }
 
     /** Each secret has 7391, and is also at a public place. */

@@ -161,7 +161,7 @@ public final class Edits {
                     parent.before((is.isEmpty() ? "- " : "+ ") + key));
         } else if (filled && present.stream().allMatch(JsonNode::isObject)) {
             fields(place, before, after);
-        } else if (filled && present.stream().allMatch(JsonNode::isArray)) {
+        } else if (filled && present.stream().allMatch(JsonNode::isArray) && !key.equals("publicValues")) {
             items(parent, key, entries(before), entries(after));
         } else if (before.isMissingNode()) {
             add(place, was, is, parent.before("+ " + key + (is.equals(HIDDEN) ? "" : "=" + typed(place, after))));

@@ -1,6 +1,7 @@
 package io.kha.internal.document;
 
 import io.kha.Highlight;
+import io.kha.internal.model.PublicValues;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,12 @@ public final class HighlightsText {
         if (section.size() <= room || section.get(0).kind().equals(Highlight.EFFECT)) {
             return texts(section);
         }
-        var groups = grouped(section, HighlightsText::part);
+        // Each of a chart's values may be the one that matters, so the first of them get the spare lines.
+        var single = section.stream()
+                .filter(PublicValues::areEditedBy)
+                .limit(Math.max(0, room - grouped(section, HighlightsText::part).size()))
+                .toList();
+        var groups = grouped(section, it -> single.contains(it) ? it.toString() : part(it));
         int alone = Math.min(groups.size(), room) - 1;
         var rest = groups.stream().skip(alone).flatMap(List::stream).toList();
         return Lists.with(groups.subList(0, alone), rest).stream()
@@ -87,9 +93,10 @@ public final class HighlightsText {
         }
         var parts =
                 some.stream().skip(shown).map(HighlightsText::part).distinct().toList();
+        var where = some.stream().skip(shown).anyMatch(PublicValues::areEditedBy) ? " (the diff has them all)" : "";
         return parts.isEmpty()
                 ? line.toString()
-                : line + "; and " + (some.size() - shown) + " more: " + Lists.few(parts);
+                : line + "; and " + (some.size() - shown) + " more: " + Lists.few(parts) + where;
     }
 
     private static String part(Highlight highlight) {

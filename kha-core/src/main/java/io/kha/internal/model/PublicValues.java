@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Chart;
 import io.kha.Cluster;
+import io.kha.Highlight;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.Shown;
@@ -123,6 +124,11 @@ public final class PublicValues {
         all.replaceAll((key, value) ->
                 isPublic(kind + key, value.asText(), publicTexts.contains(value.asText())) ? value : HIDDEN);
         return all;
+    }
+
+    /** Whether an edit is of a chart's {@code values} or {@code publicValues}. */
+    public static boolean areEditedBy(Highlight edit) {
+        return edit.subject().matches("(addons|network|cloudProvider)(\\..+)?\\.(values(\\..*)?|publicValues)");
     }
 
     /** One of these values for a line of a plan. A string has quotes if it could be taken for something else. */

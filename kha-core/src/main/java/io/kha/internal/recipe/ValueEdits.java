@@ -15,13 +15,23 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Puts the public values of charts into a plan's edits. The history tells only that values have changed; Helm's record tells how. */
 final class ValueEdits {
     private static final String UNTOLD = "...";
+
+    /** A summary is cut at its end, so these values come first: volumes, resources, images. */
+    private static final List<Pattern> FIRST = Stream.of(
+                    "(size|storage|capacity|sizeLimit)$",
+                    "(cpu|memory|replicas|replicaCount)$|\\.(requests|limits)\\.",
+                    "(tag|image|digest|version)$")
+            .map(words -> Pattern.compile(words, Pattern.CASE_INSENSITIVE))
+            .toList();
 
     private ValueEdits() {}
 
@@ -41,7 +51,18 @@ final class ValueEdits {
                         }
                     });
         }
+        all.sort(Comparator.comparingInt(ValueEdits::rank));
         return all;
+    }
+
+    private static int rank(Highlight edit) {
+        if (!PublicValues.areEditedBy(edit)) {
+            return -1;
+        }
+        return (int) FIRST.stream()
+                        .takeWhile(words -> !words.matcher(edit.subject()).find())
+                        .count()
+                + (edit.subject().endsWith(".publicValues") ? 1 : 0);
     }
 
     private static Pattern subjects(Chart chart, Cluster cluster) {
