@@ -9,18 +9,23 @@ import io.kha.Absent;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Definition;
+import io.kha.Fix;
 import io.kha.Host;
 import io.kha.InvalidClusterException;
 import io.kha.Kha;
 import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.Wording;
+import io.kha.internal.recipe.etcdmember.EtcdInstructions;
+import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,6 +85,44 @@ class SingleHostsTest {
         }
         kha.plan(deleted.with(c -> c.leaving(List.of(Host.of("w1", "10.0.0.21")))))
                 .orThrow();
+    }
+
+    @Test
+    void theRemedyForADeletedHostCanBeFollowed() {
+        var deleted = CLUSTER.with(c -> c.workers(List.of()));
+        var text = Definition.toYaml(deleted);
+        for (var problems :
+                List.of(kha.plan(deleted).diagnostics(), kha.verify(deleted).diagnostics())) {
+            var fixes = problems.stream()
+                    .flatMap(it -> it.remedies().stream())
+                    .filter(it -> it.actions().get(0).id().equals("move-hosts"))
+                    .toList();
+            assertFalse(fixes.isEmpty(), problems::toString);
+            for (var fix : fixes) {
+                var edited = Definition.parse(Definition.edit(text, fix));
+                assertEquals(List.of(Host.of("w1", "10.0.0.21")), edited.leaving());
+                kha.plan(edited).orThrow();
+            }
+        }
+        var byAddress = Definition.parse(Definition.edit(text, leave("10.0.0.21")));
+        assertEquals(List.of(Host.of("10.0.0.21")), byAddress.leaving());
+        var error = assertThrows(IllegalArgumentException.class, () -> Definition.edit(text, leave("w1")));
+        assertTrue(error.getMessage().endsWith("add {name: w1, address: ..} to `leaving`"), error::getMessage);
+    }
+
+    @Test
+    void aForgottenEtcdMemberHasItsAddress() {
+        var peers = Map.of("https://[fd00::2]:2380", "b", "https://10.0.0.1:2380", "a");
+        var list = new EtcdMembership(true, Map.of("b", "e2"), Map.of(), Map.of(), Set.of(), peers);
+        var help = EtcdInstructions.addOrLeave(list.withAddresses(list.forgotten(CLUSTER)));
+        assertEquals(
+                "[edit move-hosts [e2] {addresses=e2=fd00::2, path=leaving}]",
+                help.fixes(Wording.JAVA).get(1).actions().toString());
+    }
+
+    private static Fix leave(String host) {
+        var action = Fix.Action.of(Fix.Action.EDIT, "move-hosts", List.of(host), Map.of("path", "leaving"));
+        return Fix.of("let it leave", List.of(action));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.kha.internal.definition.NewText.Null;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.HostMoves;
 import io.kha.internal.model.MutableDraft;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YamlTrees;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -49,7 +51,11 @@ final class FixEdits {
         var edits = new FixEdits(trees.of(draft), draft, shape);
         if (action.id().equals("move-hosts") && argument(action, "path").equals("leaving")) {
             var values = new MutableDraft(draft); // retiring also keeps the SSH settings from a pool
-            new HostMoves(values).retire(edits.hosts(action).map(Host::name).toList());
+            var lacking = action.hosts().stream().filter(it -> edits.find(it).isEmpty());
+            values.leaving = Lists.concat(
+                    values.leaving, lacking.map(it -> entry(it, action)).toList());
+            var known = new FixEdits(edits.tree, values.draft().normalised(), shape);
+            new HostMoves(values).retire(known.hosts(action).map(Host::name).toList());
             return trees.of(values.draft().normalised());
         }
         edits.take(action);
@@ -210,10 +216,32 @@ final class FixEdits {
         if (action.hosts().isEmpty()) {
             throw lacks(action, "hosts");
         }
-        return action.hosts().stream().map(name -> hosts.stream()
+        return action.hosts().stream().map(name -> find(name).orElseThrow(() -> noHost(name, "")));
+    }
+
+    private Optional<Host> find(String name) {
+        return hosts.stream()
                 .filter(host -> host.name().equals(name) || host.address().equals(name))
+                .findFirst();
+    }
+
+    /** The entry in {@code leaving} for a host that the definition lacks. */
+    private static Host entry(String name, Action action) {
+        if (Ip.address(name).isPresent()) {
+            return Host.of(name);
+        }
+        return Stream.of(action.arguments().getOrDefault("addresses", "").split(",", -1))
+                .filter(pair -> pair.startsWith(name + "="))
+                .map(pair -> Host.of(name, pair.substring(name.length() + 1)))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("the definition has no host " + Shown.quoted(name))));
+                .orElseThrow(() -> noHost(
+                        name,
+                        ", and the edit lacks its address: add {name: " + Shown.plain(name)
+                                + ", address: ..} to `leaving`"));
+    }
+
+    private static IllegalArgumentException noHost(String name, String advice) {
+        return new IllegalArgumentException("the definition has no host " + Shown.quoted(name) + advice);
     }
 
     private static Object value(Action action) {

@@ -7,6 +7,8 @@ import io.kha.internal.util.SecretRule;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** What each {@link Remedy} means to a program. Ids and the names of arguments are stable, and listed in the reference of JSON. */
 final class Actions {
@@ -100,8 +102,17 @@ final class Actions {
         };
     }
 
+    /** Hosts that the definition lacks are a map from their names to their addresses, which are empty if unknown. */
     static Action on(Action it, Object hosts) {
-        return Action.of(it.kind(), it.id(), names(hosts), it.arguments());
+        Map<?, ?> lacking = hosts instanceof Map<?, ?> map ? map : Map.of();
+        var addresses = lacking.entrySet().stream()
+                .filter(host -> !"".equals(host.getValue()))
+                .map(host -> host.getKey() + "=" + host.getValue())
+                .collect(Collectors.joining(","));
+        var arguments = new TreeMap<>(it.arguments());
+        arguments.put("addresses", addresses);
+        arguments.remove("addresses", "");
+        return Action.of(it.kind(), it.id(), names(hosts instanceof Map ? lacking.keySet() : hosts), arguments);
     }
 
     static Action manual(String id) {

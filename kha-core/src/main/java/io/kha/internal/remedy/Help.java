@@ -146,7 +146,7 @@ public final class Help {
         return condition ? this : NONE;
     }
 
-    /** Gives all actions so far these hosts: a host, a name, or a collection of either. */
+    /** Gives all actions so far these hosts: a host, a name, a collection of either, or names to addresses. */
     public Help on(Object hosts) {
         return new Help(parts.stream()
                 .map(part -> part instanceof Fix.Action it ? Actions.on(it, hosts) : part)

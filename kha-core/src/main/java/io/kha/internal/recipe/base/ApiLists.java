@@ -5,6 +5,7 @@ import static io.kha.internal.util.JsonTrees.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
+import io.kha.internal.adoption.FoundCluster;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.objects.Doc;
@@ -16,6 +17,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,6 +112,16 @@ public final class ApiLists {
 
     public static List<String> addresses(JsonNode node) {
         return node.at("/status/addresses").findValuesAsText("address");
+    }
+
+    /** The names of these nodes, to their internal addresses. An unknown address is empty. */
+    public static Map<String, String> withAddresses(Fleet fleet, Collection<String> names) {
+        var all = new LinkedHashMap<String, String>();
+        names.forEach(name -> all.put(name, ""));
+        nodes(fleet).forEach((name, node) -> FoundCluster.addresses(node).stream()
+                .findFirst()
+                .ifPresent(address -> all.replace(name, address)));
+        return all;
     }
 
     public static boolean isMaster(JsonNode node) {

@@ -144,7 +144,8 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                             member.membership(seen).forgotten(fleet.cluster()).contains(stranger.getKey())
                                     ? Help.of(
                                             "or name it in ",
-                                            Remedy.LEAVING.on(stranger.getKey()),
+                                            Remedy.LEAVING.on(
+                                                    member.membership(seen).withAddresses(List.of(stranger.getKey()))),
                                             Remedy.APPLY.as(" and apply a plan"))
                                     : Remedy.APPLY.as("or apply a plan, which removes it");
                     findings.add(error(fleet, "", what, Help.of("start it").or(remove)));
@@ -213,7 +214,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                         fleet,
                         host.name(),
                         "etcd has members that are not in the definition but count for the quorum: " + forgotten,
-                        list.wayOut(fleet.cluster(), EtcdInstructions.strangers(forgotten)));
+                        list.wayOut(fleet.cluster(), EtcdInstructions.strangers(list.withAddresses(forgotten))));
     }
 
     private static Optional<StartFault> fault(String member, Fleet fleet) {

@@ -97,7 +97,8 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
                                                 "Otherwise, ",
                                                 list.wayOut(
                                                         cluster,
-                                                        EtcdInstructions.addOrLeave(list.forgotten(cluster))
+                                                        EtcdInstructions.addOrLeave(
+                                                                        list.withAddresses(list.forgotten(cluster)))
                                                                 .and(leave)))));
     }
 

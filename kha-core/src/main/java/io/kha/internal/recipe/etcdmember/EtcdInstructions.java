@@ -9,6 +9,7 @@ import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.shell.Words;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 /** Instructions for operators: the commands for repairs that kha does not do. */
 public record EtcdInstructions(EtcdMember member) {
@@ -30,16 +31,17 @@ public record EtcdInstructions(EtcdMember member) {
     }
 
     /** What to do about members that the definition does not have. */
-    public static Help strangers(Collection<String> names) {
+    public static Help strangers(Map<String, String> addresses) {
         return Help.of("add them to the definition")
                 .or(
                         "or name them in ",
-                        Remedy.LEAVING.on(names),
+                        Remedy.LEAVING.on(addresses),
                         Remedy.APPLY.as(", and apply that before other changes of etcd"));
     }
 
-    public static Help addOrLeave(Collection<String> names) {
-        return Help.of("add them to the definition").orAfter(", ", "or name them in ", Remedy.LEAVING.on(names));
+    /** For hosts as {@link Remedy#on} takes them. */
+    public static Help addOrLeave(Object hosts) {
+        return Help.of("add them to the definition").orAfter(", ", "or name them in ", Remedy.LEAVING.on(hosts));
     }
 
     /** What to do about hosts that the definition keeps, but without a role that they have in the cluster. */

@@ -314,7 +314,11 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                         host.name(),
                         Statement.of("etcd has members that are not in the definition: " + strangers.values())
                                 .detail(". ", "They count for the quorum, which this change could break"),
-                        membership(seen).wayOut(cluster, EtcdInstructions.strangers(strangers.values()))));
+                        membership(seen)
+                                .wayOut(
+                                        cluster,
+                                        EtcdInstructions.strangers(
+                                                membership(seen).withAddresses(strangers.values())))));
     }
 
     /** Refuses to restart a member with another address or port, because etcd keeps the URLs that the member was added with. */

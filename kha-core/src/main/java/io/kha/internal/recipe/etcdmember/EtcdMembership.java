@@ -137,6 +137,18 @@ public record EtcdMembership(
         return left.values();
     }
 
+    /** The names of these strangers, to the addresses in their peer URLs. */
+    public Map<String, String> withAddresses(Collection<String> names) {
+        var all = new LinkedHashMap<String, String>();
+        names.forEach(name -> all.put(name, ""));
+        new TreeMap<>(peers).forEach((url, id) -> all.replace(strangers.getOrDefault(id, ""), "", address(url)));
+        return all;
+    }
+
+    private static String address(String url) {
+        return url.replaceAll("^.*//\\[?|]?:\\d+$", "");
+    }
+
     /** What to do about the strangers. The definition cannot have a host and name it as leaving, so one that only lost this role needs two applies. */
     public Help wayOut(Cluster cluster, Help usual) {
         var stays = cluster.hosts().stream()
@@ -154,7 +166,7 @@ public record EtcdMembership(
                     "etcd",
                     "an etcd member is to be added, but etcd has members that are not in the definition",
                     String.join(", ", forgotten(cluster)),
-                    wayOut(cluster, EtcdInstructions.addOrLeave(forgotten(cluster)))));
+                    wayOut(cluster, EtcdInstructions.addOrLeave(withAddresses(forgotten(cluster))))));
         }
         var named = Stream.concat(cluster.etcdMembers().stream(), cluster.leaving().stream())
                 .map(host -> peer(host, cluster))
@@ -174,7 +186,7 @@ public record EtcdMembership(
                                 + " never finished, and etcd allows only one learner at a time",
                         Help.of(
                                         "name that host in ",
-                                        Remedy.LEAVING.on(url.replaceAll("^.*//\\[?|]?:\\d+$", "")),
+                                        Remedy.LEAVING.on(address(url)),
                                         ", which removes its learner")
                                 .or("or define it as an etcd member again")));
     }

@@ -24,10 +24,10 @@ import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
-import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,6 +143,8 @@ final class ForgottenHosts {
         if (!unsure.isEmpty()) {
             parts.add("may still be nodes (the Kubernetes API did not confirm it): " + named(unsure));
         }
+        var addresses = new LinkedHashMap<String, String>();
+        List.of(sure, unsure).forEach(some -> some.forEach((address, name) -> addresses.putIfAbsent(name, address)));
         return parts.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Reported.error(
@@ -153,7 +155,7 @@ final class ForgottenHosts {
                         Help.of("put them back into the definition")
                                 .or(
                                         "or to remove them from the cluster, dead or alive, name them in ",
-                                        Remedy.LEAVING.on(Lists.concat(sure.values(), unsure.values())))));
+                                        Remedy.LEAVING.on(addresses))));
     }
 
     /** Earlier releases have forgotten the subnets of such nodes, so a new node could get one of them. */

@@ -89,16 +89,15 @@ public final class RemovedHosts {
         }
         var warnings = new ArrayList<Problem>();
         if (!names.isEmpty()) {
+            var bare = names.stream()
+                    .map(name -> name.replace(" (control plane)", ""))
+                    .toList();
             warnings.add(Reported.warning(
                     fleet,
                     cluster.name(),
                     "these nodes are in the cluster but not in the definition: " + String.join(", ", names)
                             + (cluster.network().kind() == Cni.Kind.BRIDGE ? "; no route leads to their pods" : ""),
-                    wayOut(
-                            cluster,
-                            names.stream()
-                                    .map(name -> name.replace(" (control plane)", ""))
-                                    .toList())));
+                    wayOut(cluster, bare, ApiLists.withAddresses(fleet, bare))));
         }
         if (!joined.isEmpty() && Pending.upgrade(fleet)) {
             warnings.add(
@@ -123,7 +122,8 @@ public final class RemovedHosts {
                                 fleet.cluster().name(),
                                 "these etcd members are not in the definition but count for the quorum: "
                                         + String.join(", ", strangers),
-                                list.wayOut(fleet.cluster(), EtcdInstructions.addOrLeave(strangers))));
+                                list.wayOut(
+                                        fleet.cluster(), EtcdInstructions.addOrLeave(list.withAddresses(strangers)))));
             });
             if (!found.isEmpty()) {
                 return found;
@@ -152,15 +152,15 @@ public final class RemovedHosts {
                         fleet.cluster().name(),
                         "the VIP may be on a host that is no longer a master, because keepalived still has the peers "
                                 + String.join(", ", retired),
-                        wayOut(fleet.cluster(), retired)));
+                        wayOut(fleet.cluster(), retired, retired)));
     }
 
     /** For hosts by their names or addresses. */
-    private static Help wayOut(Cluster cluster, Collection<String> hosts) {
+    private static Help wayOut(Cluster cluster, Collection<String> hosts, Object leaving) {
         var kept = cluster.hosts().stream()
                 .filter(host -> hosts.contains(host.name()) || hosts.contains(host.address()))
                 .toList();
-        return kept.isEmpty() ? EtcdInstructions.addOrLeave(hosts) : EtcdInstructions.otherRole(kept);
+        return kept.isEmpty() ? EtcdInstructions.addOrLeave(leaving) : EtcdInstructions.otherRole(kept);
     }
 
     /** Gives no warnings if the answers they need are unknown. */

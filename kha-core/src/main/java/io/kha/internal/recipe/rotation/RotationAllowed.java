@@ -336,7 +336,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                                         "or name ",
                                         String.join(", ", others),
                                         " in ",
-                                        Remedy.LEAVING.on(others),
+                                        Remedy.LEAVING.on(ApiLists.withAddresses(fleet, others)),
                                         ", and apply ",
                                         Remedy.NEW_PLAN)
                                 .or("or drain and delete these nodes"));

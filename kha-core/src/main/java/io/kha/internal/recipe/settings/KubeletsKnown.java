@@ -123,7 +123,7 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                                                 + String.join(", ", others.keySet())),
                         Help.of(
                                         "remove these nodes first: by an apply that has them in ",
-                                        Remedy.LEAVING.on(others.keySet()))
+                                        Remedy.LEAVING.on(ApiLists.withAddresses(fleet, others.keySet())))
                                 .line(". ", "They can come back as workers of the definition"));
     }
 

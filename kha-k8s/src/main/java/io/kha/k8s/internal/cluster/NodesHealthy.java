@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -119,6 +120,11 @@ final class NodesHealthy extends ApiCheck {
             }
         }
         if (!others.isEmpty()) {
+            var addresses = new TreeMap<String, String>();
+            others.forEach(name -> addresses.put(name, ""));
+            Doc.list(api, NodesReady.NODES).forEach(node -> node.at("status", "addresses").items().stream()
+                    .filter(it -> it.text("type").equals("InternalIP"))
+                    .forEach(it -> addresses.replace(node.name(), "", it.text("address"))));
             findings.warning(
                     "",
                     "the definition does not name these nodes of the cluster: " + String.join(", ", others),
@@ -126,7 +132,7 @@ final class NodesHealthy extends ApiCheck {
                             .orAfter(
                                     ", ",
                                     "or name them in ",
-                                    Remedy.LEAVING.on(others),
+                                    Remedy.LEAVING.on(addresses),
                                     "; nodes that joined with a join command from kha need not be listed"));
         }
     }

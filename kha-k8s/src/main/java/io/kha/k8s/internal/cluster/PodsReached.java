@@ -12,6 +12,7 @@ import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.ApiAnswer;
 import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -44,16 +45,16 @@ final class PodsReached extends ApiCheck {
                     .ifPresent(answer -> findings.error(
                             node,
                             "pods on this node cannot be reached from " + master + ": " + words(answer),
-                            remedy(node, cluster))));
+                            remedy(node, entry.getValue().text("status", "hostIP"), cluster))));
         });
     }
 
-    private static Help remedy(String node, Cluster cluster) {
+    private static Help remedy(String node, String address, Cluster cluster) {
         var defined =
                 NodesReady.nodes(cluster).stream().anyMatch(host -> host.name().equals(node));
         return cluster.network().kind() == Cni.Kind.BRIDGE && !defined
                 ? Help.of("only the definition's nodes have routes to their pods: add the node")
-                        .orAfter(", ", "or name it in ", Remedy.LEAVING.on(node))
+                        .orAfter(", ", "or name it in ", Remedy.LEAVING.on(Map.of(node, address)))
                 : Help.of(
                         PodTraffic.advice(cluster.network()),
                         ", and check that net.ipv4.ip_forward is 1 there",
