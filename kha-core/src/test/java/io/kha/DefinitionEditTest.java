@@ -74,10 +74,7 @@ class DefinitionEditTest {
                 edit(HOSTS, c -> c.addToPool("gpu", "10.0.0.33"), pool + "+    hosts: [w4, \"10.0.0.[31:33]\"]"),
                 edit(HOSTS, c -> c.addToPool("gpu", "w1"), pool + "+    hosts: [w4, \"10.0.0.[31:32]\", w1]"),
                 edit(HOSTS, c -> c.retire("10.0.0.40"), "-  - 10.0.0.40 # old\n+leaving: [10.0.0.40]"),
-                edit(
-                        HOSTS,
-                        c -> c.retire("10.0.0.31"),
-                        pool + "+    hosts: [w4, 10.0.0.32]\n+leaving: [10.0.0.31]"),
+                edit(HOSTS, c -> c.retire("10.0.0.31"), pool + "+    hosts: [w4, 10.0.0.32]\n+leaving: [10.0.0.31]"),
                 edit(HOSTS, c -> c.retire("w2"), RANGE + """
                         +  - {name: w1, address: 10.0.0.21}
                         +  - {name: "w[3:4]", address: "10.0.0.[23:24]"}
@@ -303,7 +300,8 @@ class DefinitionEditTest {
 
     @Test
     void inlineManifestWithASecret_stays_andIsNeverWritten() {
-        var manifest = "apiVersion: v1\nkind: Secret\nmetadata: {name: db, namespace: web}\nstringData: {pw: hunter2}\n";
+        var manifest =
+                "apiVersion: v1\nkind: Secret\nmetadata: {name: db, namespace: web}\nstringData: {pw: hunter2}\n";
         var text = HEAD + "addons:\n  install:\n  - name: db\n    manifests: |\n" + manifest.indent(6);
         var cluster = Definition.parse(text);
         var bumped = text.replace("1.35.8", "1.36.4");

@@ -130,7 +130,8 @@ class StoredJsonTest {
                 var entry = zip.stream().filter(it -> it.getName().endsWith("status.json"));
                 var bytes = zip.getInputStream(entry.findFirst().orElseThrow()).readAllBytes();
                 var archived = ClusterStatus.read(new String(bytes, UTF_8));
-                assertEquals(healthy.certificates().size(), archived.certificates().size());
+                assertEquals(
+                        healthy.certificates().size(), archived.certificates().size());
             }
 
             var upgraded = CLUSTER.with(c -> c.kubernetes("1.36.4"));

@@ -184,10 +184,7 @@ public record EtcdMembership(
                         "etcd",
                         "an etcd member is to be added, but the join of " + url
                                 + " never finished, and etcd allows only one learner at a time",
-                        Help.of(
-                                        "name that host in ",
-                                        Remedy.LEAVING.on(address(url)),
-                                        ", which removes its learner")
+                        Help.of("name that host in ", Remedy.LEAVING.on(address(url)), ", which removes its learner")
                                 .or("or define it as an etcd member again")));
     }
 
