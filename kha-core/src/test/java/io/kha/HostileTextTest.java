@@ -1,9 +1,11 @@
 package io.kha;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
@@ -32,6 +34,9 @@ class HostileTextTest {
             "a.".repeat(1 << 19),
             "/a".repeat(1 << 19),
             "1".repeat(1 << 20));
+
+    /** These refuse an unknown host at once. */
+    private static final List<String> LOOK_UP_HOSTS = List.of("retire", "takeOutForRepair", "bringBack", "forget");
 
     /** A part of a cluster, and how it becomes one. */
     private record Part(Object value, BiConsumer<Cluster.Builder, Object> place) {
@@ -99,6 +104,12 @@ class HostileTextTest {
             var on = setter.part().value() instanceof Cluster.Builder
                     ? builder
                     : setter.part().value();
+            if (LOOK_UP_HOSTS.contains(setter.method().getName())) {
+                var e = assertThrows(InvocationTargetException.class, () -> setter.call(on, text));
+                var message = assertInstanceOf(IllegalArgumentException.class, e.getCause()).getMessage();
+                assertTrue(isHarmless(message) && message.lines().count() == 1, message);
+                continue;
+            }
             setter.part().place().accept(builder, setter.call(on, text));
             refused(builder, text);
         }
@@ -110,7 +121,9 @@ class HostileTextTest {
         assertEquals(
                 "[AptPrograms.key, AptPrograms.uri, AptPrograms.version, Binaries.dnsImage, Binaries.flanneld, Binaries.packages, Builder.controlPlane, Builder.dnsDomain,"
                         + " Builder.kubernetes, Builder.leaving, Builder.masters, Builder.outForRepair, Builder.serviceSubnet, Builder.workers, Cni.backend,"
-                        + " Cni.image, Cni.pluginImage, Cni.podSubnet, Dns.upstream, Downloads.mirror, Downloads.user, Etcd.dataDir, Etcd.image, Etcd.members, Hardening.exempt, Hardening.podSecurity, Images.repository, Kubeadm.admissionConfig, Kubeadm.auditPolicy, Kubeadm.authenticationConfig, Kubeadm.certSans, Kubeadm.certificatesDir,"
+                        + " Cni.image, Cni.pluginImage, Cni.podSubnet, Dns.upstream, Downloads.mirror, Downloads.user, Etcd.dataDir, Etcd.image, Etcd.members, Hardening.exempt, Hardening.podSecurity,"
+                        + " HostChanges.addMasters, HostChanges.addWorkers, HostChanges.bringBack, HostChanges.forget, HostChanges.retire, HostChanges.takeOutForRepair,"
+                        + " Images.repository, Kubeadm.admissionConfig, Kubeadm.auditPolicy, Kubeadm.authenticationConfig, Kubeadm.certSans, Kubeadm.certificatesDir,"
                         + " Kubeadm.ignorePreflight, Kubeadm.kubectlUsers, Kubeadm.schedulerConfig, Maintenance.hostUpdate, Maintenance.maxUnavailable, Nginx.image,"
                         + " Oidc.ca, Oidc.clientId, Oidc.groupsClaim, Oidc.groupsPrefix, Oidc.usernameClaim, Oidc.usernamePrefix, SnapshotTimer.folder, SshLogin.address, SshLogin.jump, SshLogin.user, Vip.on]",
                 names.toString());
@@ -161,15 +174,14 @@ class HostileTextTest {
         assertTrue(e.getMessage().startsWith("cluster \"a\\u001b[2J\\u000ab\" is not valid:\n"), e.getMessage());
     }
 
+    private static boolean isHarmless(String message) {
+        return message.length() < 2000
+                && message.replace("\n", "").codePoints().noneMatch(c -> c < ' ' || c == 0x2028 || c == 0x202e);
+    }
+
     private static void refused(Cluster.Builder builder, String text) {
         var e = assertThrows(InvalidClusterException.class, builder::build, () -> "accepted: " + text);
-        assertTrue(
-                e.getMessage().length() < 2000
-                        && e.getMessage()
-                                .replace("\n", "")
-                                .codePoints()
-                                .noneMatch(c -> c < ' ' || c == 0x2028 || c == 0x202e),
-                e.getMessage());
+        assertTrue(isHarmless(e.getMessage()), e.getMessage());
         assertEquals(e.problems().size(), e.getMessage().lines().count() - 1, e.getMessage());
     }
 }

@@ -364,7 +364,7 @@ class IdentityTest {
 
         List.of("h2", "h3").forEach(name -> site.fleet.host(name).stop("kha-etcd.service"));
         assertHas(
-                "or a restore left it out: after a restore, first save",
+                "or a restore left it out: if a restore left it out, its data may be newer than the cluster's. To keep that data, first back it up",
                 site.plan(all).errors());
         site.with(kha -> kha.backup(all, site.newFile(), "h2")); // although h1 has the longer log
         isRefused(
