@@ -372,9 +372,12 @@ class RandomEditsTest {
         }
         var old = text.replace("\ufeff", "").replace(",", "").lines().toList();
         var rest = edited.replace("\ufeff", "").replace(",", "").lines().toList();
+        var lines = text.lines().toList();
         for (int i = 0; i < old.size(); i++) {
-            if (old.get(i).isBlank() && !text.lines().toList().get(i).isBlank()) {
-                continue; // a comma alone
+            // A comma on a line of its own belongs to an entry, and so does a comment beside it.
+            boolean besideChange = IntStream.of(i - 2, i - 1, i + 1, i + 2).anyMatch(affected::contains);
+            if (lines.get(i).matches(besideChange ? " *,( +#.*)?" : " *,")) {
+                continue;
             }
             int at = rest.indexOf(old.get(i));
             if (!affected.contains(i) && at < 0) {
