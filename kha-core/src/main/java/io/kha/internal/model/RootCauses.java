@@ -85,6 +85,7 @@ public final class RootCauses {
         roots.stream()
                 .limit(1)
                 .filter(root -> isError(root) && root.brief().rank() != Rank.NONE)
+                .filter(root -> root.brief().rank() != Rank.QUORUM) // the findings ahead of it are its causes
                 .forEach(root -> ordered.add(0, ordered.remove(ordered.indexOf(known.get(root.finding())))));
         for (var root : roots) {
             int at = ordered.indexOf(known.get(root.finding()));
