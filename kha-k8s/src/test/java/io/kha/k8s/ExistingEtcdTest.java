@@ -133,7 +133,7 @@ class ExistingEtcdTest {
                 .forEach(call -> says(assertThrows(KhaException.class, call::get), "restores an existing etcd"));
         says(
                 assertThrows(IllegalArgumentException.class, () -> kha.drill(CLUSTER, d -> d.parts(Drill.ETCD))),
-                "existing etcd");
+                "an etcd that kha does not manage");
         says(kha.rotate(CLUSTER, Rotation.TRUST_BOTH, Rotation.Key.values()).errors(), "leave ETCD_CA out");
         says(
                 kha.plan(CLUSTER.with(c -> c.etcd(Etcd.external().members(HOSTS.get(3)))))
