@@ -106,7 +106,8 @@ class HostileTextTest {
                     : setter.part().value();
             if (LOOK_UP_HOSTS.contains(setter.method().getName())) {
                 var e = assertThrows(InvocationTargetException.class, () -> setter.call(on, text));
-                var message = assertInstanceOf(IllegalArgumentException.class, e.getCause()).getMessage();
+                var message = assertInstanceOf(IllegalArgumentException.class, e.getCause())
+                        .getMessage();
                 assertTrue(isHarmless(message) && message.lines().count() == 1, message);
                 continue;
             }
