@@ -14,6 +14,7 @@ import io.kha.InvalidClusterException;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Secret;
+import io.kha.Wording;
 import io.kha.internal.render.Flannel;
 import io.kha.k8s.KubernetesApi;
 import io.kha.step.Recipe;
@@ -193,7 +194,10 @@ class ReadmeTest {
                     kha, cluster, host -> fleet.crash(fleet.host(host)), host -> fleet.boot(fleet.host(host)));
             kha.run(drill).orThrow();
             var page = Files.readString(Path.of("../docs/guides/operate/drill.md"));
-            assertTrue(page.contains(kha.drill(cluster).toString().indent(4)), kha.drill(cluster)::toString);
+            var builders = new ArrayList<Cluster.Builder>();
+            var unused = cluster.with(builders::add);
+            var shown = kha.drill(builders.get(0).build(Wording.COMMAND)).toString();
+            assertTrue(page.contains(shown.indent(4)), shown);
         }
     }
 

@@ -180,6 +180,13 @@ class DamagedHostsTest {
     }
 
     @Test
+    void aLockThatLacksItsMajorityNamesTheLoginsToFix() {
+        Stream.of("h2", "h3").forEach(this::refuseLogin);
+        var outcome = kha.apply(kha.resetHosts(CLUSTER, "h4"));
+        says(outcome.diagnostics().get(0).remedies().get(0).actions(), "fix-login [h2]", "fix-login [h3]");
+    }
+
+    @Test
     void theRootCauseIsTheFirstDiagnostic() {
         fleet.host("h2").delete(HandEdit.manifest("etcd"));
         fleet.advance(Duration.ofMinutes(2));

@@ -71,7 +71,7 @@ final class Leases {
         return take(hosts, plan.cluster(), connections, outages, facts, listener)
                 .or(() -> groups.stream()
                         .filter(Group::most)
-                        .flatMap(group -> withoutMajority(group, connections, facts).stream())
+                        .flatMap(group -> withoutMajority(group, connections, facts, plan.cluster()).stream())
                         .findFirst());
     }
 
@@ -207,22 +207,20 @@ final class Leases {
                 cluster);
     }
 
-    private static Optional<Refusal> withoutMajority(Group group, Connections connections, Facts facts) {
+    private static Optional<Refusal> withoutMajority(
+            Group group, Connections connections, Facts facts, Cluster cluster) {
         var hosts = group.hosts();
         var missing = hosts.stream().filter(m -> !connections.leased(m)).toList();
         if (hosts.size() - missing.size() > hosts.size() / 2) {
             return Optional.empty();
         }
-        return missing.stream()
-                .findFirst()
-                .map(
-                        m -> Refusal.of(
-                                facts.trouble(m).code(),
-                                m.name(),
-                                STEP,
-                                "only " + (hosts.size() - missing.size()) + " of " + hosts.size() + " " + group.name()
-                                        + " could be locked: " + reasons(missing, facts),
-                                "make more than half of them reachable, so that no other run can change the cluster at the same time"));
+        var what = "only " + (hosts.size() - missing.size()) + " of " + hosts.size() + " " + group.name()
+                + " could be locked: " + reasons(missing, facts);
+        var help = Help.of(missing.stream().map(facts::remedy).toArray())
+                .as(
+                        "make more than half of them reachable, so that no other run can change the cluster at the same time");
+        return missing.stream().findFirst().map(m -> Refusal.of(facts.trouble(m).code(), m.name(), STEP, what, "")
+                .helped(help, cluster.wording()));
     }
 
     private static String reasons(List<Host> missing, Facts facts) {
