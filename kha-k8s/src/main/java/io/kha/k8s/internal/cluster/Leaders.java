@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -55,7 +56,7 @@ final class Leaders extends ApiCheck {
             var possible = hosts(leadership, fleet);
             var leader = possible.stream().findFirst().filter(any -> possible.size() == 1);
             if (possible.isEmpty()
-                    && cluster.leaving().isEmpty() // a leaving master may still lead
+                    && among(cluster.leaving(), Host::name, leadership).isEmpty() // a leaving master may still lead
                     && fleet.answering(cluster.masters()).size()
                             == cluster.masters().size()) {
                 findings.warning(
@@ -95,13 +96,17 @@ final class Leaders extends ApiCheck {
 
     /** The masters on which the leading process may run: several if they have the same host name. */
     static List<Host> hosts(Leadership leadership, Fleet fleet) {
+        return among(fleet.cluster().masters(), host -> ownName(host, fleet), leadership);
+    }
+
+    private static List<Host> among(List<Host> hosts, Function<Host, String> ownName, Leadership leadership) {
         var process = leadership.process().toLowerCase(Locale.ROOT);
         // Either name may be fully qualified, and masters in different domains may have the same first part.
         return Stream.<Predicate<Host>>of(
-                        m -> ownName(m, fleet).equals(process), m -> m.name().equals(process), m -> Stream.of(
-                                        ownName(m, fleet), m.name())
+                        m -> ownName.apply(m).equals(process), m -> m.name().equals(process), m -> Stream.of(
+                                        ownName.apply(m), m.name())
                                 .anyMatch(n -> process.startsWith(n + ".") || n.startsWith(process + ".")))
-                .map(named -> fleet.cluster().masters().stream().filter(named).toList())
+                .map(named -> hosts.stream().filter(named).toList())
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElse(List.of());
