@@ -257,7 +257,7 @@ final class Runner {
         var work = new Lookout(plan.cluster(), job, connections, clock, failure::none)
                 .over(host, batch, epoch, watch, w -> survey.execution(host, () -> batch.toBatch(epoch.run()), w));
         sent.submitted(host, batch);
-        connections.tasks().submit(host, work, (reply, trouble) -> {
+        connections.tasks().submitOperations(host, work, (reply, trouble) -> {
             sent.ended(host, reply);
             if (reply != null) {
                 survey.outages().answered(host);

@@ -13,6 +13,8 @@ final class Task {
     /** What the run waits for meanwhile; empty for operations and reads. */
     final String awaited;
 
+    boolean operations;
+
     private final CountDownLatch ended = new CountDownLatch(1);
     private @Nullable Thread thread;
     private boolean interrupted;

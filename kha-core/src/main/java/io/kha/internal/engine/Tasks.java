@@ -114,7 +114,17 @@ final class Tasks {
         next();
     }
 
+    /** The same for operations. If the run is cancelled while they are queued, they never begin and get no result. */
+    <T> void submitOperations(Host host, Work<T> work, Done<T> done) {
+        var task = new Task(host, false, "");
+        task.operations = true;
+        submit(task, work, done);
+    }
+
     private void next() {
+        if (isCancelled()) {
+            waiting.removeIf(it -> it.task().operations);
+        }
         for (var tasks = waiting.iterator(); inUse.size() < parallelism && tasks.hasNext(); ) {
             var next = tasks.next();
             if (inUse.putIfAbsent(next.task().host, next.task()) == null) {

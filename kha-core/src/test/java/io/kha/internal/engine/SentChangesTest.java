@@ -4,6 +4,7 @@ import static io.kha.internal.engine.Bench.*;
 import static org.junit.jupiter.api.Assertions.*;
 
 import io.kha.Cancellation;
+import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Messages;
 import io.kha.Outcome;
@@ -11,12 +12,18 @@ import io.kha.step.Decision;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import io.kha.testing.Fault;
+import io.kha.transport.Batch;
+import io.kha.transport.Connection;
+import io.kha.transport.ForwardingConnection;
+import io.kha.transport.ForwardingTransport;
 import io.kha.transport.Op;
+import io.kha.transport.Reply;
+import io.kha.transport.TransportException;
+import io.kha.transport.Watch;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 class SentChangesTest {
@@ -88,25 +95,39 @@ class SentChangesTest {
 
     @Test
     void aCancelledApplyNamesTheRunningHostAndNotTheQueuedOnes() {
+        var cancelled = cancelledInTheFirstBatch(new CountDownLatch(1));
+        assertEquals(List.of("m1"), cancelled.changedHosts());
+        assertEquals(1, cancelled.unverified());
+    }
+
+    @Test
+    void queuedHostsDoNotBeginAfterACancellation() {
+        assertEquals(
+                List.of("m1"), cancelledInTheFirstBatch(new CountDownLatch(0)).changedHosts());
+        assertEquals("", bench.fleet.host("m2").text("/opt/a"));
+    }
+
+    /** The batch waits outside the simulated fleet, whose lock would hold up the engine too. */
+    private Outcome.Cancelled cancelledInTheFirstBatch(CountDownLatch released) {
         var stop = Cancellation.create();
-        var released = new CompletableFuture<Boolean>();
-        bench.fleet.failAt(
-                p -> {
-                    if (!p.is(Op.WriteFile.class)) {
-                        return false;
+        var hosts = new ForwardingTransport(bench.fleet) {
+            @Override
+            protected Connection wrap(Host host, Connection connection) {
+                return new ForwardingConnection(connection) {
+                    @Override
+                    public Reply execute(Batch batch, Watch watch) throws TransportException, InterruptedException {
+                        if (batch.ops().stream().anyMatch(Op.WriteFile.class::isInstance)) {
+                            stop.cancel();
+                            released.await();
+                        }
+                        return super.execute(batch, watch);
                     }
-                    stop.cancel();
-                    return released.completeOnTimeout(false, 3, TimeUnit.SECONDS)
-                            .join();
-                },
-                Fault.silence());
+                };
+            }
+        };
         var recipe = Recipe.of(List.of(everywhere(file("/opt/a", "x"))));
-        try (var kha = Kha.over(bench.fleet, o -> o.parallelism(1).recipe(recipe))) {
-            var outcome = kha.apply(kha.plan(bench.cluster), event -> {}, stop);
-            released.complete(false);
-            var cancelled = assertInstanceOf(Outcome.Cancelled.class, outcome);
-            assertEquals(List.of("m1"), cancelled.changedHosts());
-            assertEquals(1, cancelled.unverified());
+        try (var kha = Kha.over(hosts, o -> o.parallelism(1).recipe(recipe))) {
+            return assertInstanceOf(Outcome.Cancelled.class, kha.apply(kha.plan(bench.cluster), event -> {}, stop));
         }
     }
 }
