@@ -126,8 +126,13 @@ final class CrossingOperator {
     private void apply(Plan plan, CrossingCommand command, Kha kha) {
         var done = new ArrayList<Op>();
         var disturbed = site.failingOperation > 0;
+        var pending = CrossingTruth.withoutNewSettings(site);
         var outcome = CrossingWitness.apply(kha, plan, site, (host, op) -> done.add(op));
         log.append(outcome).append('\n');
+        if (command.equals(CrossingCommand.RESTORE)) {
+            pending.removeAll(CrossingTruth.withoutNewSettings(site));
+            assertTrue(pending.isEmpty(), () -> "the restore applies an edit that it does not need to " + pending);
+        }
         if (disturbed && site.failingOperation == 0 && outcome instanceof Outcome.Failed) {
             CrossingTruth.requireNoNeedlessLoss(site, outcome.diagnostics());
             tasks.push(new Task(List.of(), command)); // the cause is gone

@@ -13,6 +13,7 @@ import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -65,6 +66,20 @@ final class CrossingTruth {
                         || advice.hosts().stream()
                                 .map(host -> site.parts(host).files)
                                 .anyMatch(files -> files.isFile(Notes.MASTER) || files.isFile(Notes.WORKER)));
+    }
+
+    /** The kubelets and apiservers that lack the edit of {@link CrossingOperation#SETTINGS}. */
+    static Set<String> withoutNewSettings(CrossingSite site) {
+        var files = new TreeSet<String>();
+        var marks = Map.of(HandEdit.CONFIG, "maxPods: 50", HandEdit.manifest("kube-apiserver"), "--v=2");
+        for (var host : site.fleet.hosts()) {
+            marks.forEach((path, mark) -> {
+                if (!host.text(path).contains(mark)) {
+                    files.add(host.name() + ":" + path);
+                }
+            });
+        }
+        return files;
     }
 
     /** After a successful renewal or apply, no master that took part has a certificate that is about to expire. */
