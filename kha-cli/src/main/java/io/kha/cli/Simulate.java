@@ -2,6 +2,7 @@ package io.kha.cli;
 
 import io.kha.Cluster;
 import io.kha.ErrorCode;
+import io.kha.Host;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import java.nio.file.Files;
@@ -15,14 +16,26 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "simulate",
-        description = "Switches simulated hosts off or on. Never touches real ones.",
-        footer = {"%nExamples:", "  kha simulate --off 10.0.0.11", "  kha simulate --on 10.0.0.11"})
+        description = "Switches simulated hosts off or on, or gives them a cluster to adopt. Never touches real ones.",
+        footer = {
+            "%nExamples:",
+            "  kha simulate --off 10.0.0.11",
+            "  kha simulate --on 10.0.0.11",
+            "  kha simulate --kubeadm 10.0.0.11,10.0.0.21"
+        })
 final class Simulate extends Subcommand {
     @Option(names = "--off", paramLabel = "HOST", split = ",", description = "Power off these hosts.")
     private List<String> off = new ArrayList<>();
 
     @Option(names = "--on", paramLabel = "HOST", split = ",", description = "Boot these hosts.")
     private List<String> on = new ArrayList<>();
+
+    @Option(
+            names = "--kubeadm",
+            paramLabel = "ADDRESS",
+            split = ",",
+            description = "Build a cluster on these hosts as plain kubeadm does. The first is its only master.")
+    private List<String> kubeadm = new ArrayList<>();
 
     @Mixin
     private SimulatedIn simulatedIn = new SimulatedIn();
@@ -39,8 +52,19 @@ final class Simulate extends Subcommand {
                 .orElseThrow(() -> ErrorCode.INVALID_CALL.exception(
                         "this command is only for simulated hosts",
                         "name their directory with --simulated-in or KHA_SIMULATED"));
-        if (off.isEmpty() && on.isEmpty()) {
-            throw ErrorCode.INVALID_CALL.exception("no host is named", "give --off HOST or --on HOST");
+        if (kubeadm.isEmpty() == (off.isEmpty() && on.isEmpty())) {
+            throw ErrorCode.INVALID_CALL.exception(
+                    kubeadm.isEmpty() ? "no host is named" : "--kubeadm cannot be combined with --off or --on",
+                    "give --off HOST or --on HOST, or else --kubeadm ADDRESS");
+        }
+        if (!kubeadm.isEmpty()) {
+            var hosts = kubeadm.stream().distinct().map(Host::of).toList();
+            try (var fleet = SimulatedFleet.keptIn(folder, hosts)) {
+                fleet.buildWithKubeadm("1.35.8", hosts.get(0), hosts.subList(1, hosts.size()));
+            }
+            people().println("The simulated hosts have a cluster of kubeadm. Now run kha adopt " + kubeadm.get(0));
+            document(Map.of("simulated", true, "off", off, "on", on, "kubeadm", kubeadm));
+            return Main.DONE;
         }
         if (!Files.isDirectory(folder)) {
             throw ErrorCode.NOT_FOUND.exception(

@@ -173,6 +173,26 @@ class KeptHostsTest {
     }
 
     @Test
+    void aClusterOfKubeadmIsBuiltOnlyOnBareHosts_andHasNoTraceOfKha() {
+        kha(1, "simulate --kubeadm 10.0.0.11 --off 10.0.0.11", "cannot be combined");
+        kha(1, "simulate --kubeadm 10.0.0.300", "10.0.0.300");
+        kha(0, "simulate --kubeadm 10.0.0.11,10.0.0.21,10.0.0.11", "kha adopt 10.0.0.11");
+        kha(1, "simulate --kubeadm 10.0.0.12,10.0.0.21", "ip-10-0-0-21 already belongs to a cluster");
+        try (var fleet = fleet()) {
+            assertEquals(2, fleet.hosts().size());
+            for (var host : fleet.hosts()) {
+                host.snapshot().keySet().stream()
+                        .filter(path -> host.file(path).isFile() && !path.startsWith("/usr/"))
+                        .map(path -> path + "\n" + host.text(path))
+                        .forEach(file -> assertFalse(file.matches("(?s).*(?<![\\w+])kha[ ./-].*"), file));
+            }
+            var workloads = fleet.ask("GET", "/apis/apps/v1/daemonsets", "", "").body()
+                    + fleet.ask("GET", "/apis/apps/v1/deployments", "", "").body();
+            assertTrue(workloads.contains("flannel") && !workloads.contains("kha"), workloads);
+        }
+    }
+
+    @Test
     void aHostIsSwitchedOffAndOn_alsoALeavingOne() throws IOException {
         var pool = "pools: [{name: inner, ssh: {user: ops}, hosts: [10.0.0.21%s]}]\n";
         define(ONE_MASTER + pool.formatted(", 10.0.0.22"));

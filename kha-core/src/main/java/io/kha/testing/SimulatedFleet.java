@@ -11,6 +11,7 @@ import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.simulation.host.Files;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.Portrait;
+import io.kha.internal.simulation.kubeadm.PlainKubeadm;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.kubernetes.Vips;
@@ -117,6 +118,17 @@ public final class SimulatedFleet implements Transport {
     @Override
     public void close() {
         Optional.ofNullable(kept).ifPresent(it -> changing(it::close));
+    }
+
+    /**
+     * Gives bare hosts of this fleet a cluster that {@link io.kha.Kha#adopt} can take: one that plain kubeadm made, with flannel and without
+     * a {@code controlPlaneEndpoint}. Its manifests, kubelet flags and registry mirrors have a few edits by hand; later versions may add more.
+     *
+     * @param version of Kubernetes, 1.22 or later
+     * @throws io.kha.KhaException if one of the hosts belongs to a cluster
+     */
+    public void buildWithKubeadm(String version, Host master, List<Host> workers) {
+        PlainKubeadm.build(this, version, master, workers, true);
     }
 
     /** The names that {@link SimulatedHost#portrait} takes. Later versions may know more. */

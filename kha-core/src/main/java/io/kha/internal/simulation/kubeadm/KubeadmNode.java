@@ -36,8 +36,14 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
         FleetParts.of(host).phase(host, verb + "/" + name);
     }
 
+    /** A cluster without a controlPlaneEndpoint is reached at its only master. */
     String endpoint() {
-        return cluster.path("controlPlaneEndpoint").asText();
+        var named = cluster.path("controlPlaneEndpoint").asText();
+        if (!named.isEmpty()) {
+            return named;
+        }
+        var master = ApiServers.in(host.fleet()).all().stream().map(ApiServer::host).findFirst();
+        return master.orElse(host).address() + ":6443";
     }
 
     /** The apiserver behind the cluster's endpoint. */
