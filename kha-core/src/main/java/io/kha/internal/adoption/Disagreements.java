@@ -9,7 +9,6 @@ import io.kha.NodeProxy;
 import io.kha.Pool;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.KubeletServing;
-import io.kha.internal.render.ApiNames;
 import io.kha.internal.render.CloudFlags;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.util.Given;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Compares a definition with the cluster that it is to adopt. Shows values only where they cannot be secret. */
@@ -30,14 +28,14 @@ public final class Disagreements {
     /**
      * What speaks against noting the definition on a master.
      *
-     * @param masters the files of the definition's masters
+     * @param masters the files of those of the definition's masters that are nodes; the others join afterwards
      */
     public static List<String> ofCluster(FoundCluster found, Cluster defined, List<NodeFiles> masters) {
         if (defined.hardening().isPresent()) {
             return List.of("the definition has hardening, which can be added only after the adoption");
         }
         var obstacles = Obstacles.of(found);
-        if (obstacles.isEmpty() && !named(found.hosts(true)).equals(named(defined.masters()))) {
+        if (obstacles.isEmpty() && !named(found.hosts(true)).equals(named(hosts(masters)))) {
             return List.of("the cluster's masters are " + named(found.hosts(true)));
         }
         if (found.hasKubeProxy() && !defined.serviceProxy().isKubeProxy()) {
@@ -46,21 +44,30 @@ public final class Disagreements {
         obstacles = obstacles.isEmpty() ? Obstacles.of(found, masters) : obstacles;
         try {
             return obstacles.isEmpty()
-                    ? differences(
-                            FoundChoices.asIn(
-                                    defined,
-                                    FoundDefinition.of(
-                                            defined.name(),
-                                            found,
-                                            defined.masters(),
-                                            List.of(),
-                                            masters,
-                                            defined.wording())),
-                            defined)
+                    ? differences(read(found, defined, masters), asRunning(found, defined, masters))
                     : words(obstacles);
         } catch (InvalidClusterException e) {
             return words(e.diagnostics());
         }
+    }
+
+    /** The definition without the edits that the plan makes after the adoption: the endpoint and the SANs. */
+    public static Cluster asRunning(FoundCluster found, Cluster defined, List<NodeFiles> masters) {
+        var has = read(found, defined, masters);
+        // kha cannot take over an address that somebody else provides.
+        var same = has.endpoint().address().equals(defined.endpoint().address());
+        var names = has.kubeadm().certSans().toArray(String[]::new);
+        return defined.with(c -> c.endpoint((same ? defined : has).endpoint()).kubeadm(k -> k.certSans(names)));
+    }
+
+    private static Cluster read(FoundCluster found, Cluster defined, List<NodeFiles> masters) {
+        return FoundChoices.asIn(
+                defined,
+                FoundDefinition.of(defined.name(), found, hosts(masters), List.of(), masters, defined.wording()));
+    }
+
+    private static List<Host> hosts(List<NodeFiles> nodes) {
+        return nodes.stream().map(node -> node.seen().host()).toList();
     }
 
     /** What speaks against noting the definition on any node. */
@@ -146,9 +153,7 @@ public final class Disagreements {
                         .map(etcd -> etcd + " with " + List.of(etcd.caFile(), etcd.certFile(), etcd.keyFile()))
                         .orElse("stacked with the dataDir " + cluster.etcd().dataDir()),
                 "kubeadm.bindPort",
-                cluster.kubeadm().bindPort(),
-                "kubeadm.certSans",
-                new TreeSet<>(ApiNames.of(cluster)));
+                cluster.kubeadm().bindPort());
     }
 
     private static Map<String, Object> unshown(Cluster cluster) {

@@ -65,8 +65,8 @@ final class FleetView implements PlannedFleet, FleetCache {
 
     @Override
     public Fleet advisory() {
-        if (advisory == null) { // only one, so that its cache lasts as long as this one
-            var view = new FleetView(cluster, facts, null, inventory, cells, now).postponing(postponed);
+        if (advisory == null || advisory.overlay != before()) { // only one, so that its cache lasts as long as this one
+            var view = new FleetView(cluster, facts, before(), inventory, cells, now).postponing(postponed);
             view.advisory = view;
             advisory = view;
         }
@@ -75,9 +75,13 @@ final class FleetView implements PlannedFleet, FleetCache {
 
     @Override
     public Fleet beforePlan() {
-        var view = new FleetView(cluster, facts, null, inventory, cells, now).postponing(postponed);
+        var view = new FleetView(cluster, facts, before(), inventory, cells, now).postponing(postponed);
         view.digests = digests;
         return view;
+    }
+
+    private @Nullable Overlay before() {
+        return overlay == null ? null : overlay.adopted();
     }
 
     @Override

@@ -19,6 +19,7 @@ import io.kha.transport.UnitState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -36,8 +37,24 @@ final class Overlay {
 
     private final Set<Host> wiped = new HashSet<>();
 
+    private @Nullable Overlay adopted;
+
     Overlay(Facts facts) {
         this.facts = facts;
+    }
+
+    /** The part that counts as there before the plan; null unless the plan adopts nodes. */
+    @Nullable
+    Overlay adopted() {
+        return adopted;
+    }
+
+    /** Adds the files of these operations to that part. */
+    void adopt(Host host, List<Op> ops) {
+        var part = adopted != null ? adopted : new Overlay(facts);
+        part.adopted = part;
+        Lists.only(Op.WriteFile.class, ops).forEach(file -> part.lay(host, file));
+        adopted = part;
     }
 
     /** The planned answer to a read: a value, {@code UNSETTLED}, or null if no operation affects the read. */
@@ -55,6 +72,13 @@ final class Overlay {
         return wiped.contains(host)
                 ? facts.asked(host)
                 : laid.getOrDefault(host, Map.of()).keySet();
+    }
+
+    /** The reads that these operations alone affect. */
+    static Set<Read<?>> touched(Facts facts, Host host, List<Op> ops) {
+        var own = new Overlay(facts);
+        ops.forEach(op -> own.lay(host, op));
+        return own.touched(host);
     }
 
     /** Adds the effect of an operation. */

@@ -18,6 +18,7 @@ import io.kha.internal.step.Harmless;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepSeries;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -47,6 +48,7 @@ final class Planner {
     private final Job job;
     private final Recipe recipe;
     private Graph graph;
+    private @Nullable Overlay adopted;
     private final Postponements postponements;
     private final Facts facts;
     private final Survey survey;
@@ -114,7 +116,7 @@ final class Planner {
     }
 
     private void nameLosses() throws InterruptedException {
-        var named = new LossSurvey(job, graph, facts, survey, view(null))
+        var named = new LossSurvey(job, graph, facts, survey, view(adopted))
                 .of(steps, (node, u) -> add(u.code(), unread(node, "kha cannot tell what the step destroys: ", u)));
         steps.clear();
         for (var step : named) {
@@ -183,19 +185,31 @@ final class Planner {
         fleet.follow(digests);
         graph.hosts().forEach(host -> absent.problem(host, fleet).ifPresent(it -> add(ErrorCode.HOST_LEFT_OUT, it)));
         boolean api = !fleet.answering(cluster.masters()).isEmpty(); // there is none without a master
+        boolean unadopted = false;
         for (var node : graph.nodes()) {
-            if (node.isGate()) {
-                continue;
+            boolean adopts = Trait.ADOPTS.isOf(node.step().id());
+            if (node.isGate() || (unadopted && !adopts)) {
+                continue; // the other steps would take a node that is not adopted for the remains of a cluster
             }
+            long errors = adopts ? errors() : 0;
             if (node.host().equals(Fleet.API) ? api : fleet.answers(node.host())) {
                 decide(node, fleet, overlay);
             }
+            unadopted |= adopts && errors() > errors;
         }
+        adopted = overlay.adopted();
         problems.addAll(unanswered.problems(unfit, facts));
         problems.addAll(postponements.warnings(facts.reports));
-        var refused = problems.stream().anyMatch(p -> p.severity() == Problem.Severity.ERROR);
-        problems.addAll(review(refused));
+        if (!unadopted) {
+            problems.addAll(review(errors() > 0));
+        }
         closed.forEach(it -> add(ErrorCode.HOST_REFUSED, it));
+    }
+
+    private long errors() {
+        return problems.stream()
+                .filter(p -> p.severity() == Problem.Severity.ERROR)
+                .count();
     }
 
     /** A review may ask for what no step has read. Each round gets an answer or a silence, so this ends. */
@@ -215,7 +229,7 @@ final class Planner {
 
     Reviewer.Draft draft() {
         return new Reviewer.Draft(
-                job.recipe(), view(null), steps, step -> ops(step).orElseThrow(), postponements.requests());
+                job.recipe(), view(adopted), steps, step -> ops(step).orElseThrow(), postponements.requests());
     }
 
     private void decide(Graph.Node node, FleetView fleet, Overlay overlay) {
@@ -324,10 +338,11 @@ final class Planner {
                     open,
                     diff,
                     ""));
-            digests.end(node.step().id(), node.host(), touched(node.host(), c.ops()));
+            digests.end(node.step().id(), node.host(), Overlay.touched(facts, node.host(), c.ops()));
             ops.put(node.step().id() + "@" + node.host().name(), c.ops());
-            for (Op op : c.ops()) {
-                overlay.lay(node.host(), op);
+            c.ops().forEach(op -> overlay.lay(node.host(), op));
+            if (Trait.ADOPTS.isOf(node.step().id())) {
+                overlay.adopt(node.host(), c.ops());
             }
         }
     }
@@ -337,12 +352,6 @@ final class Planner {
         return op instanceof Op.WriteFile write && write.content() instanceof Content.Text
                 ? writes.computeIfAbsent(write, PlannedOps::of)
                 : PlannedOps.of(op);
-    }
-
-    private Set<Read<?>> touched(Host host, List<Op> ops) {
-        var own = new Overlay(facts);
-        ops.forEach(op -> own.lay(host, op));
-        return own.touched(host);
     }
 
     /** The operations that a step needs now, none if it is done; empty if the recipe does not have the step. */

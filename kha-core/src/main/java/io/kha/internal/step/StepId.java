@@ -56,6 +56,7 @@ import static io.kha.internal.step.Need.OWN_OBJECTS;
 import static io.kha.internal.step.Need.READY_ADDONS;
 import static io.kha.internal.step.Need.VERSION;
 import static io.kha.internal.step.Trait.ADDS_MASTERS;
+import static io.kha.internal.step.Trait.ADOPTS;
 import static io.kha.internal.step.Trait.AWAITS_NODES;
 import static io.kha.internal.step.Trait.CHANGES_MEMBERS;
 import static io.kha.internal.step.Trait.CHANGES_NODES;
@@ -114,7 +115,7 @@ public enum StepId {
             .namesLosses("patch /api/v1/namespaces/*", "delete */kube-system/configmaps/kha-pod-security")),
     ADDONS_FIELDS_NOTED(builds(ADDONS).inRestore(DATA_UNKNOWN)
             .harmless("the Secret is kha's, and keeps the marks that objects still need", "patch */kube-system/secrets/kha-fields", "delete */kube-system/secrets/kha-fields")),
-    ADOPT_KUBE_PROXY(vital(ADOPTION)), ADOPT_NODE(vital(ADOPTION)
+    ADOPT_KUBE_PROXY(vital(ADOPTION)), ADOPT_NODE(vital(ADOPTION, ADOPTS)
             .harmless("the kubelet's flags only get labels and taints that its node has already", "write /var/lib/kubelet/kubeadm-flags.env")),
     BACKUP_SNAPSHOT(builds(SNAPSHOT)
             .harmless("only the temporary snapshot of this backup is deleted, and those of interrupted ones", "script snapshot", "script snapshot-replay")),

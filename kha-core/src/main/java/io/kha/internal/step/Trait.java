@@ -8,6 +8,8 @@ import java.util.List;
 public enum Trait {
     /** Makes the host a node by kubeadm's init or join. */
     RUNS_KUBEADM,
+    /** Notes what a node is already. Later steps and reviews find its files as if an earlier apply had written them. */
+    ADOPTS,
     /** Needs the endpoint of a cluster that exists. */
     JOINS,
     /** Can change which nodes take ordinary pods. */

@@ -82,7 +82,10 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
                     "repair the cluster, then plan again");
         }
         var master = cluster.masters().contains(host);
-        var masters = files(cluster.masters(), fleet);
+        var existing = cluster.masters().stream()
+                .filter(it -> fleet.seen(it).get(Roles.KUBELET).exists())
+                .toList();
+        var masters = files(existing, fleet);
         var api = fleet.seen(Fleet.API);
         var against = new ArrayList<>(
                 master
@@ -90,11 +93,10 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
                         : Disagreements.ofWorker(api, host));
         against.addAll(Disagreements.ofNode(cluster, new NodeFiles(seen), masters.get(0)));
         if (ClusterIdentity.of(seen)
-                .differsFrom(new Ownership(fleet).of(cluster.masters().get(0)))) {
+                .differsFrom(new Ownership(fleet).of(existing.get(0)))) {
             return Decision.refused(
                     host.name(),
-                    "the node trusts another CA than " + cluster.masters().get(0)
-                            + ", so it belongs to another cluster",
+                    "the node trusts another CA than " + existing.get(0) + ", so it belongs to another cluster",
                     "take the host out of the definition");
         }
         if (!against.isEmpty()) {
@@ -111,10 +113,11 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
         var ops = new ArrayList<>(PoolFieldsPlaced.ops(seen, cluster));
         ops.addAll(new NodeFiles(seen).withPoolFlags(cluster));
         if (master) {
+            var running = Disagreements.asRunning(FoundCluster.of(api), cluster, masters);
             ops.add(write(
                     Names.INIT_DOCUMENT,
                     "0600",
-                    KubeadmDocuments.init(cluster, host, RuntimeReady.cgroupDriver(seen, cluster))));
+                    KubeadmDocuments.init(running, host, RuntimeReady.cgroupDriver(seen, cluster))));
             ops.add(write(cluster.etcd().isStacked() ? Notes.ETCD_FORMED : Names.EXISTING_ETCD, "0644", ""));
         } else {
             ops.add(write(Names.JOIN_DOCUMENT, "0600", KubeadmDocuments.join(cluster, host, KubeadmJoin.DISCOVERY)));
