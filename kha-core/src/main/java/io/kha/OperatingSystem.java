@@ -42,6 +42,7 @@ public final class OperatingSystem {
         List<String> services = List.of();
         List<String> modules = List.of();
         Map<String, String> sysctl = Map.of();
+        Map<String, String> hosts = Map.of();
         List<String> ports = List.of();
         ContainerdSettings containerd = ContainerdSettings.asFound();
 
@@ -60,6 +61,7 @@ public final class OperatingSystem {
                     services,
                     modules,
                     sysctl,
+                    hosts,
                     ports,
                     containerd);
         }
@@ -190,6 +192,25 @@ public final class OperatingSystem {
      */
     public OperatingSystem ports(String... ports) {
         return with(v -> v.ports = Given.list("ports", ports));
+    }
+
+    /**
+     * Sets names that all hosts resolve by {@code /etc/hosts}, each with its IP address, such as an endpoint's name that DNS does not know.
+     * A line that gives such a name another address is commented out until the definition drops the name. Replaces what an earlier call has
+     * set; {@link #mergeHosts} keeps it.
+     */
+    public OperatingSystem hosts(Map<String, String> addresses) {
+        return with(v -> v.hosts = Collections.unmodifiableMap(new TreeMap<>(Given.strings("hosts", addresses))));
+    }
+
+    /** Sets these names for {@code /etc/hosts}, and keeps the others. */
+    public OperatingSystem mergeHosts(Map<String, String> addresses) {
+        return hosts(Given.plus(hosts(), Given.strings("hosts", addresses)));
+    }
+
+    /** The addresses in {@code /etc/hosts} beside those of the cluster's hosts, by their names. The default is none. */
+    public Map<String, String> hosts() {
+        return values.hosts;
     }
 
     /** Sets containerd's directory and further runtimes. A pool's runtimes are added to the cluster's. */

@@ -14,6 +14,7 @@ import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.PoolKubelet;
+import io.kha.internal.util.Given;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,7 +38,7 @@ public final class FoundPools {
             "(node\\.(cloudprovider\\.)?kubernetes\\.io|node\\.cilium\\.io|karpenter\\.sh|weave\\.works)/.*|\\w+ClusterAutoscaler");
 
     /** These belong to one host, or count only when it joins. */
-    private static final List<String> OF_ONE_HOST =
+    static final List<String> OF_ONE_HOST =
             List.of("node-ip", "provider-id", "providerID", "node-labels", PoolKubelet.TAINTS, "registerWithTaints");
 
     private static final Pool NOTHING = Pool.named("");
@@ -127,6 +128,8 @@ public final class FoundPools {
         flags.values().removeIf(value -> value.startsWith(PoolKubelet.FOLDER));
         var fields = node.kubeletFields();
         fields.entrySet().removeAll(found.kubeletFields().entrySet());
+        fields.entrySet().removeIf(field -> Given.node(field.getKey(), field.getValue())
+                .equals(plain.kubeadm().kubelet().get(field.getKey())));
         fields.putAll(node.poolFields());
         for (var settings : List.<Map<String, ?>>of(flags, fields)) {
             settings.keySet().removeIf(name -> OF_ONE_HOST.contains(name) || KubeletFields.isCommon(name));

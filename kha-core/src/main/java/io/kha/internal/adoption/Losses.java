@@ -1,5 +1,6 @@
 package io.kha.internal.adoption;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Kubeadm.Component;
@@ -13,11 +14,13 @@ import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Ip;
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -37,6 +40,7 @@ public final class Losses {
         var losses = new Losses(found, cluster);
         losses.settings();
         losses.installers(nodes);
+        losses.hosts(nodes);
         for (var node : nodes) {
             losses.kubelet(node);
             if (cluster.masters().contains(node.seen().host())) {
@@ -53,9 +57,39 @@ public final class Losses {
         }
     }
 
+    /** The fields of a ClusterConfiguration for which a definition has no setting. */
+    public static List<String> unsaid(JsonNode settings) {
+        return Documents.differences(KubeadmsOwn.chosen("ClusterConfiguration", settings), Map.of());
+    }
+
+    private void hosts(List<NodeFiles> nodes) {
+        var owners = new TreeMap<String, List<String>>();
+        for (var node : nodes) {
+            var host = node.seen().host();
+            new HostSettings(node.seen()).unsaid(cluster, host).keySet().forEach(name -> owners.computeIfAbsent(
+                            name, any -> new ArrayList<>())
+                    .add(host.name()));
+        }
+        Lists.grouped(owners.keySet(), name -> owners.getOrDefault(name, List.of()))
+                .forEach((hosts, names) -> warn(
+                        "nodes",
+                        Statement.of("these settings of " + Lists.few(hosts) + " are not in the definition")
+                                .detail(", ", "so they stay there and new hosts do not get them"),
+                        names,
+                        "set them on each new host that needs them; the plan that adds one names them again"));
+        warn(
+                "nodes",
+                Statement.of("containerd's configuration has no config_path")
+                        .detail(", ", "so it may ignore the mirrors in certs.d on these hosts"),
+                names(
+                        nodes,
+                        node -> !cluster.images().mirrors().isEmpty()
+                                && new HostSettings(node.seen()).hasUnnamedFolder()),
+                "to be sure that they use them, set config_path there and restart containerd");
+    }
+
     private void settings() {
-        var lost = new ArrayList<>(
-                Documents.differences(KubeadmsOwn.chosen("ClusterConfiguration", found.settings()), Map.of()));
+        var lost = new ArrayList<>(unsaid(found.settings()));
         if (found.settings().findValuesAsText("pathType").contains("FileOrCreate")) {
             lost.add("pathType FileOrCreate");
         } // without a type, a missing path becomes a folder
@@ -140,17 +174,24 @@ public final class Losses {
         own.remove("node-ip", IpFamily.nodeIp(cluster, node.seen().host()));
         own.entrySet().removeAll(CloudFlags.of(cluster, node.seen().host()).entrySet());
         node.poolFile().ifPresent(file -> own.remove(PoolKubelet.DROP_INS));
+        var extra = new ExtraArgs(node.seen()).flags();
         var flags = Documents.differences(own, settings.kubeletArgs());
         warn(
                 name,
                 Statement.of("these flags of the kubelet are not in the definition")
                         .detail(", ", "and are lost when the host rejoins"),
                 flags.stream()
+                        .filter(flag -> !extra.containsKey(flag))
                         .filter(flag -> !flag.equals(PoolKubelet.TAINTS)
                                 || settings.taints().isEmpty())
                         .toList(),
                 "move them to KUBELET_EXTRA_ARGS in /etc/default/kubelet or /etc/sysconfig/kubelet");
         var kept = found.kubeletFields();
+        cluster.kubeadm().kubelet().forEach((field, value) -> {
+            if (node.kubeletFields().containsKey(field)) {
+                kept.put(field, value); // the adoption stores it
+            }
+        });
         var file =
                 node.ignoresKubeadm() && node.seen().get(NodeFiles.OWN_KUBELET).isFile()
                         ? NodeFiles.OWN_KUBELET
@@ -166,7 +207,7 @@ public final class Losses {
                 Statement.of(file.path() + " differs from the ConfigMap kubelet-config")
                         .detail(", ", "and the next upgrade or change of settings reverts the difference"),
                 Documents.differences(Given.tree(name, fields), Given.tree(name, kept)),
-                "put what all nodes should have into the ConfigMap, then adopt again");
+                "after the adoption, put what should stay into kubeadm.kubelet or a pool; a plan that would lose it says so");
     }
 
     private void manifests(Seen master) {

@@ -3,11 +3,14 @@ package io.kha.internal.adoption;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Endpoint;
+import io.kha.Kubeadm;
+import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.util.JsonTrees;
+import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -39,7 +42,7 @@ public record NodeFiles(Seen seen) {
     public static final String HAND_OVER =
             "move kubeadm, kubelet and kubectl to /usr/bin on these hosts, and start the kubelet with kubeadm's drop-in 10-kubeadm.conf, as kha's docs/guides/build/adopting.md shows";
 
-    private static final Read.Command UNIT = Read.command("systemctl", "cat", "kubelet.service");
+    static final Read.Command UNIT = Read.command("systemctl", "cat", "kubelet.service");
     private static final Pattern COMMAND = Pattern.compile("(?m)^ExecStart=[-@+!]*(.*)");
     private static final Read.File ADMIN = Read.secret(Kubeconfig.ADMIN);
     private static final Read.File NGINX = Read.text(NginxConfig.PATH);
@@ -56,6 +59,7 @@ public record NodeFiles(Seen seen) {
     public static List<Read<?>> reads(boolean master) {
         var reads =
                 new ArrayList<Read<?>>(List.of(FLAGS, KUBELET, AUTHORITY, USUAL_FOLDER, OWN_KUBELET, PATCHES, UNIT));
+        reads.addAll(HostSettings.READS);
         if (master) {
             reads.addAll(List.of(SERVING, NGINX, ADMIN));
             StaticPod.PROGRAMS.forEach(program -> reads.add(StaticPod.file(program)));
@@ -68,7 +72,7 @@ public record NodeFiles(Seen seen) {
         var values = new TreeMap<String, String>();
         allFlags().forEach((flag, value) -> values.put("--" + flag, value));
         var own = new HashSet<>(values.keySet());
-        kubeletFlags().keySet().forEach(flag -> own.remove("--" + flag));
+        chosen(allFlags()).keySet().forEach(flag -> own.remove("--" + flag));
         return new SettingValues(values, own, Set.of());
     }
 
@@ -83,6 +87,11 @@ public record NodeFiles(Seen seen) {
     /** The kubelet's flags that neither kubeadm nor kha would set by itself. */
     Map<String, String> kubeletFlags() {
         var flags = allFlags();
+        new ExtraArgs(seen).portable().forEach((flag, value) -> flags.merge(flag, value, ExtraArgs::both));
+        return chosen(flags);
+    }
+
+    private Map<String, String> chosen(Map<String, String> flags) {
         flags.entrySet().removeIf(flag -> KubeadmsOwn.has("kubelet", flag.toString()));
         flags.remove("node-ip", seen.host().address());
         return flags;
@@ -113,12 +122,16 @@ public record NodeFiles(Seen seen) {
 
     /** The fields of the kubelet's file that somebody has chosen. */
     Map<String, Object> kubeletFields() {
-        return chosenFields(Documents.first(seen.text(KUBELET.path())));
+        return chosenFields(kubeletDocument());
+    }
+
+    public JsonNode kubeletDocument() {
+        return Documents.first(seen.text(KUBELET.path()));
     }
 
     /** The file with the fields that kha has given the kubelet for its pool, if the kubelet has one. */
     public Optional<Read.File> poolFile() {
-        return Optional.ofNullable(kubeletFlags().get(PoolKubelet.DROP_INS))
+        return Optional.ofNullable(allFlags().get(PoolKubelet.DROP_INS))
                 .filter(folder -> folder.startsWith(PoolKubelet.FOLDER))
                 .map(folder -> Read.text(PoolKubelet.file(folder)));
     }
@@ -131,16 +144,20 @@ public record NodeFiles(Seen seen) {
                 .orElse(Map.of());
     }
 
-    static Map<String, Object> chosenFields(JsonNode document) {
+    public static Map<String, Object> chosenFields(JsonNode document) {
         var fields = KubeadmsOwn.chosen("KubeletConfiguration", document);
         fields.remove("resolvConf", "/run/systemd/resolve/resolv.conf"); // kubeadm decides that on each host
         return fields;
     }
 
-    /** Puts the flags of the node's pool into kubeadm's file, for the kubelet's next start. They change nothing that it has now. */
+    /** Puts the flags of the node's pool and imported {@link ExtraArgs} into kubeadm's file, for the kubelet's next start. They change nothing that it has now. */
     public List<Op> withPoolFlags(Cluster cluster) {
         var flags = PoolKubelet.flags(
                 cluster, seen.host(), cluster.node(seen.host()).kubeletArgs());
+        var imported = new TreeMap<>(KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.KUBELET));
+        imported.keySet().retainAll(new ExtraArgs(seen).portable().keySet());
+        imported.entrySet().removeAll(allFlags().entrySet());
+        flags.putAll(imported);
         var text = seen.text(FLAGS.path());
         var line = ARGUMENTS.matcher(text);
         if (flags.isEmpty() || !line.find()) {
@@ -161,7 +178,7 @@ public record NodeFiles(Seen seen) {
     }
 
     private static List<Read.File> flagFiles() {
-        return List.of(FLAGS, Read.text("/etc/default/kubelet"), Read.text("/etc/sysconfig/kubelet"));
+        return Lists.concat(List.of(FLAGS), ExtraArgs.FILES);
     }
 
     private Stream<String> found(Pattern pattern, Read.File file) {
@@ -174,7 +191,7 @@ public record NodeFiles(Seen seen) {
 
     /** kubeadm takes its own flags out of its file when the kubelet loses them. */
     private Stream<String> flagNames(Read.File file) {
-        return file.equals(FLAGS) ? kubeletFlags().keySet().stream() : found(FLAG, file);
+        return file.equals(FLAGS) ? chosen(allFlags()).keySet().stream() : found(FLAG, file);
     }
 
     /** The names of the flags that somebody has given the kubelet in {@link #KUBELET_FLAGS}. */
@@ -196,7 +213,7 @@ public record NodeFiles(Seen seen) {
     }
 
     /** The command with which systemd starts the kubelet; empty without a unit. */
-    private String kubeletCommand() {
+    String kubeletCommand() {
         return COMMAND.matcher(seen.get(UNIT).out().replaceAll("\\\\\\R", " "))
                 .results()
                 .map(line -> line.group(1).strip().replaceAll("\\s+", " "))

@@ -6,7 +6,9 @@ import io.kha.OperatingSystem;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.KernelNeeds;
 import io.kha.internal.model.PortRange;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +43,7 @@ final class SystemNamesCheck implements Check {
     @Override
     public void check(Draft draft, Findings findings) {
         names("system", draft.system(), true, draft, findings);
+        draft.system().hosts().forEach((name, address) -> resolved(name, address, draft, findings));
         for (int i = 0; i < draft.pools().size(); i++) {
             var pool = draft.pools().get(i);
             var system = pool.system();
@@ -49,15 +52,29 @@ final class SystemNamesCheck implements Check {
             names(where, system, masters, draft, findings);
             if (!system.repositories().isEmpty()
                     || !system.files().isEmpty()
+                    || !system.hosts().isEmpty()
                     || system.proxy().isPresent()
                     || system.updated()
                     || system.isSelinuxPermissive()
                     || system.isFirewallOff()) {
                 findings.error(
                         where,
-                        "a pool cannot have its own `repositories`, `files`, `proxy`, `update`, `selinuxPermissive` or `firewallOff`",
+                        "a pool cannot have its own `repositories`, `files`, `hosts`, `proxy`, `update`, `selinuxPermissive` or `firewallOff`",
                         "set these in the cluster's top-level `system`");
             }
+        }
+    }
+
+    private static void resolved(String name, String address, Draft draft, Findings findings) {
+        var where = "system.hosts." + Shown.plain(name);
+        if (!NameForms.dnsName(name)) {
+            findings.error(where, Shown.quoted(name) + " is not a DNS name", NameForms.DOMAIN_REMEDY);
+        } else if (Ip.address(address).isEmpty()) {
+            findings.error(where, Shown.quoted(address) + " is not an IP address", "write one, such as 10.0.0.80");
+        } else if (name.equals("localhost")
+                || Lists.concat(draft.masters(), draft.workers()).stream()
+                        .anyMatch(host -> host.name().equals(name))) {
+            findings.error(where, "/etc/hosts has this name already, for a host of the cluster", "remove the entry");
         }
     }
 

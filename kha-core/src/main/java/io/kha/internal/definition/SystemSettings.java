@@ -116,6 +116,13 @@ final class SystemSettings {
                     (system, files) ->
                             FileSettings.added(system, files, (to, file) -> to.file(file.getKey(), file.getValue())))
             .key(
+                    "hosts",
+                    "{cluster-endpoint: 10.0.0.80}",
+                    "Names to add to /etc/hosts on all hosts, each with its IP address.",
+                    new MapCodec<>(Scalars.TEXT, name -> name + ": 10.0.0.80"),
+                    OperatingSystem::hosts,
+                    OperatingSystem::hosts)
+            .key(
                     "update",
                     "true",
                     "Whether all packages of a host are updated once, before the host becomes part of the cluster. Default: false.",

@@ -12,8 +12,10 @@ import io.kha.internal.adoption.FoundChoices;
 import io.kha.internal.adoption.FoundCluster;
 import io.kha.internal.adoption.FoundDefinition;
 import io.kha.internal.adoption.FoundFiles;
+import io.kha.internal.adoption.FoundNodes;
 import io.kha.internal.adoption.FoundOwn;
 import io.kha.internal.adoption.FoundPools;
+import io.kha.internal.adoption.HostSettings;
 import io.kha.internal.adoption.Losses;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.adoption.Obstacles;
@@ -84,7 +86,8 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         var masters = withPort(found.hosts(true));
         var workers = withPort(found.hosts(false));
         var hosts = Lists.concat(masters, workers);
-        Function<Host, List<Read<?>>> usual = host -> NodeFiles.reads(masters.contains(host));
+        Function<Host, List<Read<?>>> usual =
+                host -> Lists.concat(NodeFiles.reads(masters.contains(host)), HostSettings.FURTHER);
         // Only a kubelet's flags tell where the file of its pool is.
         var fleet = engine.read(
                 entry,
@@ -126,6 +129,9 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         }
         var cluster = FoundDefinition.of(
                 claim.isEmpty() ? FoundDefinition.name(found) : claim, found, masters, workers, nodes, entry.wording());
+        if (claim.isEmpty()) { // on kha's own nodes these are edits, and importing them would restart kubelets
+            cluster = FoundNodes.added(cluster, nodes);
+        }
         cluster = FoundPools.added(cluster, found, nodes, losses::add);
         cluster = FoundChoices.added(cluster, found);
         cluster = FoundAddons.added(cluster, first.seen(Fleet.API), losses::add);

@@ -11,6 +11,7 @@ import io.kha.internal.recipe.agents.NetworkProblems;
 import io.kha.internal.recipe.drift.DriftReview;
 import io.kha.internal.recipe.drift.FilesFirst;
 import io.kha.internal.recipe.drift.LostEdits;
+import io.kha.internal.recipe.drift.NewHosts;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.foreign.OtherInstallers;
 import io.kha.internal.recipe.host.ClosedPorts;
@@ -55,6 +56,7 @@ public final class Reviews {
             new Review(Topic.REPAIR, ErrorCode.DRIFT, AddonsReview::keepChangesByHand),
             new Review(Topic.FILES_OF_FLAGS, ErrorCode.DRIFT, DriftReview::shadowed),
             new Review(Topic.LEFTOVERS, ErrorCode.DRIFT, DriftReview::edited),
+            new Review(Topic.LEFTOVERS, ErrorCode.DRIFT, NewHosts::warnings),
             new Review(Topic.OTHER_INSTALLERS, plan -> OtherInstallers.problems(plan.fleet(), plan.steps())),
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, RemovedHosts::besideSilentHosts),
             new Review(Topic.LEFTOVERS, RemovedHosts::problems),

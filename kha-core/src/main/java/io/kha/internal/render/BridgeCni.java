@@ -1,5 +1,8 @@
 package io.kha.internal.render;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.kha.internal.util.JsonTrees;
+import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,5 +34,24 @@ public final class BridgeCni {
                 .set("cniVersion", "0.3.1")
                 .set("name", "kha")
                 .set("plugins", List.of(bridge.fields(), ports.fields())));
+    }
+
+    /** Adds the plugins that others have chained into a host's file. A file that says the same stays as they wrote it. */
+    public static String withChained(String own, String existing) {
+        var has = JsonTrees.orMissing(existing);
+        var wanted = JsonTrees.orMissing(own);
+        ArrayNode plugins = wanted.withArray("/plugins");
+        var types = Lists.stream(plugins).map(plugin -> plugin.path("type")).toList();
+        int at = 0;
+        for (var plugin : has.path("plugins")) {
+            if (plugin.has("type") && !types.contains(plugin.path("type"))) {
+                plugins.insert(Math.max(at, 1), plugin); // the bridge makes the interface, so it is first
+            }
+            at++;
+        }
+        if (plugins.size() == types.size()) {
+            return own;
+        }
+        return wanted.equals(has) ? existing : Yaml.json(new Tree().over(Yaml.tree(wanted)));
     }
 }

@@ -2,7 +2,10 @@ package io.kha.internal.render;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The folder with the settings for registries, which containerd's configuration names ({@code config_path}). */
@@ -17,6 +20,7 @@ public final class ContainerdRegistries {
             Pattern.compile(PLUGIN + "\\.\\s*(mirrors\\s*\\.|configs\\s*\\..*\\.\\s*tls\\s*]).*");
     private static final Pattern TABLE = Pattern.compile("\\s*\\[[^]=]*].*");
     private static final Pattern NAMED = Pattern.compile("\\s*config_path\\s*=\\s*[\"']([^\"']*)[\"'].*");
+    private static final Pattern LIST = Pattern.compile("(?m)^[ \\t]*endpoint\\s*=\\s*\\[[^]]*]");
     private static final Pattern VERSION = Pattern.compile("(?m)^\\s*version\\s*=\\s*(\\d{1,3})");
     private static final String SETTING = "  config_path = \"" + FOLDER + "\"";
     private static final String NOTE = "# Added by kha for the mirrors of registries.";
@@ -43,6 +47,23 @@ public final class ContainerdRegistries {
                 .filter(line -> OTHER_WAY.matcher(line).matches())
                 .map(String::strip)
                 .findFirst();
+    }
+
+    /** The mirrors that a configuration names in the older way, by registry. */
+    public static Map<String, List<String>> mirrors(String configuration) {
+        var all = new TreeMap<String, List<String>>();
+        var inOneLine = LIST.matcher(configuration)
+                .replaceAll(list -> Matcher.quoteReplacement(list.group().replaceAll("#.*|\\R", " ")));
+        new TomlText(inOneLine).values().forEach((path, value) -> {
+            if (path.size() == 6 && path.get(3).equals("mirrors") && path.get(5).equals("endpoint")) {
+                all.put(
+                        path.get(4),
+                        TomlText.strings(value).stream()
+                                .map(address -> address.replaceFirst("/+$", ""))
+                                .toList());
+            }
+        });
+        return all;
     }
 
     /** Returns the configuration with {@link #FOLDER}. All other lines stay. */

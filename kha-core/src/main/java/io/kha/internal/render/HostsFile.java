@@ -1,21 +1,59 @@
 package io.kha.internal.render;
 
 import io.kha.Host;
+import io.kha.internal.util.Ip;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the cluster's hosts into {@code /etc/hosts}, between two marker lines. All other lines stay unchanged. */
+/** Writes the cluster's hosts into {@code /etc/hosts}, between two marker lines. Other lines stay unless they contradict a name. */
 public final class HostsFile {
+    /** Ends the lines of names that are not the cluster's hosts. */
+    private static final String FURTHER = " # system.hosts";
+
+    private static final String WAS = "# kha, was: ";
+
     private HostsFile() {}
 
     /**
      * Replaces kha's block in the file's text, or adds the block at the end. A second merge changes nothing.
      */
     public static String merge(String existing, List<Host> hosts) {
-        return KhaBlock.in(existing)
-                .with(hosts.stream().map(h -> h.address() + " " + h.name()).toList(), List::size);
+        return merge(existing, hosts, Map.of());
+    }
+
+    /** The same with further names. Resolvers would also use another address of such a name, so its line is set aside. */
+    public static String merge(String existing, List<Host> hosts, Map<String, String> names) {
+        var lines = Stream.concat(
+                hosts.stream().map(h -> h.address() + " " + h.name()),
+                names.entrySet().stream().map(name -> name.getValue() + " " + name.getKey() + FURTHER));
+        var block = KhaBlock.in(existing);
+        block.others().replaceAll(line -> setAside(line.replaceFirst("^.*?" + WAS, ""), names));
+        return block.with(lines.toList(), List::size);
+    }
+
+    private static String setAside(String line, Map<String, String> names) {
+        var words = words(line);
+        var kept = words.stream()
+                .filter(word -> !names.containsKey(word)
+                        || Ip.canonical(names.get(word)).equals(Ip.canonical(words.get(0))))
+                .toList();
+        return kept.equals(words) ? line : (kept.size() > 1 ? String.join(" ", kept) + " " : "") + WAS + line;
+    }
+
+    private static List<String> words(String line) {
+        return List.of(line.replaceFirst("#.*", "").strip().split("\\s+", -1));
+    }
+
+    /** The addresses that all lines of the file give a name. */
+    public static List<String> resolve(String text, String name) {
+        return text.lines()
+                .map(HostsFile::words)
+                .filter(words -> words.indexOf(name) > 0)
+                .map(words -> Ip.canonical(words.get(0)))
+                .distinct()
+                .toList();
     }
 
     /** The addresses in kha's block. */
@@ -32,7 +70,7 @@ public final class HostsFile {
 
     private static Stream<List<String>> entries(String text) {
         return KhaBlock.in(text).own().stream()
-                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .filter(line -> !line.isBlank() && !line.startsWith("#") && !line.endsWith(FURTHER))
                 .map(line -> List.of(line.strip().split("\\s+")));
     }
 }

@@ -252,4 +252,9 @@ public final class KubeadmSettings {
         }
         return named;
     }
+
+    /** A document as YAML. */
+    public static String text(JsonNode document) {
+        return Yaml.write(Yaml.tree(document));
+    }
 }

@@ -3,7 +3,6 @@ package io.kha.internal.render;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** containerd's settings for a registry, {@code hosts.toml}. containerd reads this file at every pull. */
 public final class RegistryHosts {
@@ -23,20 +22,35 @@ public final class RegistryHosts {
      */
     public static String merge(String existing, List<String> mirrors) {
         var block = KhaBlock.in(existing);
-        var theirs = block.others().stream()
-                .map(MIRROR::matcher)
-                .filter(line -> line.matches())
-                .map(line -> line.group(1))
-                .collect(Collectors.toSet());
+        var theirs = mirrors(block.others());
         var lines = new ArrayList<String>();
         mirrors.stream().filter(mirror -> !theirs.contains(mirror)).forEach(mirror -> {
             lines.add("[host.\"" + mirror + "\"]");
             lines.add("  capabilities = [\"pull\", \"resolve\"]");
-            if (mirror.matches("[^/]*//[^/]*/v2/.*")) { // else containerd adds another /v2
+            if (overridesPath(mirror)) {
                 lines.add("  override_path = true");
             }
         });
         return block.with(lines, RegistryHosts::firstTable);
+    }
+
+    /** Whether containerd would add another /v2 to an address. */
+    public static boolean overridesPath(String mirror) {
+        return mirror.matches("[^/]*//[^/]*/v2/.*");
+    }
+
+    /** The mirrors in a file's lines, in their order. */
+    public static List<String> mirrors(List<String> lines) {
+        return lines.stream()
+                .map(MIRROR::matcher)
+                .filter(line -> line.matches())
+                .map(line -> line.group(1))
+                .toList();
+    }
+
+    /** Whether others have given a file all these mirrors. */
+    public static boolean hasOfOthers(String text, List<String> mirrors) {
+        return !KhaBlock.isIn(text) && mirrors(text.lines().toList()).containsAll(mirrors);
     }
 
     /** The place before the first table, with the comments above it; settings of the whole file must stay before all tables. */

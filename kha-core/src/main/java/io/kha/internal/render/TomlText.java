@@ -1,6 +1,7 @@
 package io.kha.internal.render;
 
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ public record TomlText(String text) {
     private static final String ADDED = " # kha";
     private static final String WAS = " # kha, was: ";
     private static final Pattern PART = Pattern.compile("[\\w-]++|\"[^\"]*+\"|'[^']*+'");
+    private static final Pattern STRING = Pattern.compile("[\"']([^\"']*+)[\"']");
     private static final String NAME = "((?:" + PART + ")(?:\\s*+\\.\\s*+(?:" + PART + ")){0,20})";
     private static final Pattern TABLE = Pattern.compile("\\s*\\[\\[?\\s*" + NAME + "\\s*]]?\\s*(#.*)?");
     private static final Pattern KEY =
@@ -96,7 +98,8 @@ public record TomlText(String text) {
         return values().equals(other.values());
     }
 
-    private Map<List<String>, String> values() {
+    /** The values by the parts of their whole names. A table's header has an empty one. */
+    public Map<List<String>, String> values() {
         var values = new HashMap<List<String>, String>();
         parsed().forEach(line -> values.put(line.path(), line.value()));
         return values;
@@ -157,7 +160,10 @@ public record TomlText(String text) {
             int number = parsed.get(i).number();
             var line = lines.get(number);
             boolean header = parsed.get(i).key().isEmpty();
-            if (line.contains(WAS)) {
+            if (isShared(parsed.get(i), line)) {
+                line = parsed.get(i).head() + parsed.get(i).value();
+                lines.set(number, line);
+            } else if (line.contains(WAS)) {
                 var indent =
                         line.substring(0, line.length() - line.stripLeading().length());
                 lines.set(number, indent + line.substring(line.indexOf(WAS) + WAS.length()));
@@ -167,6 +173,22 @@ public record TomlText(String text) {
             keysBelow = !header && (keysBelow || line.contains(WAS) || !line.endsWith(ADDED));
         }
         return of(lines);
+    }
+
+    /** {@link #with} adds one entry to a list. A list that has gained more is somebody else's too, and stays. */
+    private static boolean isShared(Line parsed, String line) {
+        var was = line.contains(WAS) ? line.substring(line.indexOf(WAS)) : "";
+        return (line.endsWith(ADDED) || !was.isEmpty())
+                && parsed.value().startsWith("[")
+                && strings(parsed.value()).stream()
+                                .filter(entry -> !was.contains(entry))
+                                .count()
+                        > 1;
+    }
+
+    /** The strings in a value. */
+    public static List<String> strings(String value) {
+        return Matches.of(STRING, value).toList();
     }
 
     private static TomlText of(List<String> lines) {

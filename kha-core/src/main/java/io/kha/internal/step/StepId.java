@@ -115,7 +115,9 @@ public enum StepId {
             .namesLosses("patch /api/v1/namespaces/*", "delete */kube-system/configmaps/kha-pod-security")),
     ADDONS_FIELDS_NOTED(builds(ADDONS).inRestore(DATA_UNKNOWN)
             .harmless("the Secret is kha's, and keeps the marks that objects still need", "patch */kube-system/secrets/kha-fields", "delete */kube-system/secrets/kha-fields")),
-    ADOPT_KUBE_PROXY(vital(ADOPTION)), ADOPT_NODE(vital(ADOPTION, ADOPTS)
+    ADOPT_KUBE_PROXY(vital(ADOPTION)
+            .harmless("the ConfigMap only gets fields that all kubelets have", "patch */kube-system/configmaps/kubelet-config*")),
+    ADOPT_NODE(vital(ADOPTION, ADOPTS)
             .harmless("the kubelet's flags only get labels and taints that its node has already", "write /var/lib/kubelet/kubeadm-flags.env")),
     BACKUP_SNAPSHOT(builds(SNAPSHOT)
             .harmless("only the temporary snapshot of this backup is deleted, and those of interrupted ones", "script snapshot", "script snapshot-replay")),
@@ -275,7 +277,8 @@ public enum StepId {
     SETTINGS_ADDRESS(vital(CONFIGURATION, SETS_KUBELET)),
     SETTINGS_CONTROL_PLANE(configures(CONFIGURATION, NEEDS_ONE_AUTHORITY, SETS_CONTROL_PLANE)
             .namesLosses("run rm -rf /var/lib/kha/settings/files-before")),
-    SETTINGS_KUBELET(configures(CONFIGURATION, SETS_KUBELET)),
+    SETTINGS_KUBELET(configures(CONFIGURATION, SETS_KUBELET)
+            .harmless("only values go that the definition had and now changes", "write /etc/default/kubelet", "write /etc/sysconfig/kubelet")),
     SETTINGS_KUBELET_STATE(builds(CONFIGURATION, SETS_KUBELET, YIELDS_TO_JOINS, NEEDS_ONLY_QUORUM).inRestore(NEVER)),
     SMOKE_APPLICATION(builds(OTHER).coded(ErrorCode.ADDON_PROBLEM)
             .harmless("the objects are kha's", "patch /api/v1/namespaces/kha-smoke", "patch */namespaces/kha-smoke/*/kha-smoke")),

@@ -79,7 +79,8 @@ class InjectionTest {
                     + " Kubeadm.kubelet value, Kubeadm.mergeExtraArgs key, Kubeadm.mergeExtraArgs value, Kubeadm.mergeKubeProxy key, Kubeadm.mergeKubeProxy value, Kubeadm.mergeKubelet key, Kubeadm.mergeKubelet value,"
                     + " Kubeadm.mergePatches key, Kubeadm.mergePatches value, Kubeadm.patches key, Kubeadm.patches value, Kubeadm.schedulerConfig, Nginx.image,"
                     + " Oidc.ca, Oidc.clientId, Oidc.groupsClaim, Oidc.groupsPrefix, Oidc.issuer, Oidc.usernameClaim, Oidc.usernamePrefix,"
-                    + " OperatingSystem.debianPackages, OperatingSystem.file, OperatingSystem.mergeSysctl key, OperatingSystem.mergeSysctl value,"
+                    + " OperatingSystem.debianPackages, OperatingSystem.file, OperatingSystem.hosts key, OperatingSystem.hosts value,"
+                    + " OperatingSystem.mergeHosts key, OperatingSystem.mergeHosts value, OperatingSystem.mergeSysctl key, OperatingSystem.mergeSysctl value,"
                     + " OperatingSystem.modules, OperatingSystem.packages, OperatingSystem.ports, OperatingSystem.repository, OperatingSystem.rhelPackages, OperatingSystem.services, OperatingSystem.sysctl key, OperatingSystem.sysctl value,"
                     + " Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa,"
                     + " Pool.hosts, Pool.hosts address, Pool.hosts name, Pool.kubelet key, Pool.kubelet value, Pool.kubeletArgs key, Pool.kubeletArgs value,"
@@ -124,6 +125,8 @@ class InjectionTest {
             Map.entry(
                     "OperatingSystem.sysctl value", "it needs the name of a kernel setting beside it: SystemNamesTest"),
             Map.entry("OperatingSystem.mergeSysctl value", "the same"),
+            Map.entry("OperatingSystem.hosts key", "it needs an address beside it: NodeSettingsImportedTest"),
+            Map.entry("OperatingSystem.mergeHosts key", "the same"),
             Map.entry("Addons.keep", "it is only compared with the names of add-ons"),
             Map.entry("Addons.purge", "it is only compared with the names of add-ons"),
             Map.entry("Pki.etcdCa", "the same"),

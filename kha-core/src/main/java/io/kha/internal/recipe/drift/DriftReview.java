@@ -88,6 +88,7 @@ public final class DriftReview {
                 Patches.TARGETS.stream()
                         .flatMap(pod -> RunningFlags.unreadable(pod, seen).stream())
                         .toList(),
-                Known.orElse(() -> new KubeletOverrides().drift(seen, fleet), List.<Drift>of()));
+                Known.orElse(() -> KubeletOverrides.ofFields(seen, fleet), List.<Drift>of()),
+                Known.orElse(() -> KubeletOverrides.ofFlags(seen, fleet), List.<Drift>of()));
     }
 }

@@ -4,16 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
+import io.kha.internal.adoption.ExtraArgs;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.render.PoolKubelet;
+import io.kha.internal.render.SettingGroup;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -35,11 +38,43 @@ final class KubeletOverrides implements Comparison {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return fields(scope.host(), scope.cluster()).isEmpty() ? List.of() : List.of(PROCESS, NodeFiles.FLAGS);
+        return Lists.concat(
+                fields(scope.host(), scope.cluster()).isEmpty() ? List.of() : List.of(PROCESS, NodeFiles.FLAGS),
+                scope.cluster().node(scope.host()).kubeletArgs().isEmpty() ? List.of() : ExtraArgs.READS);
+    }
+
+    /** The definition's flags, also those that it drops, for which {@link ExtraArgs} have a value that no apply takes out. */
+    static List<Drift> ofFlags(Seen seen, Fleet fleet) {
+        if (!EditsByHand.areCompared(seen.host(), fleet.cluster())) {
+            return List.of();
+        }
+        var defined = fleet.cluster().node(seen.host()).kubeletArgs();
+        var noted = Baseline.noted(SettingGroup.KUBELET_FLAGS, seen, fleet).orElse(Map.of());
+        var extra = new ExtraArgs(seen);
+        var flags = defined.isEmpty() && noted.isEmpty() ? Map.<String, String>of() : extra.flags();
+        var all = new ArrayList<Drift>();
+        flags.forEach((flag, value) -> {
+            var wanted = defined.get(flag);
+            var was = noted.get("--" + flag);
+            var differs = wanted == null
+                    ? was != null && !flag.equals(PoolKubelet.TAINTS)
+                    : !ExtraArgs.both(wanted, value).equals(wanted);
+            var goes = was != null
+                    && !was.equals(wanted)
+                    && !extra.without(Map.of("--" + flag, was)).isEmpty();
+            if (differs && !goes) {
+                all.add(overridden(NodeFile.FLAGS, "--" + flag, ExtraArgs.NAME, seen));
+            }
+        });
+        return all;
     }
 
     @Override
     public List<Drift> drift(Seen seen, Fleet fleet) {
+        return Lists.concat(ofFields(seen, fleet), ofFlags(seen, fleet));
+    }
+
+    static List<Drift> ofFields(Seen seen, Fleet fleet) {
         JsonNode fields = JsonTrees.JSON.valueToTree(fields(seen.host(), fleet.cluster()));
         if (fields.isEmpty()) {
             return List.of();
@@ -64,16 +99,19 @@ final class KubeletOverrides implements Comparison {
                 .filter(field -> KubeletFields.isFlagOf(flag, field.getKey()) && !agrees(flag, value, field.getValue()))
                 .forEach(field -> overridden.put(field.getKey(), "the running kubelet's flag --" + flag)));
         return overridden.entrySet().stream()
-                .map(it -> new Drift(
-                        NodeFile.CONFIG,
-                        Drift.Kind.NOT_IN_FORCE,
-                        "cannot put the definition's " + it.getKey() + " into effect, because " + it.getValue()
-                                + " overrides it",
-                        Help.of(
-                                "remove that setting on the host, and restart the kubelet (",
-                                Help.inspect(seen.host(), "systemctl cat kubelet"),
-                                " shows the files with its flags)")))
+                .map(it -> overridden(NodeFile.CONFIG, it.getKey(), it.getValue(), seen))
                 .toList();
+    }
+
+    private static Drift overridden(String path, String setting, String by, Seen seen) {
+        return new Drift(
+                path,
+                Drift.Kind.NOT_IN_FORCE,
+                "cannot put the definition's " + setting + " into effect, because " + by + " overrides it",
+                Help.of(
+                        "remove that setting on the host, and restart the kubelet (",
+                        Help.inspect(seen.host(), "systemctl cat kubelet"),
+                        " shows the files with its flags)"));
     }
 
     /** A flag replaces a whole field, but feature gates are merged. */

@@ -4,7 +4,9 @@ import io.kha.Kubeadm;
 import io.kha.Loss;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.adoption.Losses;
 import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.settings.FixedSettings;
@@ -20,6 +22,7 @@ import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The edits by hand that a plan overwrites. */
@@ -55,7 +58,8 @@ public final class LostEdits {
         return switch (script) {
             case UPGRADE -> EditsByHand.inDocuments(Baseline.Source.CONFIG_MAP, seen, fleet);
             case REBUILD -> Lists.concat(EditsByHand.inDocuments(defined, seen, fleet), kubelet.flags());
-            case SET_CONTROL_PLANE -> EditsByHand.inManifests(arguments, defined, seen, fleet);
+            case SET_CONTROL_PLANE ->
+                Lists.concat(EditsByHand.inManifests(arguments, defined, seen, fleet), stored(fleet));
             case ETCD_PATCHES -> ManifestEdits.of("etcd", defined, seen, fleet);
             case ETCD_FLAGS ->
                 only(
@@ -74,6 +78,19 @@ public final class LostEdits {
                                 ? List.of()
                                 : only(kubelet.flags(), flag -> replaces(arguments, flag, seen)));
         };
+    }
+
+    /** The fields of kubeadm-config that a definition cannot have. Those of the pods show in their manifests. */
+    private static List<Edit> stored(Fleet fleet) {
+        return Baseline.document(() -> ApiLists.clusterConfiguration(fleet))
+                .filter(any -> fleet.cluster().etcd().isStacked()
+                        || fleet.cluster().etcd().existing().isPresent())
+                .map(Losses::unsaid)
+                .orElse(List.of())
+                .stream()
+                .filter(name -> !name.matches(".*extraEnvs|dns\\.type"))
+                .map(name -> new Edit("the ConfigMap kubeadm-config", name, false, Optional.empty()))
+                .toList();
     }
 
     private static List<Edit> only(List<Edit> edits, Predicate<String> name) {

@@ -42,7 +42,7 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
 
     static List<Edit> of(String program, Baseline.Source source, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        if (!cluster.masters().contains(seen.host())
+        if (!Lists.concat(cluster.masters(), cluster.leaving()).contains(seen.host())
                 || (program.equals("etcd") && !cluster.etcd().isStacked())) {
             return List.of();
         }

@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -79,7 +80,8 @@ public final class HostNames extends NamedStep {
         }
         var now = seen.text(Names.ETC_HOSTS);
         var hosts = listed(seen, fleet);
-        var wanted = HostsFile.merge(now, hosts);
+        var names = fleet.cluster().system().hosts();
+        var wanted = HostsFile.merge(now, hosts, names);
         var ops = new ArrayList<Op>();
         if (!now.equals(wanted)) {
             var dropped =
@@ -93,7 +95,7 @@ public final class HostNames extends NamedStep {
         }
         var managed = now.contains(MANAGED);
         if (managed) {
-            ops.addAll(inTemplates(seen, hosts));
+            ops.addAll(inTemplates(seen, hosts, names));
         }
         return Decision.of(
                 managed
@@ -114,13 +116,13 @@ public final class HostNames extends NamedStep {
         return Stream.of(used, template("debian")).distinct().toList();
     }
 
-    private static List<Op> inTemplates(Seen seen, List<Host> hosts) {
+    private static List<Op> inTemplates(Seen seen, List<Host> hosts, Map<String, String> names) {
         var templates = templates(seen);
         var used = templates.get(0);
         var ops = new ArrayList<Op>();
         for (var path : templates) {
             var source = seen.text(path);
-            var merged = HostsFile.merge(source, path.equals(used) ? hosts : List.of());
+            var merged = path.equals(used) ? HostsFile.merge(source, hosts, names) : HostsFile.merge(source, List.of());
             boolean concerned =
                     path.equals(used) || !HostsFile.addresses(source).isEmpty();
             if (concerned && seen.get(Read.text(path)).isFile() && !merged.equals(source)) {

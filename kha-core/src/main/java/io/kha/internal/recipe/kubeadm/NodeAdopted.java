@@ -136,7 +136,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
         return new Review(Topic.ADOPTION, plan -> warnings(plan.fleet(), plan.steps()));
     }
 
-    /** Tells the reader of a plan that adopts nodes what the definition lacks. Reads nothing itself. */
+    /** Tells the reader of a plan that adopts nodes what the definition lacks. */
     private static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
         var hosts = steps.stream()
                 .filter(StepId.ADOPT_NODE::is)
@@ -149,6 +149,9 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
                             .map(it -> Reported.problem(fleet, it))
                             .toList();
         } catch (UnknownRead u) {
+            if (u.why() == UnknownRead.Why.UNASKED) {
+                throw u;
+            }
             return List.of(Reported.warning(
                     fleet,
                     fleet.cluster().name(),

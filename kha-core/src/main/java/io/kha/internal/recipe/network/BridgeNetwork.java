@@ -155,7 +155,8 @@ public final class BridgeNetwork extends NamedStep {
             own.add(share);
         }
         var mtu = BridgeMtu.wanted(fleet);
-        var ops = new ArrayList<Op>(NeededOps.text(seen, BridgeCni.PATH, BridgeCni.conflist(own, mtu)));
+        var list = BridgeCni.withChained(BridgeCni.conflist(own, mtu), seen.text(BridgeCni.PATH));
+        var ops = new ArrayList<Op>(NeededOps.text(seen, BridgeCni.PATH, list));
         ops.addAll(NeededOps.file(seen, PodRoutes.SCRIPT, "0755", table.script()));
         var keeper = KEEPER.ops(seen);
         ops.addAll(keeper);

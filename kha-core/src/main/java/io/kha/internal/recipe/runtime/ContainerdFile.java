@@ -55,7 +55,7 @@ public final class ContainerdFile {
         var file = Optional.of(base).filter(any -> !ContainerdRegistries.needsVersion(base.text()));
         // Files that lie unread on a node, or beside the host's own configuration, stay so.
         boolean imports = !DropIns.of(fleet.cluster()).isEmpty()
-                || (ContainerdConfig.driver(base.text()).isPresent()
+                || (base.text().startsWith("# Written by kha")
                         && (!seen.get(Roles.KUBELET).exists() || DropIns.areImported(new TomlText(text))));
         for (var plugin : ContainerdRegistries.plugins(base.text())) {
             for (var each : changes(base, "plugins." + plugin, imports, settings(seen, fleet.cluster()))) {

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.runtime;
 import io.kha.Cluster;
 import io.kha.ContainerdSettings;
 import io.kha.Host;
+import io.kha.internal.adoption.HostSettings;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Settled;
@@ -59,6 +60,7 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(reads(scope.cluster()));
+        reads.add(HostSettings.REGISTRIES); // saves the plan that adds a host a round trip
         scope.cluster()
                 .node(scope.host())
                 .system()

@@ -124,8 +124,24 @@ public final class ImageMirrors extends NamedStep {
                 "correct the file, then plan again");
     }
 
+    /** A node that had all these mirrors before kha came keeps them in its own way, which needs no restart. */
+    private static boolean hasItsOwn(Seen seen, Cluster cluster) {
+        var text = seen.text(CONFIGURATION);
+        var folder = ContainerdRegistries.folder(text).orElse(ContainerdRegistries.FOLDER);
+        var older = ContainerdRegistries.mirrors(text);
+        return seen.get(Roles.KUBELET).exists()
+                && cluster.images().mirrors().entrySet().stream()
+                        .allMatch(it -> older.isEmpty()
+                                ? RegistryHosts.hasOfOthers(
+                                        seen.text(RegistryHosts.path(folder, it.getKey())), it.getValue())
+                                : it.getValue().equals(older.get(it.getKey())));
+    }
+
     private static Decision containerd(Seen seen, Cluster cluster) {
         var text = seen.text(CONFIGURATION);
+        if (hasItsOwn(seen, cluster)) {
+            return Decision.satisfied();
+        }
         var effective = seen.get(RuntimeCheck.CONTAINERD).out();
         var old = (effective.isEmpty() && Distribution.of(seen).isDebianUpTo(11))
                 || (effective.contains("io.containerd.grpc.v1.cri") && !effective.contains("config_path"));

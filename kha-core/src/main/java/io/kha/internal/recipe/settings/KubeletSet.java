@@ -3,9 +3,11 @@ package io.kha.internal.recipe.settings;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.internal.adoption.ExtraArgs;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
@@ -50,7 +52,8 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         // The script changes the kubelet's files, and only what a step announces is read again after it.
-        return Lists.concat(super.reads(scope), List.of(ServingCertificate.FILE), FilesInUse.OF_KUBELET.values());
+        return Lists.concat(
+                super.reads(scope), List.of(ServingCertificate.FILE), FilesInUse.OF_KUBELET.values(), ExtraArgs.READS);
     }
 
     /** A serving certificate that the definition has dropped goes once the kubelet is set to do without. */
@@ -131,6 +134,13 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
         var all = flags(seen.host(), cluster);
         var flags = due.contains(SettingGroup.KUBELET_FLAGS) ? all : List.<String>of();
         var ops = new ArrayList<>(StoredKubeletFields.outdated(seen, fleet));
+        // Adoption has copied these into kubeadm's file, which a failed change gets back. Here they would win.
+        var outdated = inForce.stream()
+                .filter(flag -> !flags.isEmpty() && !flags.contains(flag))
+                .collect(Collectors.toMap(SettingLines::name, flag -> flag.substring(flag.indexOf('=') + 1)));
+        var released = new ExtraArgs(seen).without(outdated);
+        released.keySet().removeAll(cluster.system().files().keySet());
+        released.forEach((path, text) -> ops.add(NeededOps.rewritten(seen, path, text)));
         // Of fields and flags that change together, a run that stopped at its end may leave one.
         ops.add(call.apply(due.contains(SettingGroup.KUBELET) ? renewed : "keep", flags)
                 .partOf(call.apply(renewed, all)));

@@ -62,6 +62,9 @@ public final class Containerd implements Daemon {
         if (words.equals(List.of("--version"))) {
             return Program.ok("containerd github.com/containerd/containerd v" + version + " 0000000\n");
         }
+        if (words.equals(List.of("config", "default"))) {
+            return Program.ok(head(host, version) + "    max_concurrent_downloads = 3\n");
+        }
         if (!words.equals(List.of("config", "dump"))) {
             return Defaults.unknown(argv);
         }

@@ -125,6 +125,16 @@ public final class Defaults {
             return Program.failed(
                     host.below(argv.get(3)).stream().map(host::text).anyMatch(matches) ? 0 : 1, "");
         }
+        if (argv.get(1).equals("-RHoE")) {
+            var part = Pattern.compile(argv.get(3));
+            return Program.ok(host.below(argv.get(4)).stream()
+                    .filter(path -> path.endsWith(argv.get(2).replace("--include=", "/")))
+                    .flatMap(path -> host.text(path)
+                            .lines()
+                            .flatMap(line -> part.matcher(line).results())
+                            .map(found -> path + ":" + found.group() + "\n"))
+                    .collect(Collectors.joining()));
+        }
         if (argv.contains("--include=accept_ra")) {
             return Program.ok("/proc/sys/net/ipv6/conf/" + FleetParts.of(host).networkInterface + "/accept_ra:1\n");
         }

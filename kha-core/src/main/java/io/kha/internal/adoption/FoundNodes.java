@@ -1,0 +1,71 @@
+package io.kha.internal.adoption;
+
+import io.kha.Cluster;
+import io.kha.InvalidClusterException;
+import io.kha.internal.releases.KubeletFields;
+import io.kha.internal.util.Given;
+import io.kha.internal.util.Ip;
+import io.kha.transport.Engine;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Imports what all nodes share beside their flags: fields of the kubelet, mirrors, and names in /etc/hosts. */
+public final class FoundNodes {
+    private FoundNodes() {}
+
+    public static Cluster added(Cluster found, List<NodeFiles> nodes) {
+        var cluster = found;
+        if (nodes.size() == found.masters().size() + found.workers().size()) { // a silent node may have other fields
+            var fields = new TreeMap<>(found.kubeadm().kubelet());
+            fields.putAll(fields(nodes));
+            cluster = ifValid(cluster, c -> c.kubeadm(k -> k.kubelet(fields)));
+        }
+        if (found.runtime().engine() == Engine.CONTAINERD) {
+            for (var mirror : shared(nodes, node -> new HostSettings(node.seen()).mirrors())
+                    .entrySet()) {
+                if (ExtraArgs.isPortable("", mirror.getValue(), nodes.get(0).seen()) || nodes.size() > 1) {
+                    var addresses = mirror.getValue().toArray(String[]::new);
+                    cluster = ifValid(cluster, c -> c.images(i -> i.mirror(mirror.getKey(), addresses)));
+                }
+            }
+        }
+        var withMirrors = cluster;
+        for (var name : shared(nodes, node -> new HostSettings(node.seen()).names(withMirrors))
+                .entrySet()) {
+            var address = name.getValue().get(0);
+            if (name.getValue().size() == 1 && !Ip.isLoopback(address)) {
+                cluster = ifValid(cluster, c -> c.system(s -> s.mergeHosts(Map.of(name.getKey(), address))));
+            }
+        }
+        return cluster;
+    }
+
+    /** The fields that all these kubelets have in their files, and that suit a further one. */
+    public static Map<String, Object> fields(List<NodeFiles> nodes) {
+        var fields = shared(nodes, node -> Given.tree("kubelet", node.kubeletFields()));
+        fields.entrySet()
+                .removeIf(field -> KubeletFields.isCommon(field.getKey())
+                        || FoundPools.OF_ONE_HOST.contains(field.getKey())
+                        || !ExtraArgs.isPortable(
+                                field.getKey(), field.getValue(), nodes.get(0).seen()));
+        return fields;
+    }
+
+    private static <V> Map<String, V> shared(List<NodeFiles> nodes, Function<NodeFiles, Map<String, V>> settings) {
+        var shared = new TreeMap<>(settings.apply(nodes.get(0)));
+        nodes.forEach(node -> shared.entrySet().retainAll(settings.apply(node).entrySet()));
+        return shared;
+    }
+
+    /** A setting that no definition may have stays on its hosts, and {@link Losses} names it. */
+    private static Cluster ifValid(Cluster cluster, Consumer<Cluster.Builder> change) {
+        try {
+            return cluster.with(change);
+        } catch (InvalidClusterException notImported) {
+            return cluster;
+        }
+    }
+}

@@ -1,0 +1,140 @@
+package io.kha.internal.recipe.drift;
+
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.adoption.HostSettings;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
+import io.kha.internal.step.Reported;
+import io.kha.internal.step.Reviewer;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.step.UnknownRead;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells what the hosts that a plan adds will lack of the nodes that are like them. */
+public record NewHosts(List<Host> hosts, Fleet fleet) {
+    /** What all nodes share shows on a few, and each may cost a round trip. */
+    private static final int COMPARED = 5;
+
+    private static final Help BY_HAND = Help.of(
+            "set on the new host what it needs, or add it to the definition: kubeadm.extraArgs.kubelet, images.mirror,"
+                    + " system.hosts, or a file in system.files such as a drop-in of containerd");
+
+    public static List<Problem> warnings(Reviewer.Draft plan) {
+        var fleet = plan.fleet();
+        var changed = plan.steps().stream().map(PlannedStep::host).collect(Collectors.toSet());
+        var added = fleet.answering(Where.nodes(fleet.cluster())).stream()
+                .filter(host -> changed.contains(host.name()) && !hasJoined(host, fleet, true))
+                .toList();
+        return Lists.grouped(added, host -> kind(host, fleet.cluster())).values().stream()
+                .flatMap(hosts -> new NewHosts(hosts, fleet).warnings().stream())
+                .toList();
+    }
+
+    private static boolean hasJoined(Host host, Fleet fleet, boolean unknown) {
+        return Known.orElse(() -> fleet.seen(host).get(Roles.KUBELET).exists(), unknown);
+    }
+
+    private static List<Object> kind(Host host, Cluster cluster) {
+        return List.of(cluster.masters().contains(host), cluster.node(host).pool());
+    }
+
+    /** Those that the new hosts replace, and those of their pool, or else of their role, or else any. */
+    private List<Host> siblings() {
+        var cluster = fleet.cluster();
+        var first = hosts.get(0);
+        var master = cluster.masters().contains(first);
+        var joined = fleet.answering(Where.nodes(cluster)).stream()
+                .filter(host -> hasJoined(host, fleet, false))
+                .toList();
+        var ofRole = joined.stream()
+                .filter(host -> cluster.masters().contains(host) == master)
+                .toList();
+        var ofPool = ofRole.stream()
+                .filter(host -> kind(host, cluster).equals(kind(first, cluster)))
+                .toList();
+        var leaving = fleet.answering(cluster.leaving()).stream()
+                .filter(host -> hasJoined(host, fleet, false))
+                .filter(host -> Known.orElse(() -> Roles.isMaster(fleet.seen(host)) == master, false));
+        var alike = !ofPool.isEmpty() ? ofPool : !ofRole.isEmpty() ? ofRole : joined;
+        return Stream.concat(leaving.limit(COMPARED), alike.stream().limit(COMPARED))
+                .toList();
+    }
+
+    private List<Problem> warnings() {
+        var owners = new LinkedHashMap<String, List<String>>();
+        var remedies = new LinkedHashMap<String, Help>();
+        for (var sibling : siblings()) {
+            Known.asked(() -> lacking(sibling)).orElse(Map.of()).forEach((name, help) -> {
+                owners.computeIfAbsent(name, any -> new ArrayList<>()).add(sibling.name());
+                remedies.putIfAbsent(name, help);
+            });
+        }
+        var wording = fleet.cluster().wording();
+        var groups = Lists.grouped(
+                remedies.entrySet(),
+                it -> List.of(it.getValue().text(wording), Lists.few(owners.getOrDefault(it.getKey(), List.of()))));
+        var problems = new ArrayList<Problem>();
+        groups.forEach((key, settings) -> problems.add(Reported.warning(
+                fleet,
+                hosts.get(0).name(),
+                Statement.of(Lists.few(hosts.stream().map(Host::name).toList()) + " will lack settings of " + key.get(1))
+                        .detail(": ", settings.stream().map(Map.Entry::getKey).collect(Collectors.joining(", "))),
+                settings.get(0).getValue())));
+        return problems;
+    }
+
+    /** The names of a node's settings that the new hosts do not get, each with its remedy. */
+    private Map<String, Help> lacking(Host sibling) {
+        var cluster = fleet.cluster();
+        var first = hosts.get(0);
+        var seen = fleet.seen(sibling);
+        var all = new LinkedHashMap<String, Help>();
+        if (EditsByHand.areCompared(first, cluster)) {
+            var kubelet = new KubeletEdits(seen, fleet);
+            var edits = cluster.masters().contains(first)
+                    ? EditsByHand.inDocuments(Baseline.Source.ANY, seen, fleet)
+                    : kubelet.fields(Baseline.Source.ANY);
+            Lists.concat(edits, kubelet.flags())
+                    .forEach(edit -> all.put(
+                            (edit.removed() ? "the removal of " : "") + edit.name() + " in " + edit.path(),
+                            edit.howToKeep(fleet)));
+        }
+        // Adoption makes pools that list their hosts, and nothing else tells that a new one belongs there.
+        var pool = cluster.node(sibling).pool().filter(its -> its.name().matches("(pool|masters)-\\d+"));
+        if (pool.isPresent()
+                && kind(first, cluster).equals(List.of(cluster.masters().contains(sibling), Optional.empty()))) {
+            var help = Help.of("add the new host to the pool " + pool.get().name() + " if it needs them");
+            pool.get().kubeletArgs().keySet().forEach(flag -> all.put("the kubelet's --" + flag, help));
+            pool.get().kubelet().keySet().forEach(field -> all.put("the kubelet's " + field, help));
+        }
+        unsaid(sibling).forEach((name, value) -> {
+            if (hosts.stream()
+                    .limit(COMPARED)
+                    .anyMatch(host -> !value.equals(unsaid(host).get(name)))) {
+                all.put(name, BY_HAND);
+            }
+        });
+        return all;
+    }
+
+    private Map<String, String> unsaid(Host host) {
+        try {
+            return new HostSettings(fleet.seen(host)).unsaid(fleet.cluster(), hosts.get(0));
+        } catch (UnknownRead u) {
+            throw u.with(HostSettings.FURTHER);
+        }
+    }
+}
