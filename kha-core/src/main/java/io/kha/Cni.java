@@ -112,6 +112,14 @@ public final class Cni {
     }
 
     /**
+     * Installs no network, and gives Kubernetes no pod CIDR, as after a plain {@code kubeadm init}. The caller's CNI plugin assigns the
+     * pods' addresses by itself. The {@link #kind()} is {@link Kind#NONE}, and the {@link #podSubnet()} is empty.
+     */
+    public static Cni existing() {
+        return none("").named("existing");
+    }
+
+    /**
      * Installs the network of a manifest, such as Calico's or Cilium's, and waits until the nodes are Ready. The file is read now; if it cannot
      * be read, building the cluster fails with the reason.
      *
@@ -327,6 +335,6 @@ public final class Cni {
 
     @Override
     public String toString() {
-        return values.name + " " + values.podSubnet;
+        return (values.name + " " + values.podSubnet).strip();
     }
 }

@@ -215,6 +215,7 @@ final class Redundancy {
     private boolean differs() {
         var kubelets = new HashMap<String, String>();
         status.hosts().forEach(host -> host.kubelet().ifPresent(version -> kubelets.put(host.name(), version)));
+        kubelets.keySet().removeAll(told(HealthPart.KEPT_KUBELET).keySet());
         return !unjoined.isEmpty()
                 || !usesEndpoint()
                 || status.otherNodes().stream().anyMatch(HostStatus::leaving)

@@ -160,8 +160,8 @@ class AdoptedClusterTest {
         fleet.crash(host(2));
         says(refusal(0), "Secrets unreadable", hosts.get(2).name());
         says(refusal(4), "name a master");
-        patch(MAPS + "kubeadm-config", "{data: {ClusterConfiguration: '{etcd: {}}'}}");
-        says(refusal(0), "podSubnet is not set");
+        patch(MAPS + "kubeadm-config", "{data: {ClusterConfiguration: ''}}");
+        says(refusal(0), "has no ClusterConfiguration");
     }
 
     @Test

@@ -117,6 +117,9 @@ public final class FoundDefinition {
 
     /** Takes the size of a node's subnet out of the controller-manager's flags. */
     private static Cni network(String pods, Map<String, String> manager) {
+        if (pods.isEmpty()) {
+            return Cni.existing();
+        }
         var network = Cni.none(pods);
         for (var flag : List.copyOf(manager.keySet())) {
             var size = manager.getOrDefault(flag, "");

@@ -39,6 +39,13 @@ public final class Losses {
     public static List<Diagnostic> of(FoundCluster found, Cluster cluster, List<NodeFiles> nodes) {
         var losses = new Losses(found, cluster);
         losses.settings();
+        losses.warn(
+                "nodes",
+                Statement.of("these kubelets have another version than the control plane"),
+                Obstacles.otherKubelets(found).entrySet().stream()
+                        .map(it -> it.getKey() + " (" + it.getValue() + ")")
+                        .toList(),
+                "they keep it until the next upgrade");
         losses.installers(nodes);
         losses.hosts(nodes);
         for (var node : nodes) {

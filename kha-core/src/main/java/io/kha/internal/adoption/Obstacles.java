@@ -2,12 +2,15 @@ package io.kha.internal.adoption;
 
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
+import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.Ip;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The reasons why kha cannot keep a cluster. */
@@ -27,13 +30,12 @@ public final class Obstacles {
                                     "run `kubeadm init phase upload-config all --config FILE` (kha adopts only kubeadm clusters)"));
         }
         var all = new ArrayList<Diagnostic>();
-        if (found.network("podSubnet").isEmpty()) {
-            all.add(Statement.of("networking.podSubnet is not set")
-                    .error(
-                            ErrorCode.UNSUPPORTED,
-                            CONFIG,
-                            "set it to the pod CIDR, and give controllerManager the flag allocate-node-cidrs=false"));
-        }
+        KubeletSkew.version(found.version()).ifPresent(version -> otherKubelets(found).forEach((node, has) -> {
+            if (KubeletSkew.version(has).isPresent() && !KubeletSkew.isAllowed(has, version)) {
+                all.add(Statement.of("the kubelet " + has + " is outside the version skew policy of " + version)
+                        .error(ErrorCode.VERSION_SKEW, node, "install the kubelet " + version + " on the node"));
+            }
+        }));
         all.addAll(FoundFamilies.of(found).obstacles());
         if (found.runtimes().size() > 1 || !List.of("containerd", "docker").containsAll(found.runtimes())) {
             all.add(Statement.of("the container runtimes are " + String.join(", ", found.runtimes()))
@@ -47,6 +49,16 @@ public final class Obstacles {
                 .filter(host -> Ip.trouble(host.address()).isPresent())
                 .forEach(host -> all.add(Statement.of("the node has no usable InternalIP")
                         .error(ErrorCode.UNSUPPORTED, host.name(), "give its kubelet the flag node-ip")));
+        return all;
+    }
+
+    /** The kubelets that have another version than the control plane, by their nodes. */
+    static Map<String, String> otherKubelets(FoundCluster found) {
+        var all = new TreeMap<String, String>();
+        found.nodes().forEach(node -> all.put(
+                node.at("/metadata/name").asText(),
+                node.at("/status/nodeInfo/kubeletVersion").asText().replaceFirst("^v", "")));
+        all.values().removeAll(List.of(found.version(), ""));
         return all;
     }
 

@@ -35,6 +35,13 @@ final class NetworkCheck implements Check {
                     "network",
                     "no pod network is set",
                     Help.of("set a network, for example ", findings.edit(Remedy.SET_FLANNEL)));
+        } else if (cni.name().equals("existing")) {
+            if (!cni.equals(Cni.existing()) || draft.dualStack() != null || draft.binaries() != null) {
+                findings.error(
+                        "network",
+                        "an existing network has no settings, and suits only a kubeadm cluster with one IP family",
+                        "use the network none, with its pod CIDR");
+            }
         } else {
             pods = network("network", cni.podSubnet(), "10.244.0.0/16", findings);
             pods.ifPresent(p -> shares("network", cni.nodePrefix(), p, draft, findings));

@@ -113,7 +113,8 @@ final class NetworkSettings {
                             "none",
                             "Installs no CNI plugin. The value is the pod network in CIDR notation. Nodes become Ready once you install a CNI plugin yourself.",
                             Cni::none),
-                    is("none"));
+                    is("none"))
+            .or("existing", Cni.existing());
 
     static final Section<DualStack, DualStack> DUAL_STACK = new Section<DualStack, DualStack>(
                     () -> DualStack.of("", ""), dual -> DualStack.of(dual.podSubnet(), dual.serviceSubnet()))

@@ -36,6 +36,14 @@ public record IpFamily(String podSubnet, String serviceSubnet, int nodePrefix, O
         return of(cluster).stream().map(value).map(String::valueOf).collect(Collectors.joining(","));
     }
 
+    /** The pods' networks; none if Kubernetes has no pod CIDR. */
+    public static List<String> pods(Cluster cluster) {
+        return of(cluster).stream()
+                .map(IpFamily::podSubnet)
+                .filter(it -> !it.isEmpty())
+                .toList();
+    }
+
     /** The pods' networks, {@link #joined}. */
     public static String podSubnets(Cluster cluster) {
         return joined(cluster, IpFamily::podSubnet);
@@ -70,7 +78,7 @@ public record IpFamily(String podSubnet, String serviceSubnet, int nodePrefix, O
     }
 
     public boolean isV6() {
-        return podSubnet.contains(":");
+        return (podSubnet.isEmpty() ? serviceSubnet : podSubnet).contains(":");
     }
 
     /** Whether an address or a network is of this family. */

@@ -3,11 +3,40 @@ package io.kha.internal.nodes;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Version;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.List;
 import java.util.Optional;
 
 /** How far a worker's kubelet may be behind the control plane. kube-proxy has the version of one of them, so it keeps its own rules too. */
 public final class KubeletSkew {
+    /** On an adopted node, until its first upgrade: the version that the cluster had. */
+    public static final Read.File ADOPTED = Read.text("/var/lib/kha/adopted");
+
     private KubeletSkew() {}
+
+    /** Whether a node keeps the kubelet with which it was adopted. */
+    public static boolean isKept(Seen node, Cluster cluster) {
+        return node.text(ADOPTED.path()).strip().equals(cluster.kubernetes().toString());
+    }
+
+    /** Whether Kubernetes' version skew policy allows a kubelet. */
+    public static boolean isAllowed(String kubelet, Version controlPlane) {
+        int newest = controlPlane.minor();
+        return version(kubelet)
+                .filter(has -> has.minor() <= newest && has.minor() >= newest - (newest >= 28 ? 3 : 2))
+                .isPresent();
+    }
+
+    /** {@link #isAsDefined}, or an adopted node's own kubelet. The masters tell for a host that does not answer. */
+    public static boolean isAccepted(String kubelet, Host node, Fleet fleet) {
+        var cluster = fleet.cluster();
+        return isAsDefined(kubelet, node, cluster)
+                || (isAllowed(kubelet, cluster.kubernetes())
+                        && fleet.answering(fleet.answers(node) ? List.of(node) : cluster.masters()).stream()
+                                .anyMatch(host -> isKept(fleet.seen(host), cluster)));
+    }
 
     /** The oldest minor version of a kubelet. Before 1.29 kubeadm allows less than Kubernetes does (kubernetes#120825). */
     public static int oldest(Version controlPlane) {

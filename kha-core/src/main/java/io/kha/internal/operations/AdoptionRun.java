@@ -6,6 +6,7 @@ import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.InvalidClusterException;
 import io.kha.KhaException;
+import io.kha.Programs;
 import io.kha.internal.adoption.FoundAccess;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.adoption.FoundChoices;
@@ -27,6 +28,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.hardening.HostHardened;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
@@ -134,6 +136,9 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         }
         cluster = FoundPools.added(cluster, found, nodes, losses::add);
         cluster = FoundChoices.added(cluster, found);
+        if (claim.isEmpty() && Artifacts.existFor(cluster.kubernetes())) {
+            cluster = cluster.with(c -> c.programs(Programs.apt())); // downloads, for new hosts and upgrades
+        }
         cluster = FoundAddons.added(cluster, first.seen(Fleet.API), losses::add);
         cluster = FoundAccess.added(cluster, first.seen(master()), losses::add);
         if (!claim.isEmpty()) {

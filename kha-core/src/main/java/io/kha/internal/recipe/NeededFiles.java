@@ -8,6 +8,7 @@ import io.kha.Problem;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.runtime.ContainerdNeed;
+import io.kha.internal.recipe.state.KeptPrograms;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.Artifact;
@@ -40,11 +41,10 @@ public final class NeededFiles {
 
     private NeededFiles() {}
 
-    /** The reads for {@link #of}. The standard recipe makes them anyway. */
+    /** The reads for {@link #of}. */
     public static List<Read<?>> reads(Host host, Cluster cluster) {
-        return ContainerdNeed.hosts(cluster).contains(host)
-                ? Lists.with(ContainerdNeed.reads(), Machine.READ)
-                : List.of(Machine.READ);
+        var reads = Lists.with(KeptPrograms.allReads(), Machine.READ);
+        return ContainerdNeed.hosts(cluster).contains(host) ? Lists.concat(ContainerdNeed.reads(), reads) : reads;
     }
 
     /** The files of these artifacts. A host that does not answer needs none. */
@@ -63,8 +63,17 @@ public final class NeededFiles {
 
     private static List<Host> needing(Artifact artifact, Fleet fleet) {
         return fleet.answering(Artifacts.hosts(artifact, fleet.cluster())).stream()
-                .filter(host -> !artifact.isRuntime() || needsRuntime(artifact, fleet, host))
+                .filter(host -> artifact.isRuntime() ? needsRuntime(artifact, fleet, host) : !keeps(artifact, fleet, host))
                 .toList();
+    }
+
+    private static boolean keeps(Artifact artifact, Fleet fleet, Host host) {
+        return artifact != Artifact.ETCD
+                && artifact != Artifact.HELM
+                && Known.orElse(
+                        () -> KeptPrograms.on(fleet.seen(host), fleet.cluster())
+                                && !(artifact == Artifact.KUBECTL && KeptPrograms.lacksKubectl(fleet.seen(host))),
+                        false);
     }
 
     private static boolean needsRuntime(Artifact artifact, Fleet fleet, Host host) {

@@ -86,7 +86,7 @@ final class Purpose {
                         + counted(cluster.workers().size(), "worker") + ", " + etcd,
                 "API endpoint " + cluster.endpoint().hostPort()
                         + (cluster.endpoint() instanceof NodeProxy ? " (node proxy)" : "") + ", pod network "
-                        + cluster.network().podSubnet() + " ("
+                        + (cluster.network().podSubnet() + " (").stripLeading()
                         + network(cluster.network()) + ")"));
         var addons = cluster.addons().all().stream().map(Addon::name).toList();
         if (!addons.isEmpty()) {

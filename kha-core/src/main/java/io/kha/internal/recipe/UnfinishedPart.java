@@ -5,6 +5,7 @@ import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.Version;
 import io.kha.Wording;
+import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.certificates.NodeBack;
@@ -85,7 +86,7 @@ final class UnfinishedPart implements StatusPart {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Lists.concat(Roles.reads(), RestoreProgress.READS));
-        reads.add(VersionsCheck.kubeletRead(scope.cluster()));
+        reads.addAll(List.of(VersionsCheck.kubeletRead(scope.cluster()), KubeletSkew.ADOPTED));
         ALL.forEach(work -> work.markers.forEach(marker -> reads.add(marker.read())));
         return scope.cluster().masters().contains(scope.host())
                 ? Lists.concat(reads, Pending.versionReads(), History.READS, StaleMasters.READS)
@@ -141,6 +142,7 @@ final class UnfinishedPart implements StatusPart {
     private static boolean isBehind(Seen seen, Map<Host, Version> controlPlanes, Cluster cluster) {
         return !cluster.holdsVersion(seen.host())
                 && Pending.isUpgradable(cluster)
+                && !KubeletSkew.isKept(seen, cluster)
                 && VersionsCheck.kubelet(seen, cluster)
                         .filter(own -> controlPlanes.values().stream().anyMatch(other -> !other.equals(own)))
                         .isPresent();

@@ -32,6 +32,9 @@ record NodeShares(boolean allocated, String prefix) {
         if (cluster.network().kind() == Cni.Kind.BRIDGE) {
             return Map.of(ALLOCATE, "false");
         }
+        if (cluster.network().podSubnet().isEmpty()) {
+            return Map.of(); // kubeadm then has no subnets assigned
+        }
         var said = new TreeSet<>(
                 cluster.kubeadm().extraArgs(Component.CONTROLLER_MANAGER).keySet());
         if (cluster.dualStack().isPresent()) {

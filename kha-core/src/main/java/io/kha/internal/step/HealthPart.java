@@ -12,6 +12,9 @@ public interface HealthPart extends StatusPart {
     /** The endpoint in use, if it is not the definition's. It counts as working unless it is known to be down. */
     String OTHER_ENDPOINT = "other endpoint";
 
+    /** Has an instance for each adopted node that keeps its kubelet. */
+    String KEPT_KUBELET = "kept kubelet";
+
     /** Has an instance if the hosts have no cluster yet. */
     String UNBUILT = "unbuilt";
 

@@ -9,6 +9,9 @@
     write /etc/yum.repos.d/kha-*, write /etc/pki/rpm-gpg/kha-*, write /etc/cni/net.d/10-kha.conflist, write /etc/docker/kha-*]
 - why: kha notes what it has done, or adds a copy under a name that is not taken
   ops: [write /var/lib/kha/*, write */member/kha-*]
+- why: the note only says that the node keeps its binaries
+  steps: [kubernetes/present, leaving/reset, reset/host, destroy/cluster]
+  ops: [remove /var/lib/kha/adopted]
 - why: the note only says that a piece of work has not ended
   ops: [remove /var/lib/kha/unfinished-*]
 - why: the script or command only reads, waits, or adds something

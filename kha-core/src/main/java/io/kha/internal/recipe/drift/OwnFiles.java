@@ -104,6 +104,7 @@ record OwnFiles(Recipe recipe) implements Comparison {
                 new ArrayList<Read<?>>(scope.cluster().masters().contains(scope.host()) ? History.READS : List.of());
         writers(scope.host(), scope.cluster()).forEach(step -> reads.addAll(step.reads(scope)));
         units(scope.host(), scope.cluster()).keySet().stream().sorted().forEach(path -> reads.add(Read.text(path)));
+        reads.add(KubeletSkew.ADOPTED);
         reads.addAll(HostUnit.reads(HostUnit.programs(scope.host(), scope.cluster()), scope));
         if (hasEtcdUnit(scope.host(), scope.cluster())) {
             reads.addAll(EtcdMember.of(scope).reads());
@@ -135,6 +136,9 @@ record OwnFiles(Recipe recipe) implements Comparison {
     /** How each file differs from what this version of kha writes; an empty text if it does not. */
     private Map<String, String> differences(Seen seen, Fleet fleet) {
         var wanted = new TreeMap<>(units(seen.host(), fleet.cluster()));
+        if (!wanted.isEmpty() && KubeletSkew.isKept(seen, fleet.cluster())) {
+            wanted.clear(); // the units are not kha's yet
+        }
         if (ContainerdNeed.hosts(fleet.cluster()).contains(seen.host()) && has(new ContainerdPlaced())) {
             wanted.putAll(Known.orElse(() -> ContainerdPlaced.unitFiles(seen, fleet.cluster()), Map.of()));
         }

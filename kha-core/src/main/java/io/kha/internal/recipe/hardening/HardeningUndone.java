@@ -4,6 +4,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.node.KubernetesFiles;
+import io.kha.internal.recipe.state.KeptPrograms;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.UnitFiles;
@@ -37,7 +38,7 @@ public final class HardeningUndone extends FixedReadsStep implements Maintenance
         var ops = new ArrayList<>(NeededOps.removed(seen, HardenedFiles.DROP_IN));
         if (Where.isNode(cluster, seen.host())) {
             ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.RELOAD));
-            if (cluster.binaries().isEmpty() && KubernetesFiles.sent(cluster)) {
+            if (cluster.binaries().isEmpty() && KubernetesFiles.sent(cluster) && !KeptPrograms.on(seen, cluster)) {
                 // The drop-in has set them to 0600 again when the kubelet restarted in this apply.
                 ops.add(Drift.run(List.of("chmod", "0644", KubernetesFiles.UNIT, UnitFiles.KUBEADM_DROP_IN)));
             }

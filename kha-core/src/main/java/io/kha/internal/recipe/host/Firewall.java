@@ -163,7 +163,7 @@ public final class Firewall extends NamedStep {
                 .filter(host -> Ownership.isOurs(host, fleet))
                 .forEach(host -> sources.addAll(IpFamily.addresses(cluster, host)));
         cluster.hosts().forEach(host -> sources.addAll(IpFamily.addresses(cluster, host)));
-        IpFamily.of(cluster).forEach(family -> sources.add(family.podSubnet()));
+        sources.addAll(IpFamily.pods(cluster));
         return sources;
     }
 

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.host;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Host;
+import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.DiskFault;
@@ -27,7 +28,7 @@ public final class OsPart implements HealthPart {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return Lists.<Read<?>>with(OsRelease.READS, DiskFault.read(scope.host(), scope.cluster()));
+        return Lists.<Read<?>>with(OsRelease.READS, DiskFault.read(scope.host(), scope.cluster()), KubeletSkew.ADOPTED);
     }
 
     @Override
@@ -35,6 +36,9 @@ public final class OsPart implements HealthPart {
         var name = NAME.matcher(OsRelease.of(seen));
         if (name.find()) {
             status.host(seen.host().name()).os(name.group(1));
+        }
+        if (KubeletSkew.isKept(seen, fleet.cluster())) {
+            status.instance(KEPT_KUBELET, seen.host().name(), true);
         }
         var probe = DiskFault.read(seen.host(), fleet.cluster());
         if (!DiskFault.of(seen, fleet.cluster()).isEmpty()) {

@@ -7,6 +7,7 @@ import io.kha.internal.adoption.Disagreements;
 import io.kha.internal.adoption.FoundCluster;
 import io.kha.internal.adoption.Losses;
 import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
@@ -52,6 +53,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
         return Lists.concat(
                 NodeFiles.reads(cluster.masters().contains(scope.host())),
                 Ownership.READS,
+                List.of(KubeletSkew.ADOPTED),
                 EndpointReached.isForeignProxy(cluster) ? List.of(EndpointReached.connecting(cluster)) : List.of());
     }
 
@@ -122,6 +124,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
         } else {
             ops.add(write(Names.JOIN_DOCUMENT, "0600", KubeadmDocuments.join(cluster, host, KubeadmJoin.DISCOVERY)));
         }
+        ops.add(write(KubeletSkew.ADOPTED.path(), "0644", cluster.kubernetes() + "\n"));
         ops.add(write(master ? Notes.MASTER : Notes.WORKER, "0644", ""));
         ops.add(write(Notes.CLUSTER, "0644", cluster.name() + "\n"));
         return Decision.change("the node was made with kubeadm, as the definition says", ops);

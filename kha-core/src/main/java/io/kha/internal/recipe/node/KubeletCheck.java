@@ -2,6 +2,7 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
 import io.kha.Finding;
+import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
@@ -33,7 +34,7 @@ public final class KubeletCheck extends NamedCheck implements SymptomCheck {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
-                List.of(Swap.ACTIVE, Roles.KUBELET),
+                List.of(Swap.ACTIVE, Roles.KUBELET, KubeletSkew.ADOPTED), // the last for the check of the nodes
                 KubeletDriver.reads(scope.cluster()),
                 StartFault.nodeReads(scope.cluster()));
     }

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Programs;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.KeptPrograms;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
@@ -18,6 +19,7 @@ import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.userfiles.ProgramFolder;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -86,7 +88,7 @@ public final class KubernetesFiles extends NamedStep {
         }
         var reads = new ArrayList<Read<?>>(
                 List.of(Read.text(UNIT), Read.text(UnitFiles.KUBEADM_DROP_IN), new Read.Unit("kubelet.service")));
-        reads.addAll(Roles.reads());
+        reads.addAll(Lists.concat(Roles.reads(), KeptPrograms.READS, KeptPrograms.KUBECTL));
         reads.addAll(Machine.reads(scope.inventory()));
         if (wantsCrictl(scope.cluster(), scope.inventory())) {
             reads.add(CRICTL);
@@ -108,6 +110,13 @@ public final class KubernetesFiles extends NamedStep {
         var lacking = lacking(fleet);
         if (lacking.isPresent()) {
             return lacking.get();
+        }
+        if (KeptPrograms.on(seen, fleet.cluster())) {
+            var kubectl = KeptPrograms.lacksKubectl(seen) ? programs.get("kubectl") : null;
+            var sent = kubectl == null ? List.<Op>of() : NeededOps.file(seen, "/usr/bin/kubectl", "0755", kubectl);
+            return Decision.of(
+                    sent.isEmpty() ? "the kubelet would not start at boot" : "the node has no kubectl",
+                    Lists.concat(sent, NeededOps.enabled(seen, "kubelet.service")));
         }
         var upgrade = Roles.isNode(seen) && !kubelet(seen, fleet).isEmpty();
         var refusal = upgrade
@@ -168,7 +177,9 @@ public final class KubernetesFiles extends NamedStep {
     /** Replaces the host's kubeadm if kha sends another. */
     public static List<Op> kubeadm(Seen seen, Fleet fleet) {
         var ours = Machine.files(seen, fleet.inventory()).programs().get("kubeadm");
-        return ours == null ? List.of() : NeededOps.file(seen, "/usr/bin/kubeadm", "0755", ours);
+        return ours == null || KeptPrograms.on(seen, fleet.cluster())
+                ? List.of()
+                : NeededOps.file(seen, "/usr/bin/kubeadm", "0755", ours);
     }
 
     /** Replaces the host's kubelet if kha sends another. */
@@ -178,6 +189,7 @@ public final class KubernetesFiles extends NamedStep {
         return ours == null
                         || !seen.file(path).isFile()
                         || seen.file(path).sha256().equals(ours.sha256())
+                        || KeptPrograms.on(seen, fleet.cluster())
                 ? List.of()
                 : NeededOps.file(seen, path, "0755", ours);
     }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.node;
 
 import io.kha.AptPrograms;
 import io.kha.Cluster;
+import io.kha.Programs;
 import io.kha.internal.recipe.base.AptSource;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
@@ -9,6 +10,9 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.YumRepository;
+import io.kha.internal.recipe.state.HeldPackages;
+import io.kha.internal.recipe.state.KeptPrograms;
+import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.step.NamedStep;
@@ -47,11 +51,14 @@ public final class KubernetesPackages extends NamedStep implements Reviewer {
     @Override
     public List<Read<?>> reads(Scope scope) {
         if (Artifacts.packages(scope.cluster()).isEmpty()) {
-            return List.of();
+            return Lists.concat(
+                    OsRelease.READS,
+                    Lists.with(ALL, "cri-tools").stream().map(Read.Package::new).toList(),
+                    scope.cluster().maintenance().hostUpdate().isPresent() ? Pending.UPDATES : List.of());
         }
         var reads = new ArrayList<Read<?>>(
                 List.of(Read.text(Names.APT_SOURCE), Read.text(KEY), HostFiles.READ, new Read.Unit("kubelet.service")));
-        reads.addAll(Roles.reads());
+        reads.addAll(Lists.concat(Roles.reads(), KeptPrograms.READS));
         reads.addAll(OsRelease.READS);
         reads.addAll(List.of(Read.text(repository(scope.cluster()).path()), Read.text(RPM_KEY), SigningKeys.USUAL));
         ALL.forEach(name -> reads.add(new Read.Package(name)));
@@ -60,7 +67,21 @@ public final class KubernetesPackages extends NamedStep implements Reviewer {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        return installed(HELD, seen, fleet);
+        var cluster = fleet.cluster();
+        if (Artifacts.packages(cluster).isPresent() && !KeptPrograms.on(seen, cluster)) {
+            return installed(HELD, seen, fleet);
+        }
+        if (cluster.programs() instanceof Programs.Present
+                && Pending.hostUpdate(seen, cluster).isEmpty()) {
+            return Decision.satisfied(); // the packages are the user's
+        }
+        var names = new ArrayList<>(HELD);
+        if (KubernetesFiles.sent(cluster) && !KeptPrograms.on(seen, cluster)) { // kha writes over their files too
+            var sent = fleet.inventory().programs().keySet();
+            names.addAll(sent.contains("cni/loopback") ? List.of("kubernetes-cni") : List.of());
+            names.addAll(sent.contains("crictl") ? List.of("cri-tools") : List.of());
+        }
+        return Decision.of("an update of the host could replace Kubernetes' binaries", HeldPackages.ops(names, seen));
     }
 
     /** Leaves the one package out whose program runs. */
@@ -70,7 +91,7 @@ public final class KubernetesPackages extends NamedStep implements Reviewer {
 
     private static Decision installed(List<String> held, Seen seen, Fleet fleet) {
         var apt = Artifacts.packages(fleet.cluster()).orElse(null);
-        if (apt == null) {
+        if (apt == null || KeptPrograms.on(seen, fleet.cluster())) {
             return Decision.satisfied();
         }
         var rpm = Distribution.of(seen).isRedHat();
@@ -122,7 +143,7 @@ public final class KubernetesPackages extends NamedStep implements Reviewer {
     public static List<Op> kubelet(Seen seen, Cluster cluster, AptPrograms apt) {
         var now = seen.get(new Read.Package("kubelet"));
         var wanted = apt.version(cluster.kubernetes());
-        if (!now.installed() || matches(now.version(), wanted)) {
+        if (!now.installed() || matches(now.version(), wanted) || KeptPrograms.on(seen, cluster)) {
             return List.of();
         }
         var rpm = Distribution.of(seen).isRedHat();

@@ -2,8 +2,10 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Programs;
 import io.kha.Version;
+import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.KeptPrograms;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Help;
@@ -27,7 +29,7 @@ import java.util.regex.Pattern;
  */
 public final class KubernetesPresent extends NamedStep {
     private static final Read.Command KUBEADM = Read.command("kubeadm", "version", "-o", "short");
-    public static final Read.Command KUBELET = Read.command("kubelet", "--version");
+    public static final Read.Command KUBELET = KeptPrograms.KUBELET;
     private static final Pattern MINOR = Pattern.compile("1\\.([0-9]{1,4})\\.");
     private static final Read.Unit UNIT = new Read.Unit(Names.KUBELET);
 
@@ -38,8 +40,8 @@ public final class KubernetesPresent extends NamedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return scope.cluster().programs() instanceof Programs.Present
-                ? Lists.concat(List.of(KUBEADM, KUBELET, UNIT), Roles.reads())
-                : List.of();
+                ? Lists.concat(List.of(KUBEADM, KUBELET, UNIT, KubeletSkew.ADOPTED), Roles.reads())
+                : List.of(KubeletSkew.ADOPTED);
     }
 
     /** The version in the output of one of the programs, such as {@code 1.36.2}; empty if there is none. */
@@ -71,14 +73,17 @@ public final class KubernetesPresent extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         if (!(fleet.cluster().programs() instanceof Programs.Present)) {
-            return Decision.satisfied();
+            return KubeletSkew.isKept(seen, fleet.cluster())
+                    ? Decision.satisfied()
+                    : Decision.of("the node gets other binaries than it was adopted with", KeptPrograms.forget(seen));
         }
         var cluster = fleet.cluster();
         var sources = Help.of(Remedy.PROGRAMS_FOLDER)
                 .orAfter(" ", Help.of("or ", Remedy.PROGRAMS_APT).when(Artifacts.existFor(cluster.kubernetes())));
         for (var read : List.of(KUBEADM, KUBELET)) {
             var answer = seen.get(read);
-            if (answer.ok() && fits(read, version(answer), cluster.kubernetes())) {
+            var kept = KubeletSkew.isKept(seen, cluster) && KubeletSkew.isAllowed(version(answer), cluster.kubernetes());
+            if (kept || (answer.ok() && fits(read, version(answer), cluster.kubernetes()))) {
                 continue;
             }
             if (answer.ok() && Roles.isNode(seen)) {

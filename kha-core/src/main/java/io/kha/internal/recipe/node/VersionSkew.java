@@ -76,6 +76,17 @@ public final class VersionSkew {
                 .max(Version::compareTo);
     }
 
+    /** Whether a master would skip a minor version. The kubelet of an adopted one may be behind its control plane. */
+    private static boolean skipsMinor(Seen seen, Cluster cluster) {
+        return cluster.masters().contains(seen.host())
+                && Known.orElse(() -> Pending.imageVersions(seen).toList(), List.<String>of()).stream()
+                        .flatMap(version -> KubeletSkew.version(version).stream())
+                        .map(Version::minor)
+                        .min(Integer::compare)
+                        .filter(minor -> minor >= cluster.kubernetes().minor() - 1)
+                        .isEmpty();
+    }
+
     /** Refuses to bring a node from the version that it has to the definition's; empty if that is a valid upgrade. */
     public static Optional<Decision> refusal(Seen seen, Fleet fleet, String has) {
         var cluster = fleet.cluster();
@@ -111,7 +122,7 @@ public final class VersionSkew {
         if (!new Release(from).isMaintained()) {
             return Optional.of(Decision.refused(name, what, "define " + from + ". kha upgrades clusters from 1.15 on"));
         }
-        if (from.minor() < (cluster.masters().contains(seen.host()) ? to.minor() - 1 : KubeletSkew.oldest(to))) {
+        if (from.minor() < to.minor() - 1 && (from.minor() < KubeletSkew.oldest(to) || skipsMinor(seen, cluster))) {
             return Optional.of(Reported.refused(
                     fleet,
                     name,

@@ -7,6 +7,7 @@ import io.kha.Version;
 import io.kha.Wording;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
@@ -72,6 +73,13 @@ public final class WorkersBehind {
     static Optional<Help> remedy(Host host, Version has, Fleet fleet) {
         var cluster = fleet.cluster();
         var running = VersionSkew.running(fleet).orElse(has);
+        if (has.minor() >= KubeletSkew.oldest(running)
+                && has.minor() < Math.min(running.minor(), KubeletSkew.oldest(cluster.kubernetes()))
+                && Known.orElse(() -> fleet.seen(host).get(KubeletSkew.ADOPTED).exists(), false)) {
+            return Optional.of(Help.of("the node keeps the kubelet that it was adopted with. To upgrade it, run ")
+                    .and(Help.command(host, "rm " + KubeletSkew.ADOPTED.path()))
+                    .and(Remedy.SET_VERSION.of(running).as(", and apply the definition with " + running + " first")));
+        }
         if (!cluster.workers().contains(host)) {
             return Optional.empty();
         }

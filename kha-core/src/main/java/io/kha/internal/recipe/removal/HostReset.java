@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.model.IpFamily;
+import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
@@ -26,6 +27,7 @@ import io.kha.internal.recipe.runtime.DockerLogins;
 import io.kha.internal.recipe.runtime.RuntimeAccess;
 import io.kha.internal.recipe.runtime.StoppedDocker;
 import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.recipe.state.KeptPrograms;
 import io.kha.internal.recipe.state.OriginalFiles;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.recipe.system.SystemUndone;
@@ -61,6 +63,7 @@ public record HostReset(StepId stepId, String title)
                 List.of(
                         Read.text(Notes.CLUSTER),
                         DefinedFiles.NOTE,
+                        KubeletSkew.ADOPTED,
                         OriginalFiles.LIST,
                         Read.file(Notes.RESET_BEGUN),
                         ResetScope.read(scope.cluster()),
@@ -134,11 +137,12 @@ public record HostReset(StepId stepId, String title)
         if (seen.unit(Firewall.FIREWALLD).isActive()) {
             ops.add(Distrusted.op(Stream.concat(
                     Where.withLeaving(cluster).stream().flatMap(host -> IpFamily.addresses(cluster, host).stream()),
-                    IpFamily.of(cluster).stream().map(IpFamily::podSubnet))));
+                    IpFamily.pods(cluster).stream())));
         }
         if (seen.get(ClusterIdentity.FILE).exists()) {
             ops.add(new Op.Remove(ClusterIdentity.FILE.path()));
         }
+        ops.addAll(KeptPrograms.forget(seen));
         ops.add(new Op.Remove(Notes.RESET_BEGUN));
         ops.add(OriginalFiles.withClaim(seen, fleet));
         return Decision.change("the host belongs to " + cluster.name(), ops);

@@ -137,13 +137,13 @@ public record RunningSettings(Seen master, Cluster cluster) {
                         .filter(noted ->
                                 !noted.equalsIgnoreCase(cluster.network().kind().name()))
                         .orElse(cluster.network().kind() == Cni.Kind.BRIDGE ? "none" : defined);
-        return kind + " "
-                + subnet(
-                        notes.map(words -> words[1]),
-                        MANAGER,
-                        Kubeadm.Component.CONTROLLER_MANAGER,
-                        "cluster-cidr",
-                        IpFamily.podSubnets(cluster));
+        var pods = subnet(
+                notes.map(words -> words[1]),
+                MANAGER,
+                Kubeadm.Component.CONTROLLER_MANAGER,
+                "cluster-cidr",
+                IpFamily.podSubnets(cluster));
+        return (kind + " " + pods).strip();
     }
 
     /** A flag that the definition overrides with the same value says nothing about the setting behind it. */

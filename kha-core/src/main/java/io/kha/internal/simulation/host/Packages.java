@@ -73,6 +73,10 @@ public final class Packages {
         });
     }
 
+    void hold(String name) {
+        installed.computeIfPresent(name, (any, had) -> new PackageState(had.version(), true));
+    }
+
     public void remove(String name) {
         var had = installed.remove(name);
         if (had != null) {

@@ -62,7 +62,8 @@ final class KubeadmConfig {
     }
 
     private static void shares(SimulatedHost host, String pods, JsonNode flags) {
-        if (KubernetesPrograms.kubeadm(host) < 21
+        if (pods.isEmpty()
+                || KubernetesPrograms.kubeadm(host) < 21
                 || flag(flags, "allocate-node-cidrs", "true").equals("false")) {
             return;
         }

@@ -1,6 +1,9 @@
 # plan: install all updates with $1..
 # After apt or yum come options for yum.
 use_proxy
+# Kubernetes' packages are held, but a package of another name may bring a kubelet too.
+kubelet_version() { [ ! -e /etc/kubernetes/kubelet.conf ] || kubelet --version 2>/dev/null || true; }
+had=$(kubelet_version)
 if [ "$1" = yum ]; then
   set -- --setopt=exit_on_lock=0 "${@:2}" # waits for another dnf, whatever the host's configuration says
   # dnf takes lists that are two days old, and with skip_if_unavailable it succeeds without any.
@@ -55,5 +58,7 @@ else
   lists=$(unlocked update 2>&1) || grep -q '^Err:' <<<"$lists" || fail "apt-get update has failed, so the host got no updates: $lists"
   echo "$lists"
   answered || fail "none of the host's repositories answered, so it got no updates: $(grep -m 3 '^[WE]:' <<<"$lists" || echo "check apt's sources")"
-  unlocked -y -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold --with-new-pkgs upgrade
+  unlocked -y -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold --with-new-pkgs upgrade || exit
 fi
+has=$(kubelet_version)
+[ "$has" = "$had" ] || fail "the update has changed the kubelet from $had to $has: install the earlier package again, and hold it"

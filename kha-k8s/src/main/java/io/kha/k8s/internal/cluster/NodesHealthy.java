@@ -83,7 +83,7 @@ final class NodesHealthy extends ApiCheck {
                                 ", then wait a few minutes for the kubelet to clear the condition"));
             }
             var version = node.text("status", "nodeInfo", "kubeletVersion");
-            if (!KubeletSkew.isAsDefined(version, host, cluster)) {
+            if (!KubeletSkew.isAccepted(version, host, fleet)) {
                 findings.error(
                         Sign.DIFFERS,
                         host.name(),

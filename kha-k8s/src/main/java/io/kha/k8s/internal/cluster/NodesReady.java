@@ -92,7 +92,7 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
     private static Optional<Decision> otherVersion(Host host, Doc node, Fleet fleet) {
         var cluster = fleet.cluster();
         var version = node.text("status", "nodeInfo", "kubeletVersion");
-        return version.isEmpty() || KubeletSkew.isAsDefined(version, host, cluster)
+        return version.isEmpty() || KubeletSkew.isAccepted(version, host, fleet)
                 ? Optional.empty()
                 : Optional.of(Reported.refused(
                         fleet,

@@ -1,0 +1,47 @@
+package io.kha.internal.recipe.state;
+
+import io.kha.Cluster;
+import io.kha.internal.nodes.KubeletSkew;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.util.Lists;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.util.List;
+
+/** An adopted node keeps the Kubernetes binaries that it has, until the definition has another version. */
+public final class KeptPrograms {
+    public static final Read.Command KUBELET = Read.command("kubelet", "--version");
+    public static final List<Read<?>> READS =
+            List.of(KubeletSkew.ADOPTED, Read.text(Notes.CLUSTER), Roles.KUBELET, new Read.Unit(Names.KUBELET));
+    public static final List<Read.File> KUBECTL =
+            List.of(Read.file("/usr/bin/kubectl"), Read.file("/usr/local/bin/kubectl"));
+
+    private KeptPrograms() {}
+
+    /** The reads for all methods, for a caller that cannot ask twice. */
+    public static List<Read<?>> allReads() {
+        return Lists.concat(READS, KUBECTL, List.of(KUBELET));
+    }
+
+    /** Also before the adoption, which so needs no download. A node that has lost its kubelet gets kha's binaries. */
+    public static boolean on(Seen seen, Cluster cluster) {
+        var adopted = KubeletSkew.isKept(seen, cluster)
+                || (seen.get(Roles.KUBELET).exists()
+                        && !seen.get(Read.text(Notes.CLUSTER)).exists());
+        return adopted
+                && cluster.binaries().isEmpty()
+                && (seen.unit(Names.KUBELET).isActive() || seen.get(KUBELET).ok());
+    }
+
+    /** Ends the keeping. */
+    public static List<Op> forget(Seen seen) {
+        return seen.get(KubeletSkew.ADOPTED).exists() ? List.of(new Op.Remove(KubeletSkew.ADOPTED.path())) : List.of();
+    }
+
+    /** Workers often do, and kha's scripts need it. */
+    public static boolean lacksKubectl(Seen seen) {
+        return KUBECTL.stream().noneMatch(file -> seen.get(file).exists());
+    }
+}

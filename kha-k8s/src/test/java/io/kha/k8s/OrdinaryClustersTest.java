@@ -1,0 +1,151 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Backup;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Definition;
+import io.kha.Host;
+import io.kha.Hosts;
+import io.kha.Kha;
+import io.kha.KhaException;
+import io.kha.Kubeadm;
+import io.kha.Plan;
+import io.kha.Programs;
+import io.kha.internal.simulation.kubeadm.PlainKubeadm;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Clusters as plain kubeadm and a few years leave them: no pod CIDR, older kubelets, packages that are not held. */
+class OrdinaryClustersTest {
+    private static final String MAPS = "/api/v1/namespaces/kube-system/configmaps/";
+    private static final String MANAGER = "/etc/kubernetes/manifests/kube-controller-manager.yaml";
+    private static final List<String> PACKAGES = List.of("kubeadm", "kubectl", "kubelet");
+
+    private final List<Host> hosts = Hosts.range("10.0.0.1", 3);
+    private final SimulatedFleet fleet = SimulatedFleet.of(hosts);
+    private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
+
+    OrdinaryClustersTest() {
+        PlainKubeadm.build(fleet, "1.34.3", hosts.get(0), hosts.subList(1, 2), false);
+    }
+
+    @AfterEach
+    void close() {
+        kha.close();
+    }
+
+    private SimulatedHost host(int index) {
+        return fleet.host(hosts.get(index).name());
+    }
+
+    private static void install(SimulatedHost host, String version) {
+        PACKAGES.forEach(name -> host.install(name, version + "-1.1"));
+        host.stop("kubelet.service");
+        host.start("kubelet.service");
+    }
+
+    private static void says(Object said, String words) {
+        assertTrue(said.toString().contains(words), said::toString);
+    }
+
+    /** kubeadm has started both DNS pods on the master, which verify rightly reports. */
+    private Plan converge(Cluster wanted) {
+        var plan = kha.plan(wanted);
+        kha.apply(Plan.read(wanted, plan.toJson())).orThrow();
+        var again = kha.plan(wanted);
+        assertTrue(again.isUpToDate(), again::diff);
+        assertEquals(
+                List.of(),
+                kha.verify(wanted).findings().stream()
+                        .filter(it -> !it.check().equals("dns/pods"))
+                        .toList());
+        return plan;
+    }
+
+    private String configMap(String name) {
+        return fleet.ask("GET", MAPS + name, "", "").body();
+    }
+
+    @Test
+    void olderKubeletsStayUntilAnUpgradeAndTheirPackagesAreHeld() {
+        install(host(1), "1.30.2");
+        says(assertThrows(KhaException.class, () -> kha.adopt(hosts.get(0))), "skew policy");
+        install(host(0), "1.33.4");
+        install(host(1), "1.31.2");
+        assertFalse(host(1).installed("kubelet").held());
+        var kubelet = host(1).file("/usr/bin/kubelet");
+
+        var found = kha.adopt(hosts.get(0));
+        says(found.warnings(), "(1.31.2)");
+        assertEquals(List.of(), kha.plan(found.with(c -> c.programs(Programs.present()))).errors());
+        var first = converge(found);
+        assertFalse(first.diff().matches("(?s).*(drain|restart kube|/usr/bin/).*"), first::diff);
+        assertTrue(host(1).installed("kubelet").held());
+        assertFalse(kha.status(found).health().differs());
+        assertEquals(List.of(), kha.status(found).unfinished());
+
+        var grown = found.with(c -> c.workers(hosts.subList(1, 3)));
+        converge(grown);
+        assertEquals(kubelet, host(1).file("/usr/bin/kubelet"));
+
+        var newer = grown.with(c -> c.kubernetes("1.35.6"));
+        says(kha.plan(newer).errors(), "rm /var/lib/kha/adopted");
+        host(1).delete("/var/lib/kha/adopted");
+        converge(grown);
+        converge(newer);
+        kha.status(newer).hosts().forEach(it -> assertEquals("v1.35.6", it.kubelet().orElseThrow()));
+        assertTrue(host(0).installed("kubernetes-cni").held());
+    }
+
+    @Test
+    void anEditBeforeTheFirstApplyIsMadeOrIsTheOnlyRefusal() {
+        var found = kha.adopt(hosts.get(0));
+        var errors = kha.plan(found.with(c -> c.kubernetes("1.34.1"))).problems();
+        assertEquals(1, errors.size(), errors::toString);
+        says(errors, "kubernetes is 1.34.3 in the cluster");
+
+        var plan = converge(found.with(c -> c.kubeadm(k -> k.certSans("api.example.org"))));
+        says(plan.summary(), "the API is unavailable while the only apiserver restarts");
+        says(configMap("kubeadm-config"), "api.example.org");
+    }
+
+    @Test
+    void aClusterWithoutAPodCidrNeverGetsOne(@TempDir Path folder) {
+        for (var name : List.of("kubeadm-config", "kube-proxy")) {
+            var without = configMap(name).replace("10.244.0.0/16", "");
+            assertTrue(fleet.ask("PUT", MAPS + name, "application/json", without).found());
+        }
+        host(0).write(MANAGER, host(0).text(MANAGER).replaceAll(".*--cluster-cidr.*\n", ""));
+
+        var found = kha.adopt(hosts.get(0));
+        assertEquals(Cni.existing(), found.network());
+        assertEquals(found, Definition.parse(Definition.toYaml(found)));
+        converge(found);
+        says(kha.plan(found.with(c -> c.network(Cni.none("10.244.0.0/16")))).errors(), "10.244.0.0/16");
+
+        Cluster changed = found.with(c -> c.workers(hosts.subList(1, 3))
+                .kubeadm(k -> k.extraArgs(Kubeadm.Component.CONTROLLER_MANAGER, Map.of("v", "2"))));
+        converge(changed);
+        var backup = Backup.at(folder.resolve("backup"));
+        kha.backup(changed, backup);
+        host(0).stop("kubelet.service");
+        host(0).delete("/var/lib/etcd/member");
+        kha.apply(kha.restore(changed, backup)).orThrow();
+        converge(changed.with(c -> c.kubernetes("1.35.6")));
+
+        Stream.of(host(0).text(MANAGER), configMap("kubeadm-config"), configMap("kube-proxy"))
+                .forEach(text -> assertFalse(text.matches("(?s).*(-cidr|10\\.244).*"), text));
+    }
+}
