@@ -80,6 +80,11 @@ final class LabScript {
         return run("ssh", host, command);
     }
 
+    /** What a command line prints on a host, or why it could not run. */
+    String attempt(String host, String command) {
+        return Command.run(List.of(script, "ssh", host, command)).out();
+    }
+
     /** Gives the hosts an empty repository of apt, because an update fails on a host that has none. */
     void emptyRepository(Cluster cluster) {
         var command = "mkdir -p /srv/empty /etc/apt/sources.list.d && touch /srv/empty/Packages"

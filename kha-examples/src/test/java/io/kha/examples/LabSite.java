@@ -23,11 +23,7 @@ final class LabSite {
 
     /** Serves these releases. The first one in a lab takes the container runtime off the hosts, so that kha has to send one. */
     LabSite(String... releases) throws IOException {
-        script.fillSite(releases);
-        script.site("on").lines().filter(line -> line.startsWith("LAB_")).forEach(line -> {
-            var pair = line.split("=", 2);
-            site.put(pair[0], pair[1].replace("'", ""));
-        });
+        this(List.of(releases));
         var stripped = Path.of(lab.get("LAB_STATE"), "stripped");
         if (Files.exists(stripped)) {
             return;
@@ -37,6 +33,19 @@ final class LabSite {
             assertEquals("", script.ssh(host, "command -v containerd runc ctr dockerd kubelet etcd || true"), host);
         }
         Files.createFile(stripped);
+    }
+
+    private LabSite(List<String> releases) {
+        script.fillSite(releases.toArray(String[]::new));
+        script.site("on").lines().filter(line -> line.startsWith("LAB_")).forEach(line -> {
+            var pair = line.split("=", 2);
+            site.put(pair[0], pair[1].replace("'", ""));
+        });
+    }
+
+    /** Serves these releases to hosts that keep their container runtime. */
+    static LabSite besideRuntimes(String... releases) {
+        return new LabSite(List.of(releases));
     }
 
     private List<String> hosts() {

@@ -3,6 +3,7 @@ package io.kha.examples;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Cluster;
+import io.kha.Endpoint;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -11,6 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -28,6 +32,7 @@ final class Load implements AutoCloseable {
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(32);
     private final AtomicInteger sent = new AtomicInteger();
     private final List<String> failed = new CopyOnWriteArrayList<>();
+    private final List<Instant> unanswered = new CopyOnWriteArrayList<>();
     private final long begun = System.nanoTime();
 
     /** Begins to ask for paths in turn; an answer counts if it has the status 200 and comes within two seconds. */
@@ -46,10 +51,19 @@ final class Load implements AutoCloseable {
 
     /** Reads through etcd what everybody may read, at a cluster's endpoint. */
     static Load onApi(Cluster cluster, String authority) throws GeneralSecurityException, IOException {
-        return onApi(cluster, authority, new String[] {"/api/v1/namespaces/kube-public/configmaps/cluster-info"});
+        return onApi(cluster.endpoint(), authority);
+    }
+
+    static Load onApi(Endpoint endpoint, String authority) throws GeneralSecurityException, IOException {
+        return onApi(endpoint, authority, new String[] {"/api/v1/namespaces/kube-public/configmaps/cluster-info"});
     }
 
     static Load onApi(Cluster cluster, String authorities, String[] paths)
+            throws GeneralSecurityException, IOException {
+        return onApi(cluster.endpoint(), authorities, paths);
+    }
+
+    private static Load onApi(Endpoint endpoint, String authorities, String[] paths)
             throws GeneralSecurityException, IOException {
         var trusted = KeyStore.getInstance(KeyStore.getDefaultType());
         trusted.load(null, null);
@@ -61,11 +75,7 @@ final class Load implements AutoCloseable {
         trust.init(trusted);
         var tls = SSLContext.getInstance("TLS");
         tls.init(null, trust.getTrustManagers(), null);
-        return new Load(
-                tls.getSocketFactory(),
-                new InetSocketAddress(
-                        cluster.endpoint().address(), cluster.endpoint().port()),
-                paths);
+        return new Load(tls.getSocketFactory(), new InetSocketAddress(endpoint.address(), endpoint.port()), paths);
     }
 
     private void ask(SocketFactory sockets, InetSocketAddress server, String path) {
@@ -82,6 +92,9 @@ final class Load implements AutoCloseable {
         }
         long took = (System.nanoTime() - at) / 1_000_000;
         sent.incrementAndGet();
+        if (!said.endsWith(" 200")) {
+            unanswered.add(Instant.now().minusMillis(took));
+        }
         if (!said.endsWith(" 200") || took > PATIENCE_MS) {
             failed.add("at " + (at - begun) / 1_000_000_000 + " s, after " + took + " ms: " + said);
         }
@@ -117,6 +130,36 @@ final class Load implements AutoCloseable {
                 failed.size() <= 2 * moves
                         && failed.stream().allMatch(failure -> failure.matches(".*(Connection reset|Read timed out)")),
                 this::toString);
+    }
+
+    /** From the first to the last request of a series that failed. */
+    record Outage(Instant from, Instant until) {
+        double seconds() {
+            return Duration.between(from, until).toMillis() / 1e3;
+        }
+
+        boolean isAround(Instant moment) {
+            return moment.isAfter(from.minusSeconds(3)) && moment.isBefore(until.plusSeconds(3));
+        }
+
+        String since(Instant begun) {
+            return "down for " + seconds() + " s from second "
+                    + Duration.between(begun, from).toSeconds();
+        }
+    }
+
+    /** The times of a second or more in which requests kept failing. An answer that was only late does not count. */
+    List<Outage> outages() {
+        var all = new ArrayList<Outage>();
+        for (var at : List.copyOf(unanswered).stream().sorted().toList()) {
+            int last = all.size() - 1;
+            if (last >= 0 && at.isBefore(all.get(last).until().plusSeconds(1))) {
+                all.set(last, new Outage(all.get(last).from(), at));
+            } else {
+                all.add(new Outage(at, at));
+            }
+        }
+        return all.stream().filter(outage -> outage.seconds() >= 1).toList();
     }
 
     /** The share of requests that failed. */

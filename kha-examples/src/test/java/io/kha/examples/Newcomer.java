@@ -25,11 +25,15 @@ final class Newcomer {
     private final Path home;
 
     Newcomer(Path home, String... releases) throws IOException {
+        this(home, new LabSite(releases));
+    }
+
+    Newcomer(Path home, LabSite site) throws IOException {
         this.home = home;
+        this.site = site;
         if (!Files.exists(home.resolve(".ssh"))) {
             setUpHome();
         }
-        site = new LabSite(releases);
     }
 
     private void setUpHome() throws IOException {
@@ -105,7 +109,7 @@ final class Newcomer {
     private String logs() {
         return hosts().stream()
                 .map(host -> "--- " + host + "\n"
-                        + script.ssh(
+                        + script.attempt(
                                 host,
                                 "for unit in containerd kubelet; do journalctl -u $unit -o cat | grep -E 'level=(error|fatal)|^[EF][0-9]|ailed'"
                                         + " | tail -n 12 | cut -c1-500; done; ctr -n k8s.io images ls -q; true"))

@@ -208,7 +208,11 @@ abstract class OnTheLab {
 
     /** The masters that have the VIP. */
     List<String> holders() {
-        return masters().stream()
+        return holders(masters());
+    }
+
+    List<String> holders(List<String> among) {
+        return among.stream()
                 .filter(m -> script.ssh(m, "ip -o addr show dev " + lab.get("LAB_INTERFACE"))
                         .contains(" " + lab.get("LAB_VIP") + "/"))
                 .toList();

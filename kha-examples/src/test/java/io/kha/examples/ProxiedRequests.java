@@ -11,13 +11,15 @@ final class ProxiedRequests implements AutoCloseable {
     private static final double LIMIT_SECONDS = 3;
 
     private static final String START = """
-            cat >/run/requests.sh <<'END'
+            systemctl -q stop UNIT 2>/dev/null
+            cat >/run/UNIT.sh <<'END'
             while sleep 0.5; do
+              now=SERVER server=${now:-$server}
               curl -s -o /dev/null -m 30 --cacert /etc/kubernetes/pki/ca.crt --cert /var/lib/kubelet/pki/kubelet-client-current.pem \\
-                -w "$EPOCHSECONDS %{time_total} %{http_code} %{errormsg}\\n" "https://127.0.0.1:8443/api/v1/nodes/$HOSTNAME" &
-            done >/run/requests
+                -w "$EPOCHSECONDS %{time_total} %{http_code} %{errormsg}\\n" "$server/api/v1/nodes/$HOSTNAME" &
+            done >/run/UNIT
             END
-            systemd-run --collect --unit requests bash /run/requests.sh
+            systemd-run --collect --unit UNIT bash /run/UNIT.sh
             """;
 
     record Request(Instant began, double seconds, String answer) {}
@@ -25,15 +27,22 @@ final class ProxiedRequests implements AutoCloseable {
     private final LabScript script = new LabScript();
     private final Instant begun = Instant.now();
     private final String node;
+    private final String unit;
 
     ProxiedRequests(String node) {
+        this(node, "requests", "https://127.0.0.1:8443");
+    }
+
+    /** Asks another server instead: a word that the node's shell expands before each request. While it is empty, the last one holds. */
+    ProxiedRequests(String node, String unit, String server) {
         this.node = node;
-        script.ssh(node, START);
+        this.unit = unit;
+        script.ssh(node, START.replace("UNIT", unit).replace("SERVER", server));
     }
 
     /** Prints and returns the requests that got an error, or no answer within three seconds. */
     List<Request> failed() {
-        var all = script.ssh(node, "sort -n /run/requests")
+        var all = script.ssh(node, "sort -n /run/" + unit)
                 .lines()
                 .map(line -> line.strip().split(" ", 3))
                 .map(words -> new Request(
@@ -50,6 +59,6 @@ final class ProxiedRequests implements AutoCloseable {
 
     @Override
     public void close() {
-        script.ssh(node, "systemctl stop requests");
+        script.ssh(node, "systemctl stop " + unit);
     }
 }
