@@ -15,8 +15,6 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Progress;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -96,7 +94,6 @@ class KubesprayTest extends OnTheLab {
         assertEquals(Endpoint.existing("127.0.0.1", 6443), adopted.endpoint());
         clean(adopted, "healthy", Duration.ofSeconds(40));
         says(script.ssh("master-1", KUBECTL + "get nodes -l example.org/disk=ssd -o name"), "worker-1");
-        says(kha.plan(adopted.with(c -> c.programs(programs()))).errors(), "another installer's unit");
     }
 
     private Programs programs() {
@@ -105,10 +102,7 @@ class KubesprayTest extends OnTheLab {
 
     @Test
     @Order(2)
-    void theManualsCommandsHandTheKubeletsOver() throws IOException {
-        var manual = Files.readString(Path.of("../docs/guides/build/adopting.md"));
-        int begin = manual.indexOf("```sh\n") + 6;
-        everywhere("set -e\n" + manual.substring(begin, manual.indexOf("```", begin)));
+    void theKubeletsAreConvertedWithTheirFirstNewSetting() {
         become(adopted.with(c -> c.programs(programs())
                 .endpoint(Endpoint.nodeProxy())
                 .kubeadm(k -> k.certificatesDir("/etc/kubernetes/pki"))));
@@ -136,7 +130,7 @@ class KubesprayTest extends OnTheLab {
         says(reset.problems(), "stays in etcd");
         kha.apply(reset, Progress.console()).orThrow();
         everywhere(
-                "rm -f /etc/cni/net.d/* /usr/local/bin/kube* /etc/systemd/system/kubelet.service /etc/default/kubelet; systemctl daemon-reload; ip route flush root 10.244.0.0/16");
+                "rm -f /etc/cni/net.d/* /usr/local/bin/kube* /etc/systemd/system/kubelet.service /etc/systemd/system/kubelet.service.d/05-installer.conf; systemctl daemon-reload; ip route flush root 10.244.0.0/16");
         var over = cluster.with(c -> c.etcd(etcd("node-master-1")));
         says(
                 assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(over), Progress.console()))

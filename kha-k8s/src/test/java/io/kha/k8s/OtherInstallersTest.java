@@ -1,10 +1,13 @@
 package io.kha.k8s;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -22,8 +25,15 @@ import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.fixtures.Fleets;
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.render.HostsFile;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
+import io.kha.transport.FileState;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +43,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Clusters as kubespray and kubeone leave them, on simulated hosts. */
+/** Clusters as kubespray, KubeKey and kubeone leave them, on simulated hosts. */
 class OtherInstallersTest {
     private static final List<Host> HOSTS = IntStream.rangeClosed(1, 5)
             .mapToObj(i -> Host.of("node" + i + ".example.org", "10.0.0." + i))
             .toList();
     private static final String SSL = "/etc/kubernetes/ssl";
     private static final String OWN_UNIT = "/etc/systemd/system/kubelet.service.d/99-own.conf";
+    private static final String KUBELET = "kubelet.service";
+    private static final String UNIT = "/etc/systemd/system/" + KUBELET;
+    private static final String CONVERSION = ".*(move the Kubernetes binaries|kubelet\\.service|reload).*";
+    private static final List<String> PROGRAMS = List.of("kubeadm", "kubectl", "kubelet");
     private static final Cluster MADE = Cluster.of("prod", c -> c.kubernetes("1.35.6")
             .masters(HOSTS.subList(0, 2))
             .workers(HOSTS.get(2))
@@ -69,21 +83,61 @@ class OtherInstallersTest {
                 .forEach(host::delete));
     }
 
+    private static Programs programs(String version) {
+        try {
+            var folder = Files.createDirectories(Path.of("target", "installers", version));
+            for (var name : PROGRAMS) {
+                Files.writeString(folder.resolve(name), "#!/bin/sh\necho " + name + " v" + version + "\n");
+            }
+            return Programs.folder(folder.toAbsolutePath());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Starts the kubelets from /usr/local/bin, with the files of an installer. */
+    private static void installedBy(String installer, SimulatedFleet fleet, Cluster cluster) {
+        byHand(fleet, cluster.with(c -> c.programs(programs("1.35.6"))));
+        JsonNode files;
+        try {
+            files = Documents.first(Files.readString(Path.of("src/test/resources/installers", installer + ".yaml")));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        for (var node : cluster.hosts()) {
+            var host = fleet.host(node.name());
+            host.delete("/etc/systemd/system/kubelet.service.d/10-kubeadm.conf");
+            files.properties().stream()
+                    .filter(file -> cluster.workers().contains(node) || !file.getKey().contains("nginx"))
+                    .forEach(file -> host.write(
+                            file.getKey(),
+                            file.getValue()
+                                    .asText()
+                                    .replace("@ADDRESS@", node.address())
+                                    .replace("@NAME@", node.name())));
+            for (var name : PROGRAMS) {
+                host.write("/usr/local/bin/" + name, "0755", "root:root", host.text("/usr/bin/" + name).getBytes(UTF_8));
+                host.delete("/usr/bin/" + name);
+            }
+            HostParts.of(host).units.reload();
+            host.stop(KUBELET);
+            host.start(KUBELET);
+        }
+    }
+
     private void givenKubespray() {
         fleet = Fleets.builtOnce(() -> {
             var made = SimulatedFleet.of(HOSTS);
             OutsideEtcd.start(made, HOSTS.subList(4, 5));
-            byHand(made, MADE);
+            installedBy("kubespray", made, MADE);
             for (var node : MADE.hosts()) {
                 var host = made.host(node.name());
-                host.write(OWN_UNIT, "[Service]\nExecStart=\nExecStart=/usr/bin/kubelet \\\n\t\t$KUBELET_ARGS\n");
-                host.write("/etc/kubernetes/kubelet-config.yaml", "maxPods: 60\n");
                 Stream.of("/etc/kubernetes/admin.conf", "/etc/kubernetes/kubelet.conf")
                         .filter(path -> host.file(path).exists())
                         .forEach(path -> host.write(path, host.text(path).replace("10.0.0.1:", "127.0.0.1:")));
             }
             made.host(HOSTS.get(0).name()).write("/etc/kubernetes/super-admin.conf", "kind: Config\n");
-            made.host(HOSTS.get(2).name()).write("/etc/kubernetes/manifests/nginx-proxy.yml", "kind: Pod\n");
+            made.host(HOSTS.get(2).name()).delete("/usr/local/bin/kubectl");
             patch(
                     made,
                     "/api/v1/namespaces/kube-system/configmaps/kube-proxy",
@@ -121,23 +175,23 @@ class OtherInstallersTest {
         assertEquals(Endpoint.existing("127.0.0.1", 6443), found.endpoint());
         assertEquals(MADE.kubeadm().kubelet(), found.kubeadm().kubelet());
         assertEquals(found, Definition.parse(Definition.toYaml(found)));
-        says(found.warnings(), "another installer's unit", "kubelet-config.yaml differs", "maxPods");
         assertEquals(
                 List.of("adopt/kube-proxy", "adopt/node", "host/identity", "kubeadm/init"),
                 ids(Converged.to(kha, found)));
         assertEquals(3, kha.plan(found).executions());
 
+        says(kha.plan(upgraded(found).with(c -> c.programs(MADE.programs()))).errors(), "the definition asks for packages");
+        host(2).write(OWN_UNIT, "[Service]\nExecStart=\nExecStart=/opt/bin/kubelet $KUBELET_ARGS\n");
+        says(kha.plan(upgraded(found)).errors(), "node3.example.org", "kha cannot convert it");
         says(
-                kha.plan(found.with(c -> c.kubernetes("1.36.3").programs(MADE.programs())))
+                kha.plan(found.with(c -> c.kubeadm(k -> k.kubelet(Map.of("cpuCFSQuota", false)))))
                         .errors(),
-                "another installer's unit");
-        says(
-                kha.plan(found.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 60)))))
-                        .errors(),
-                "kubelets do not read kubeadm's");
+                "kha cannot convert it");
+        host(2).delete(OWN_UNIT);
         host(3).install("curl", "1.0-1");
         says(
-                kha.plan(found.with(c -> c.workers(HOSTS.subList(2, 4)).programs(MADE.programs())))
+                kha.plan(found.with(c -> c.masters(HOSTS.get(0), HOSTS.get(1), HOSTS.get(3))
+                                .programs(programs("1.35.6"))))
                         .errors(),
                 "cannot join without one: [node4.example.org]");
         says(
@@ -152,23 +206,83 @@ class OtherInstallersTest {
         says(assertThrows(KhaException.class, () -> kha.adopt(HOSTS.get(1))), "ln -s /etc/kubernetes/ssl");
     }
 
+    private static Cluster upgraded(Cluster cluster) {
+        return cluster.with(c -> c.kubernetes("1.36.3").programs(programs("1.36.3")));
+    }
+
+    private List<String> kubelet(int index) {
+        return host(index).running().get(KUBELET).argv();
+    }
+
+    /** Adopts the cluster and adds a worker, for which no kubelet restarts or gets another unit. */
+    private Cluster adoptedWithOneMoreWorker() {
+        var found = kha.adopt(HOSTS.get(0));
+        var running = host(2).running().get(KUBELET);
+        var unit = host(2).text(UNIT);
+        Converged.to(kha, found);
+        var more = found.with(c -> c.workers(HOSTS.subList(2, 4)).programs(programs("1.35.6")));
+        Converged.to(kha, more);
+        assertSame(running, host(2).running().get(KUBELET));
+        assertEquals(unit, host(2).text(UNIT));
+        return more;
+    }
+
     @Test
-    void afterTheHandOverKubespraysClusterIsKeptLikeAnyOther() {
+    void kubespraysClusterGetsAWorkerAndIsUpgradedWithItsKubeletsSettings() {
+        givenKubespray();
+        var more = adoptedWithOneMoreWorker();
+        assertTrue(host(2).hasProgram("kubectl"));
+        says(host(3).text("/etc/kubernetes/kubelet.conf"), "https://127.0.0.1:6443");
+        says(host(3).text("/etc/kubernetes/manifests/nginx-proxy.yml"), "path: /etc/kubernetes/kha-proxy");
+        assertEquals(host(2).text("/etc/nginx/nginx.conf"), host(3).text("/etc/kubernetes/kha-proxy/nginx.conf"));
+
+        Converged.stumblingEverywhere(kha, fleet, kha.plan(upgraded(more)), op -> op.describe().matches(CONVERSION));
+        Converged.check(kha, upgraded(more));
+        for (int i = 0; i < 4; i++) {
+            assertEquals("/usr/bin/kubelet", kubelet(i).get(0));
+            says(kubelet(i), "--v=2", "--runtime-cgroups=/system.slice/containerd.service");
+            says(host(i).text("/usr/bin/kubelet"), "v1.36.3");
+            var path = "/api/v1/nodes/" + HOSTS.get(i).name() + "/proxy/configz";
+            says(fleet.ask("GET", path, "", "").body(), "\"protectKernelDefaults\":true", "512Mi");
+        }
+        says(kubelet(2), "--address=10.0.0.3", "--node-ip=10.0.0.3", "--hostname-override=node3.example.org");
+        says(host(2).text(UNIT + ".d/05-installer.conf"), "Wants=containerd.service");
+    }
+
+    @Test
+    void kubekeysClusterGetsAWorkerAndIsUpgraded() {
+        var name = "lb.kubesphere.local";
+        var made = MADE.with(c -> c.masters(HOSTS.get(0))
+                .endpoint(Endpoint.existing(name, 6443))
+                .kubeadm(k -> k.certificatesDir("/etc/kubernetes/pki")));
+        fleet = SimulatedFleet.of(HOSTS);
+        OutsideEtcd.start(fleet, HOSTS.subList(4, 5));
+        installedBy("kubekey", fleet, made);
+        host(0).write("/etc/hosts", "127.0.0.1 " + name + "\n::1 " + name + "\n");
+        host(2).write("/etc/hosts", "10.0.0.1 " + name + "\n");
+        kha = Built.kha(fleet);
+        Converged.to(kha, upgraded(adoptedWithOneMoreWorker()));
+        says(kubelet(0), "/usr/bin/kubelet", "--node-ip=10.0.0.1", "--hostname-override=node1.example.org");
+        says(host(0).text("/usr/bin/kubelet"), "v1.36.3");
+        assertEquals(List.of("10.0.0.1"), HostsFile.resolve(host(3).text("/etc/hosts"), name));
+        assertEquals(List.of("127.0.0.1", "::1"), HostsFile.resolve(host(0).text("/etc/hosts"), name));
+        // KubeKey's timer renews certificates with this path.
+        assertEquals(FileState.Kind.LINK, host(0).file("/usr/local/bin/kubeadm").kind());
+    }
+
+    @Test
+    void kubespraysProxiesAndFolderOfCertificatesCanBeLeft() {
         givenKubespray();
         var kept = kha.adopt(HOSTS.get(0));
         Converged.to(kha, kept);
-        fleet.hosts().forEach(host -> host.delete(OWN_UNIT));
-        kept = kept.with(c -> c.programs(MADE.programs()).endpoint(Endpoint.nodeProxy()));
+        kept = kept.with(c -> c.programs(programs("1.35.6")).endpoint(Endpoint.nodeProxy()));
         Converged.to(kha, kept);
-        kept = kept.with(c -> c.workers(HOSTS.subList(2, 4)));
-        Converged.to(kha, kept);
-        assertTrue(host(3).file(SSL + "/ca.crt").isFile());
         kept = kept.with(c -> c.kubeadm(k -> k.certificatesDir("/etc/kubernetes/pki")));
         says(ids(Converged.to(kha, kept)), "settings/control-plane", "settings/kubelet");
         assertFalse(fleet.ask("GET", "/api/v1/namespaces/kube-system/configmaps/kubeadm-config", "", "")
                 .body()
                 .contains(SSL));
-        Converged.to(kha, kept.with(c -> c.kubernetes("1.36.3")));
+        says(kubelet(2), "/usr/bin/kubelet", "--v=2");
     }
 
     @Test

@@ -32,7 +32,7 @@ public record ExtraArgs(Seen seen) {
     private static final Set<String> OF_HOST =
             Set.of("bootstrap-kubeconfig", "cgroup-driver", "config", "kubeconfig", "node-ip");
 
-    private static String joined(String text) {
+    static String joined(String text) {
         return text.replaceAll("\\\\\\R", " ");
     }
 

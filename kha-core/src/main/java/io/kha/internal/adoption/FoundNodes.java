@@ -33,8 +33,13 @@ public final class FoundNodes {
             }
         }
         var withMirrors = cluster;
-        for (var name : shared(nodes, node -> new HostSettings(node.seen()).names(withMirrors))
-                .entrySet()) {
+        var asking = nodes.stream()
+                .filter(node -> !new HostSettings(node.seen()).isOwnEndpoint(found))
+                .toList();
+        Map<String, List<String>> names = asking.isEmpty()
+                ? Map.of(found.endpoint().address(), List.of(nodes.get(0).seen().host().address()))
+                : shared(asking, node -> new HostSettings(node.seen()).names(withMirrors));
+        for (var name : names.entrySet()) {
             var address = name.getValue().get(0);
             if (name.getValue().size() == 1 && !Ip.isLoopback(address)) {
                 cluster = ifValid(cluster, c -> c.system(s -> s.mergeHosts(Map.of(name.getKey(), address))));

@@ -38,8 +38,8 @@ public final class FoundPools {
             "(node\\.(cloudprovider\\.)?kubernetes\\.io|node\\.cilium\\.io|karpenter\\.sh|weave\\.works)/.*|\\w+ClusterAutoscaler");
 
     /** These belong to one host, or count only when it joins. */
-    static final List<String> OF_ONE_HOST =
-            List.of("node-ip", "provider-id", "providerID", "node-labels", PoolKubelet.TAINTS, "registerWithTaints");
+    static final List<String> OF_ONE_HOST = List.of(
+            "address", "node-ip", "provider-id", "providerID", "node-labels", PoolKubelet.TAINTS, "registerWithTaints");
 
     private static final Pool NOTHING = Pool.named("");
 

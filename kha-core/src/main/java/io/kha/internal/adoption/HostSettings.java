@@ -95,6 +95,15 @@ public record HostSettings(Seen seen) {
         return all;
     }
 
+    /** Whether a master resolves the endpoint's name to its own apiserver, as KubeKey's do. That stays so. */
+    public boolean isOwnEndpoint(Cluster cluster) {
+        var addresses = HostsFile.resolve(seen.text(HOSTS.path()), cluster.endpoint().address());
+        return cluster.masters().contains(seen.host())
+                && cluster.endpoint().port() == cluster.kubeadm().bindPort()
+                && !addresses.isEmpty()
+                && addresses.stream().allMatch(Ip::isLoopback);
+    }
+
     /** The settings that the definition would not give a host, by names without secrets. The values are for comparisons. */
     public Map<String, String> unsaid(Cluster cluster, Host host) {
         var all = new TreeMap<String, String>();

@@ -132,7 +132,7 @@ public final class Losses {
         warn(
                 "nodes",
                 Statement.of("another installer's unit starts the kubelet, so kha refuses upgrades there"),
-                names(nodes, node -> !node.takesKhasPrograms()),
+                names(nodes, node -> !node.takesKhasPrograms() && !new ForeignKubelet(node.seen()).isConvertible()),
                 "before an upgrade or a change of the kubelets' settings, " + NodeFiles.HAND_OVER);
         warn(
                 "nodes",
@@ -199,11 +199,7 @@ public final class Losses {
                 kept.put(field, value); // the adoption stores it
             }
         });
-        var file =
-                node.ignoresKubeadm() && node.seen().get(NodeFiles.OWN_KUBELET).isFile()
-                        ? NodeFiles.OWN_KUBELET
-                        : NodeFiles.KUBELET;
-        var fields = NodeFiles.chosenFields(Documents.first(node.seen().text(file.path())));
+        var fields = node.kubeletFields();
         settings.pool().ifPresent(pool -> pool.kubelet()
                 .keySet()
                 .forEach(field -> kept.put(field, settings.kubelet().get(field))));
@@ -211,7 +207,7 @@ public final class Losses {
                 .forEach(each -> each.keySet().removeAll(node.poolFields().keySet()));
         warn(
                 name,
-                Statement.of(file.path() + " differs from the ConfigMap kubelet-config")
+                Statement.of(NodeFiles.KUBELET_PATH + " differs from the ConfigMap kubelet-config")
                         .detail(", ", "and the next upgrade or change of settings reverts the difference"),
                 Documents.differences(Given.tree(name, fields), Given.tree(name, kept)),
                 "after the adoption, put what should stay into kubeadm.kubelet or a pool; a plan that would lose it says so");

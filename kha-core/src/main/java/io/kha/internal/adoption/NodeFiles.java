@@ -33,17 +33,14 @@ public record NodeFiles(Seen seen) {
     public static final Read.File FLAGS = Read.text(FLAGS_PATH);
     public static final Read.File KUBELET = Read.text(KUBELET_PATH);
     static final Read.File USUAL_FOLDER = Read.file(PkiFiles.USUAL);
-    /** Where kubespray has the kubelet's settings. */
-    static final Read.File OWN_KUBELET = Read.text("/etc/kubernetes/kubelet-config.yaml");
     /** Where kubespray has kubeadm's patches. */
     static final Read.File PATCHES = Read.file("/etc/kubernetes/patches");
 
     /** What makes a kubelet of another installer one that kha can keep. */
     public static final String HAND_OVER =
-            "move kubeadm, kubelet and kubectl to /usr/bin on these hosts, and start the kubelet with kubeadm's drop-in 10-kubeadm.conf, as kha's docs/guides/build/adopting.md shows";
+            "move kubeadm, kubelet and kubectl to /usr/bin on these hosts, and start the kubelet with kubeadm's drop-in 10-kubeadm.conf";
 
     static final Read.Command UNIT = Read.command("systemctl", "cat", "kubelet.service");
-    private static final Pattern COMMAND = Pattern.compile("(?m)^ExecStart=[-@+!]*(.*)");
     private static final Read.File ADMIN = Read.secret(Kubeconfig.ADMIN);
     private static final Read.File NGINX = Read.text(NginxConfig.PATH);
     static final Read.Certificates SERVING = new Read.Certificates(PkiFiles.FOLDER + "apiserver.crt");
@@ -57,8 +54,8 @@ public record NodeFiles(Seen seen) {
     private static final Pattern ARGUMENTS = Pattern.compile("(?m)^KUBELET_KUBEADM_ARGS=\"?(.*?)\"?\\s*$");
 
     public static List<Read<?>> reads(boolean master) {
-        var reads =
-                new ArrayList<Read<?>>(List.of(FLAGS, KUBELET, AUTHORITY, USUAL_FOLDER, OWN_KUBELET, PATCHES, UNIT));
+        var reads = new ArrayList<Read<?>>(List.of(FLAGS, KUBELET, AUTHORITY, USUAL_FOLDER, PATCHES, UNIT));
+        reads.addAll(ForeignKubelet.READS);
         reads.addAll(HostSettings.READS);
         if (master) {
             reads.addAll(List.of(SERVING, NGINX, ADMIN));
@@ -87,6 +84,7 @@ public record NodeFiles(Seen seen) {
     /** The kubelet's flags that neither kubeadm nor kha would set by itself. */
     Map<String, String> kubeletFlags() {
         var flags = allFlags();
+        flags.putAll(new ForeignKubelet(seen).flags());
         new ExtraArgs(seen).portable().forEach((flag, value) -> flags.merge(flag, value, ExtraArgs::both));
         return chosen(flags);
     }
@@ -126,7 +124,7 @@ public record NodeFiles(Seen seen) {
     }
 
     public JsonNode kubeletDocument() {
-        return Documents.first(seen.text(KUBELET.path()));
+        return Documents.first(new ForeignKubelet(seen).config().orElse(seen.text(KUBELET.path())));
     }
 
     /** The file with the fields that kha has given the kubelet for its pool, if the kubelet has one. */
@@ -152,12 +150,30 @@ public record NodeFiles(Seen seen) {
 
     /** Puts the flags of the node's pool and imported {@link ExtraArgs} into kubeadm's file, for the kubelet's next start. They change nothing that it has now. */
     public List<Op> withPoolFlags(Cluster cluster) {
-        var flags = PoolKubelet.flags(
-                cluster, seen.host(), cluster.node(seen.host()).kubeletArgs());
+        var flags = installersFlags();
+        flags.putAll(PoolKubelet.flags(
+                cluster, seen.host(), cluster.node(seen.host()).kubeletArgs()));
         var imported = new TreeMap<>(KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.KUBELET));
         imported.keySet().retainAll(new ExtraArgs(seen).portable().keySet());
         imported.entrySet().removeAll(allFlags().entrySet());
         flags.putAll(imported);
+        return with(flags);
+    }
+
+    /** The same for the flags that only an installer's files have. */
+    public List<Op> withInstallersFlags() {
+        return with(installersFlags());
+    }
+
+    private Map<String, String> installersFlags() {
+        var flags = new ForeignKubelet(seen).flags();
+        var has = allFlags();
+        flags.entrySet().removeAll(has.entrySet());
+        flags.keySet().removeIf(flag -> flag.equals(PoolKubelet.TAINTS) && has.containsKey(flag)); // with the pool's
+        return flags;
+    }
+
+    private List<Op> with(Map<String, String> flags) {
         var text = seen.text(FLAGS.path());
         var line = ARGUMENTS.matcher(text);
         if (flags.isEmpty() || !line.find()) {
@@ -214,10 +230,7 @@ public record NodeFiles(Seen seen) {
 
     /** The command with which systemd starts the kubelet; empty without a unit. */
     String kubeletCommand() {
-        return COMMAND.matcher(seen.get(UNIT).out().replaceAll("\\\\\\R", " "))
-                .results()
-                .map(line -> line.group(1).strip().replaceAll("\\s+", " "))
-                .reduce("", (earlier, last) -> last);
+        return ForeignKubelet.command(seen.get(UNIT).out());
     }
 
     /** Whether the kubelet has arguments, but not kubeadm's. */

@@ -49,11 +49,11 @@ final class Overlay {
         return adopted;
     }
 
-    /** Adds the files of these operations to that part. */
+    /** Adds these operations to that part. */
     void adopt(Host host, List<Op> ops) {
         var part = adopted != null ? adopted : new Overlay(facts);
         part.adopted = part;
-        Lists.only(Op.WriteFile.class, ops).forEach(file -> part.lay(host, file));
+        ops.forEach(op -> part.lay(host, op));
         adopted = part;
     }
 

@@ -7,6 +7,8 @@ import io.kha.Highlight;
 import io.kha.NodeProxy;
 import io.kha.Rotation;
 import io.kha.internal.model.NetworkChart;
+import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.kubeadm.NodeAdopted;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
@@ -49,7 +51,7 @@ final class Purpose {
         if (Trait.ENDS_RESTORE.isAmong(steps)) {
             return said("restore", "finishes an interrupted restore");
         }
-        if (StepId.ADOPT_NODE.isAmong(steps)) {
+        if (steps.stream().anyMatch(step -> NodeAdopted.writes(step, Notes.CLUSTER))) {
             return said("adopt", "adopts a running cluster, which kha maintains from now on");
         }
         return !applies || cluster.hosts().stream().anyMatch(hosts::runs) ? List.of() : build(cluster);

@@ -118,7 +118,8 @@ public enum StepId {
     ADOPT_KUBE_PROXY(vital(ADOPTION)
             .harmless("the ConfigMap only gets fields that all kubelets have", "patch */kube-system/configmaps/kubelet-config*")),
     ADOPT_NODE(vital(ADOPTION, ADOPTS)
-            .harmless("the kubelet's flags only get labels and taints that its node has already", "write /var/lib/kubelet/kubeadm-flags.env")),
+            .harmless("the kubelet's flags only get labels and taints that its node has already", "write /var/lib/kubelet/kubeadm-flags.env")
+            .harmless("an installer's kubelet keeps its binaries, flags and fields, in kubeadm's places", "script move-programs", "write /var/lib/kubelet/config.yaml", "write /etc/systemd/system/kubelet.service*")),
     BACKUP_SNAPSHOT(builds(SNAPSHOT)
             .harmless("only the temporary snapshot of this backup is deleted, and those of interrupted ones", "script snapshot", "script snapshot-replay")),
     BINARIES_CERTIFICATES(vital(CERTIFICATES, DROPS_WAITS)), BINARIES_ADDONS(builds(COMPONENTS, DROPS_WAITS)
@@ -204,7 +205,8 @@ public enum StepId {
     KUBEADM_KUBECTL_USERS(followsJoins(CONFIGURATION, IN_RENEWAL, ADDS_MASTERS).inRestore(ON_NEW_HOSTS).coded(ErrorCode.HOST_UNFIT)
             .harmless("the step refuses a kubeconfig that has another cluster", "write */.kube/config")),
     KUBEADM_INIT(vital(INIT, RUNS_KUBEADM, CHANGES_NODES, SETS_KUBELET, NEEDS_ONE_AUTHORITY)),
-    KUBEADM_JOIN(joins(JOIN, RUNS_KUBEADM, SETS_KUBELET)),
+    KUBEADM_JOIN(joins(JOIN, RUNS_KUBEADM, SETS_KUBELET)
+            .harmless("the new worker gets the proxy that the others have", "write /etc/kubernetes/manifests/*.yml", "script set-endpoint")),
     KUBEADM_JOIN_CONTROL_PLANE(joins(JOIN, RUNS_KUBEADM, CHANGES_NODES, SETS_KUBELET, NEEDS_ONE_SIGNER, ADDS_MASTERS)
             .needs(EARLIER_JOINS)),
     KUBEADM_JOIN_STACKED(joins(JOIN, RUNS_KUBEADM, SETS_KUBELET, NEEDS_ONE_SIGNER, ADDS_MASTERS, CHANGES_MEMBERS)

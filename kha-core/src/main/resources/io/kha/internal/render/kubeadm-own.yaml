@@ -65,7 +65,7 @@ always KubeletConfiguration:
 unnoted:
   - --(shutdown-delay-duration=5s|insecure-port=0|allocate-node-cidrs=false|node-cidr-mask-size(-ipv[46])?=.*)
   - --cluster-signing-(cert|key)-file=(.*/rotation/signer.crt)?
-  - --(node-ip|cgroup-driver|provider-id|register-with-taints)=.*
+  - --(address|node-ip|cgroup-driver|provider-id|register-with-taints)=.*
   - (--resolv-conf|resolvConf)=/run/systemd/resolve/resolv.conf
   - tls(Cert|PrivateKey)File=/var/lib/kubelet/pki/kubelet-serving.pem
 

@@ -11,6 +11,9 @@ public final class Names {
     /** Where the kubelet of an upgrade is asked for its flags, before it replaces the node's. */
     public static final String NEXT_KUBELET = "/usr/bin/kubelet.next";
 
+    /** What stays of the unit by which another installer has started the kubelet. */
+    public static final String INSTALLERS_DROP_IN = "/etc/systemd/system/kubelet.service.d/05-installer.conf";
+
     public static final String ETC_HOSTS = "/etc/hosts";
 
     public static final String APT_SOURCE = "/etc/apt/sources.list.d/kha-kubernetes.list";

@@ -3,11 +3,15 @@ package io.kha.internal.recipe.foreign;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.adoption.ForeignKubelet;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.EndpointReached;
+import io.kha.internal.recipe.kubeadm.InstallersProxy;
+import io.kha.internal.recipe.kubeadm.NodeAdopted;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Statement;
@@ -27,8 +31,15 @@ public final class OtherInstallers {
 
     public static List<Problem> problems(Fleet fleet, List<PlannedStep> steps) {
         var problems = new ArrayList<Problem>();
-        var moved = hosts(
-                fleet, steps, Trait.INSTALLS_PROGRAMS, host -> !new NodeFiles(fleet.seen(host)).takesKhasPrograms());
+        var converted = steps.stream()
+                .filter(step -> NodeAdopted.writes(step, ForeignKubelet.UNIT.path()))
+                .map(PlannedStep::host)
+                .collect(Collectors.toSet());
+        var others = steps.stream().filter(step -> !converted.contains(step.host())).toList();
+        var moved = hosts(fleet, others, Trait.INSTALLS_PROGRAMS, host -> {
+            var seen = fleet.seen(host);
+            return !new NodeFiles(seen).takesKhasPrograms() && !(Roles.isNode(seen) && new ForeignKubelet(seen).exists());
+        });
         if (!moved.isEmpty()) {
             problems.add(Reported.error(
                     fleet,
@@ -37,7 +48,7 @@ public final class OtherInstallers {
                             + moved,
                     Help.of("keep ", Remedy.PROGRAMS_PRESENT).or("or first ", NodeFiles.HAND_OVER)));
         }
-        var deaf = hosts(fleet, steps, Trait.SETS_KUBELET, host -> new NodeFiles(fleet.seen(host)).ignoresKubeadm());
+        var deaf = hosts(fleet, others, Trait.SETS_KUBELET, host -> new NodeFiles(fleet.seen(host)).ignoresKubeadm());
         if (!deaf.isEmpty()) {
             problems.add(Reported.error(
                     fleet,
@@ -62,6 +73,8 @@ public final class OtherInstallers {
                 steps,
                 Trait.JOINS,
                 host -> ControlPlane.existing(fleet).isPresent()
+                        && (cluster.masters().contains(host)
+                                || InstallersProxy.of(fleet).isEmpty())
                         && !fleet.seen(host)
                                 .get(EndpointReached.connecting(cluster))
                                 .ok());

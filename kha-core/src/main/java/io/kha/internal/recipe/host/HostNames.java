@@ -2,6 +2,7 @@ package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.adoption.HostSettings;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
@@ -26,6 +27,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -80,7 +82,10 @@ public final class HostNames extends NamedStep {
         }
         var now = seen.text(Names.ETC_HOSTS);
         var hosts = listed(seen, fleet);
-        var names = fleet.cluster().system().hosts();
+        var names = new TreeMap<>(fleet.cluster().system().hosts());
+        if (new HostSettings(seen).isOwnEndpoint(fleet.cluster())) {
+            names.remove(fleet.cluster().endpoint().address());
+        }
         var wanted = HostsFile.merge(now, hosts, names);
         var ops = new ArrayList<Op>();
         if (!now.equals(wanted)) {

@@ -4,12 +4,14 @@ import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.LeafRequest;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.binaries.SettingsKept;
 import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.runtime.RuntimeReady;
+import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeadmDocuments;
@@ -65,7 +67,9 @@ public final class KubeadmJoin extends NamedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = Lists.with(run.reads(), Read.file(DISCOVERY));
-        return controlPlane ? Lists.with(reads, RunningPods.READ) : reads; // for the wait on the API that follows
+        return controlPlane
+                ? Lists.with(reads, RunningPods.READ) // for the wait on the API that follows
+                : Lists.concat(reads, InstallersProxy.reads(scope.cluster()));
     }
 
     @Override
@@ -88,7 +92,11 @@ public final class KubeadmJoin extends NamedStep {
             if (other.isPresent()) {
                 return other.get();
             }
-            return cleanUp(seen);
+            return proxy(fleet, seen.file(DISCOVERY).exists())
+                    .map(proxy -> Decision.change(
+                            "the host has joined, and may still lack its proxy for the API",
+                            Lists.with(proxy.ops(seen, fleet.cluster()), new Op.Remove(DISCOVERY))))
+                    .orElseGet(() -> cleanUp(seen));
         }
         var refusal = run.roleChange(seen, fleet);
         if (refusal.isEmpty() && !run.succeeded(seen)) {
@@ -104,6 +112,10 @@ public final class KubeadmJoin extends NamedStep {
         return Decision.change(
                 run.reason(seen, "the host has not joined"),
                 Release.of(fleet.cluster()).joins() ? ops(seen, fleet) : before112(seen, fleet, checked));
+    }
+
+    private Optional<InstallersProxy> proxy(Fleet fleet, boolean unfinished) {
+        return unfinished && !controlPlane ? InstallersProxy.of(fleet) : Optional.empty();
     }
 
     /** What is left to do on a host that has joined. */
@@ -132,9 +144,15 @@ public final class KubeadmJoin extends NamedStep {
 
     private List<Op> ops(Seen seen, Fleet fleet) {
         var ops = new ArrayList<Op>();
+        var proxy = proxy(fleet, true);
         if (!run.succeeded(seen)) {
-            ops.add(EndpointReached.await(fleet.cluster()));
-            ops.add(NeededOps.written(DISCOVERY, "0600", discovery(fleet)));
+            var through = proxy.flatMap(any -> ControlPlane.existing(fleet))
+                    .map(master -> Names.apiserver(master, fleet.cluster()));
+            if (through.isEmpty()) {
+                ops.add(EndpointReached.await(fleet.cluster()));
+            }
+            var server = through.orElse("https://" + fleet.cluster().endpoint().hostPort());
+            ops.add(NeededOps.written(DISCOVERY, "0600", discovery(server, fleet)));
             if (run.wasLost(seen) && !seen.get(Roles.KUBELET).exists()) {
                 ops.add(nameIsFree(seen));
             }
@@ -144,6 +162,7 @@ public final class KubeadmJoin extends NamedStep {
                 fleet.cluster(),
                 Content.of(KubeadmDocuments.join(fleet.cluster(), seen.host(), DISCOVERY)),
                 List.of()));
+        proxy.ifPresent(it -> ops.addAll(it.ops(seen, fleet.cluster())));
         ops.addAll(run.succeeded(seen) ? NeededOps.removed(seen, DISCOVERY) : List.of(new Op.Remove(DISCOVERY)));
         return ops;
     }
@@ -160,7 +179,7 @@ public final class KubeadmJoin extends NamedStep {
     }
 
     /** The discovery file. Hosts that join in the same half hour share a certificate, which is valid for at least half an hour more. */
-    private static Content discovery(Fleet fleet) {
+    private static Content discovery(String server, Fleet fleet) {
         var ca = CaFiles.CLUSTER.cell(fleet);
         var when = fleet.now().getEpochSecond() / SHARED.toSeconds();
         var cell = new Cell<Leaf>(
@@ -170,7 +189,7 @@ public final class KubeadmJoin extends NamedStep {
             var leaf = making.value(cell);
             return Content.of(Kubeconfig.withClient(
                     fleet.cluster().name(),
-                    "https://" + fleet.cluster().endpoint().hostPort(),
+                    server,
                     CaFiles.CLUSTER.bundle(making.value(ca), fleet),
                     LeafRequest.bootstrap().commonName(),
                     leaf));

@@ -54,6 +54,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
                 NodeFiles.reads(cluster.masters().contains(scope.host())),
                 Ownership.READS,
                 List.of(KubeletSkew.ADOPTED),
+                KubeletConversion.READS,
                 EndpointReached.isForeignProxy(cluster) ? List.of(EndpointReached.connecting(cluster)) : List.of());
     }
 
@@ -72,6 +73,10 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var host = seen.host();
+        if (seen.text(Ownership.CLAIM.path()).strip().equals(cluster.name())
+                && seen.get(Roles.KUBELET).exists()) {
+            return KubeletConversion.decide(seen, fleet);
+        }
         if (!isDue(seen)
                 || fleet.answering(cluster.masters()).stream()
                         .noneMatch(m -> fleet.seen(m).get(Roles.KUBELET).exists())) {
@@ -114,6 +119,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
         }
         var ops = new ArrayList<>(PoolFieldsPlaced.ops(seen, cluster));
         ops.addAll(new NodeFiles(seen).withPoolFlags(cluster));
+        ops.addAll(KubeletConversion.fields(seen));
         if (master) {
             var running = Disagreements.asRunning(FoundCluster.of(api), cluster, masters);
             ops.add(write(
@@ -130,6 +136,12 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
         return Decision.change("the node was made with kubeadm, as the definition says", ops);
     }
 
+    /** Whether this step writes a file in a plan. That tells an adoption from a conversion of the kubelet. */
+    public static boolean writes(PlannedStep step, String path) {
+        return StepId.ADOPT_NODE.is(step)
+                && step.ops().stream().anyMatch(op -> op.what().startsWith("write " + path + " "));
+    }
+
     private static Op write(String path, String mode, String text) {
         return NeededOps.written(path, mode, Content.of(text));
     }
@@ -142,7 +154,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
     /** Tells the reader of a plan that adopts nodes what the definition lacks. */
     private static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
         var hosts = steps.stream()
-                .filter(StepId.ADOPT_NODE::is)
+                .filter(step -> writes(step, Notes.CLUSTER))
                 .map(step -> fleet.cluster().host(step.host()))
                 .toList();
         try {

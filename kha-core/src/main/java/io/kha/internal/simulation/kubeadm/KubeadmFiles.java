@@ -98,6 +98,19 @@ public record KubeadmFiles(SimulatedHost host) {
         host.delete(COPY);
     }
 
+    /** The script {@code move-programs}. */
+    public void movePrograms(List<String> arguments) {
+        var files = HostParts.of(host).files;
+        for (var name : arguments.subList(2, arguments.size())) {
+            var file = files.node(arguments.get(0) + name);
+            if (file != null && files.isFile(arguments.get(0) + name)) {
+                files.write(arguments.get(1) + name, "0755", "root:root", file.bytes());
+                files.link(arguments.get(0) + name, arguments.get(1) + name);
+            }
+        }
+        files.flush();
+    }
+
     /** The script {@code put-back}. */
     public void putBack(List<String> paths) {
         paths.forEach(path -> copy(COPY + path, path));

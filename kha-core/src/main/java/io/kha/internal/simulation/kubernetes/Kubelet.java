@@ -56,7 +56,8 @@ public final class Kubelet implements Daemon {
         HostParts.of(host).kubeletMinor = KubernetesPrograms.minor(KubernetesPrograms.version(host, "kubelet"));
         HostParts.of(host).kubeletOptions =
                 new KubeletOptions(Lists.concat(KubeletOptions.stored(host), launch.argv()));
-        HostParts.of(host).kubeletFiles = Stream.concat(Stream.of(CONFIG), dropIns(host).stream())
+        var config = launch.flag("config").isEmpty() ? CONFIG : launch.flag("config");
+        HostParts.of(host).kubeletFiles = Stream.concat(Stream.of(config), dropIns(host).stream())
                 .map(host::text)
                 .toList();
         HostParts.of(host).kubeletCertificate =

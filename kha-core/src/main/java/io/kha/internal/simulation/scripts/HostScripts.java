@@ -69,6 +69,7 @@ final class HostScripts implements Program {
                 return FleetParts.of(host).runProgram(host, arguments, new byte[0]);
             }
             case "write-again" -> new ChangeScripts(host).writeAgain(input, arguments);
+            case "move-programs" -> new KubeadmFiles(host).movePrograms(arguments);
             case "put-back" -> new KubeadmFiles(host).putBack(arguments);
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments);
             case "upgrade-addons" -> new ChangeScripts(host).upgradeAddons(input);
