@@ -1,15 +1,16 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # sourced by run
 extras=$cache/kubernetes/extras
-needs=("$cache"/peers/{kk,helm} "$extras"/{crictl,etcd-3.6.5})
+needs=("$cache"/peers/{kk,helm})
 controller=worker-3 # KubeKey edits /etc/sudoers of the machine that runs it
 
 place() { put $controller "/root/kubekey/kubekey/$1/$2/amd64/$3"; } # KIND VERSION NAME
 archive() { tar -C "$1" --transform "s|^|$2|" -chf - "${@:3}" | gzip -1; } # FOLDER PREFIX FILE..
 
 prepare() {
-  local each containerd runc cni helm crictl github=$LAB_SITE_FILES/github.com
+  local each containerd runc cni helm crictl=v${old%.*}.0 etcd=v3.6.5 github=$LAB_SITE_FILES/github.com
   containerd=$(site_version containerd) runc=v$(site_version runc) cni=v$(site_version cni)
-  helm=$("$cache/peers/helm" version --template '{{.Version}}') crictl=$("$extras/crictl" --version | cut -d' ' -f3)
+  helm=$("$cache/peers/helm" version --template '{{.Version}}')
+  [ ! -x "$extras/crictl" ] || crictl=$("$extras/crictl" --version | cut -d' ' -f3)
   bridge_and_mirror
   # The hosts share the machine's kernel, whose swap, page cache, limits and watchdogs KubeKey must not change.
   for each in "${nodes[@]}"; do
@@ -22,8 +23,13 @@ prepare() {
   place containerd "v$containerd" "containerd-$containerd-linux-amd64.tar.gz" <"$github/containerd/containerd/releases/download/v$containerd/containerd-static-$containerd-linux-amd64.tar.gz"
   place runc "$runc" runc.amd64 <"$github/opencontainers/runc/releases/download/$runc/runc.amd64"
   place cni/plugins "$cni" "cni-plugins-linux-amd64-$cni.tgz" <"$github/containernetworking/plugins/releases/download/$cni/cni-plugins-linux-amd64-$cni.tgz"
-  archive "$extras/etcd-3.6.5" etcd-v3.6.5-linux-amd64/ etcd etcdctl etcdutl | place etcd v3.6.5 etcd-v3.6.5-linux-amd64.tar.gz
-  archive "$extras" '' crictl | place crictl "$crictl" "crictl-$crictl-linux-amd64.tar.gz"
+  if [ -d "$extras/etcd-3.6.5" ]; then
+    archive "$extras/etcd-3.6.5" etcd-v3.6.5-linux-amd64/ etcd etcdctl etcdutl | place etcd $etcd etcd-$etcd-linux-amd64.tar.gz
+  else
+    etcd=v$(site_version etcd)
+    place etcd "$etcd" "etcd-$etcd-linux-amd64.tar.gz" <"$github/etcd-io/etcd/releases/download/$etcd/etcd-$etcd-linux-amd64.tar.gz"
+  fi
+  archive "$LAB_PROGRAMS" '' crictl | place crictl "$crictl" "crictl-$crictl-linux-amd64.tar.gz"
   archive "$cache/peers" linux-amd64/ helm | place helm "$helm" "helm-$helm-linux-amd64.tar.gz"
   put $controller config.yaml <<END
 apiVersion: kubekey.kubesphere.io/v1
@@ -31,6 +37,7 @@ kind: Config
 spec:
   download: {fetch: false}
   kubernetes: {kube_version: v$old, helm_version: $helm, kube_proxy: {mode: iptables, config: {conntrack: {maxPerCore: 0, min: 0}}}}
+  etcd: {etcd_version: $etcd}
   cri:
     containerd_version: v$containerd
     runc_version: $runc
