@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 
 /** A cluster of the script {@code by-the-guides}, whose owner takes it to kha with the command. master-4 is a spare host. */
@@ -99,6 +100,12 @@ abstract class MadeByTheGuides extends InStages {
 
     private String applyWithLosses() throws IOException, InterruptedException {
         return user.types("cd prod; kha apply --confirm " + defined().name());
+    }
+
+    /** Whether the command has printed a warning with all of these words. */
+    static boolean warns(String said, String... words) {
+        return Stream.of(said.split("(?m)^(?=\\S)", -1))
+                .anyMatch(it -> it.startsWith("warning") && Stream.of(words).allMatch(it::contains));
     }
 
     /** Cuts a master's power, and waits until the API takes a write again. */

@@ -36,7 +36,7 @@ class OneMasterToThreeTest extends MadeByTheGuides {
             has containerd 'max_concurrent_downloads = 9' cat /etc/containerd/config.toml
             """;
 
-    /** The issuer has the first master's address, but is the same for all. etcd's metrics are at each master's own. */
+    /** The issuer has the first master's address, but is the same for all. */
     private static final String OF_A_MASTER = """
             for flag in oidc-client-id=kubernetes oidc-issuer-url=https://192.168.60.71:9443 audit-log-path=/var/log/kubernetes/audit/audit.log; do
               has apiserver "--$flag " flags kube-apiserver
@@ -48,8 +48,14 @@ class OneMasterToThreeTest extends MadeByTheGuides {
             has 'the certificate' DNS:public.example.org names
             has scheduler --bind-address=0.0.0.0 flags kube-scheduler
             has controller-manager --bind-address=0.0.0.0 flags kube-controller-manager
+            """;
+
+    private static final String OF_THE_OLD_MASTER = """
             has "etcd at $own:2381" '"health":"true"' curl -sm 5 "http://$own:2381/health"
             """;
+
+    /** A definition cannot say these. */
+    private static final List<String> LEFT_ON_OLD_HOSTS = List.of("max_concurrent_downloads", "listen-metrics-urls");
 
     private static final String WATCH = """
             systemctl -q stop processes 2>/dev/null
@@ -111,6 +117,9 @@ class OneMasterToThreeTest extends MadeByTheGuides {
                     outages.stream().mapToDouble(Load.Outage::seconds).sum(), outages.size());
             System.out.println("    the application: " + web);
             expectEqual(List.of(), web.outages(), "the application answered all along");
+            for (var setting : LEFT_ON_OLD_HOSTS) {
+                expect(warns(said, "master-2", setting), "the plan warns that new masters will lack " + setting);
+            }
         }
     }
 
@@ -197,10 +206,12 @@ class OneMasterToThreeTest extends MadeByTheGuides {
     /** Which of the settings that were made by hand are not in force on a host. */
     private String lacking(Host host) {
         boolean isWorker = host.name().equals(worker.name());
+        boolean isFirst = host.name().equals(first.name());
         return script.ssh(
                 host.name(),
                 "own=" + host.address() + "\n" + HAS + OF_A_NODE
-                        + (isWorker || host.name().equals(first.name()) ? OF_AN_OLD_NODE : "")
+                        + (isWorker || isFirst ? OF_AN_OLD_NODE : "")
+                        + (isFirst ? OF_THE_OLD_MASTER : "")
                         + (isWorker ? "" : OF_A_MASTER));
     }
 

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -76,8 +75,7 @@ abstract class ProvidedEndpoint extends MadeByTheGuides {
     void itIsReplaced() throws Exception {
         var said = replace(Files.readString(dead), server);
         expect(
-                Stream.of(said.split("(?m)^(?=\\S)", -1))
-                        .anyMatch(it -> it.startsWith("warning") && it.contains(provider) && it.contains(spare.name())),
+                warns(said, spare.name(), "will not provide", provider),
                 "the plan warns that the new master will be without " + provider);
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("proof")
 @Tag("kept")
-class EndpointMovesTest extends InStages {
+class ProxiesToVipTest extends InStages {
     private static final String KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf ";
     private static final String KUBELETS_SERVER = "$(sed -n 's/^ *server: //p' /etc/kubernetes/kubelet.conf)";
 
