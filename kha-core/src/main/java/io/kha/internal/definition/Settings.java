@@ -126,7 +126,7 @@ final class Settings {
             .required(
                     "network",
                     "{flannel: 10.244.0.0/16}",
-                    "The pod network and its CNI plugin.",
+                    "The pod network and its CNI plugin. The word existing stands for a CNI plugin of your own and no pod CIDR, as after a plain kubeadm init.",
                     NetworkSettings.NETWORK,
                     Draft::network,
                     Cluster.Builder::network)

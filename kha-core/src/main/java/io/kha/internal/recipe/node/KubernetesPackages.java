@@ -52,16 +52,15 @@ public final class KubernetesPackages extends NamedStep implements Reviewer {
     public List<Read<?>> reads(Scope scope) {
         if (Artifacts.packages(scope.cluster()).isEmpty()) {
             return Lists.concat(
-                    OsRelease.READS,
-                    Lists.with(ALL, "cri-tools").stream().map(Read.Package::new).toList(),
+                    KeptPrograms.READS,
+                    HeldPackages.reads(Lists.with(ALL, "cri-tools")),
                     scope.cluster().maintenance().hostUpdate().isPresent() ? Pending.UPDATES : List.of());
         }
         var reads = new ArrayList<Read<?>>(
                 List.of(Read.text(Names.APT_SOURCE), Read.text(KEY), HostFiles.READ, new Read.Unit("kubelet.service")));
-        reads.addAll(Lists.concat(Roles.reads(), KeptPrograms.READS));
+        reads.addAll(Lists.concat(KeptPrograms.READS, HeldPackages.reads(ALL)));
         reads.addAll(OsRelease.READS);
         reads.addAll(List.of(Read.text(repository(scope.cluster()).path()), Read.text(RPM_KEY), SigningKeys.USUAL));
-        ALL.forEach(name -> reads.add(new Read.Package(name)));
         return reads;
     }
 

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.state;
 
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
@@ -23,6 +24,13 @@ public final class HeldPackages {
             Pattern.compile("(?ms)^\\[main\\](?:(?!^\\[).)*^exclude(?:pkgs)?[ \\t]*=([^\\n]*)");
 
     private HeldPackages() {}
+
+    public static List<Read<?>> reads(List<String> names) {
+        return Lists.concat(
+                OsRelease.READS,
+                List.of(DNF, YUM),
+                names.stream().map(Read.Package::new).toList());
+    }
 
     /** Holds those of the packages that are installed. */
     public static List<Op> ops(List<String> names, Seen seen) {

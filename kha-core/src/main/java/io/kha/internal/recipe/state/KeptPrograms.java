@@ -14,7 +14,7 @@ import java.util.List;
 public final class KeptPrograms {
     public static final Read.Command KUBELET = Read.command("kubelet", "--version");
     public static final List<Read<?>> READS =
-            List.of(KubeletSkew.ADOPTED, Read.text(Notes.CLUSTER), Roles.KUBELET, new Read.Unit(Names.KUBELET));
+            Lists.with(Roles.reads(), KubeletSkew.ADOPTED, Read.text(Notes.CLUSTER), new Read.Unit(Names.KUBELET));
     public static final List<Read.File> KUBECTL =
             List.of(Read.file("/usr/bin/kubectl"), Read.file("/usr/local/bin/kubectl"));
 
@@ -29,6 +29,7 @@ public final class KeptPrograms {
     public static boolean on(Seen seen, Cluster cluster) {
         var adopted = KubeletSkew.isKept(seen, cluster)
                 || (seen.get(Roles.KUBELET).exists()
+                        && !Roles.isNode(seen)
                         && !seen.get(Read.text(Notes.CLUSTER)).exists());
         return adopted
                 && cluster.binaries().isEmpty()
