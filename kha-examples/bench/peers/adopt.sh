@@ -14,6 +14,10 @@ applied() { # WHAT VERSION WORKER..
     printf 'extends: adopted.yaml\nkubernetes: %s\nworkers:\n' "$2"
     for node in "${@:3}"; do echo "- {name: $node, address: $(address "$node")}"; done
     site_downloads
+    [ $# = 3 ] || cat <<END # what a new host needs in the lab
+kubeadm: {ignorePreflight: [SystemVerification, Swap, Mem, NumCPU]}
+images: {mirror: {registry.k8s.io: "$LAB_REGISTRY", docker.io: "$LAB_REGISTRY"}}
+END
   } >"$work/cluster.yaml"
   kha_command apply --yes -f "$work/cluster.yaml"
   kha_command plan -f "$work/cluster.yaml" || die "$tool, $1: the next plan is not empty"

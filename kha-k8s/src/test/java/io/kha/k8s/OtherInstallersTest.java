@@ -173,10 +173,11 @@ class OtherInstallersTest {
         givenKubespray();
         var found = kha.adopt(HOSTS.get(1));
         assertEquals(Endpoint.existing("127.0.0.1", 6443), found.endpoint());
-        assertEquals(MADE.kubeadm().kubelet(), found.kubeadm().kubelet());
+        says(found.kubeadm().kubelet(), "clusterDNS=[169.254.25.10]", "shutdownGracePeriod=60s");
+        assertEquals("2", found.kubeadm().extraArgs(Component.KUBELET).get("v"));
         assertEquals(found, Definition.parse(Definition.toYaml(found)));
         assertEquals(
-                List.of("adopt/kube-proxy", "adopt/node", "host/identity", "kubeadm/init"),
+                List.of("adopt/kube-proxy", "adopt/node", "host/identity", "host/sysctl", "kubernetes/files", "kubeadm/init"),
                 ids(Converged.to(kha, found)));
         assertEquals(3, kha.plan(found).executions());
 
@@ -232,6 +233,7 @@ class OtherInstallersTest {
         givenKubespray();
         var more = adoptedWithOneMoreWorker();
         assertTrue(host(2).hasProgram("kubectl"));
+        assertEquals("10", host(3).sysctl("kernel.panic")); // or its kubelet would not start
         says(host(3).text("/etc/kubernetes/kubelet.conf"), "https://127.0.0.1:6443");
         says(host(3).text("/etc/kubernetes/manifests/nginx-proxy.yml"), "path: /etc/kubernetes/kha-proxy");
         assertEquals(host(2).text("/etc/nginx/nginx.conf"), host(3).text("/etc/kubernetes/kha-proxy/nginx.conf"));

@@ -57,7 +57,7 @@
   ops: [write */config.json, remove */config.json]
 - why: a setting of the kernel that Kubernetes needs; no data depends on it
   steps: [host/sysctl, host/swap, host/selinux]
-  ops: [sysctl net.*, run swapoff -a, run setenforce 0, run setsebool *]
+  ops: [sysctl net.*, sysctl vm.*, sysctl kernel.*, run swapoff -a, run setenforce 0, run setsebool *]
 - why: a drop-in that kha has taken over is given back, and settings/dropped-files names any other that goes
   steps: [runtime/settings, runtime/settings-used]
   ops: [remove /etc/containerd/*]

@@ -1,9 +1,12 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.model.KernelNeeds;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
@@ -23,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sets the kernel settings for routing between pods, now and at each boot, even if other files on the host say otherwise. */
 public final class KernelSettings extends NamedStep {
@@ -45,6 +49,14 @@ public final class KernelSettings extends NamedStep {
         return settings;
     }
 
+    /** What a kubelet expects of its host if it must not set these itself, as in kubespray's clusters. */
+    private static Map<String, String> ofKubelet(Cluster cluster, Host host) {
+        var protects = Where.isNode(cluster, host)
+                && String.valueOf(cluster.node(host).kubelet().get("protectKernelDefaults"))
+                        .equals("true");
+        return protects ? new TreeMap<>(KernelNeeds.OF_KUBELET) : Map.of();
+    }
+
     public KernelSettings() {
         super(StepId.HOST_SYSCTL, "kernel settings are set");
     }
@@ -54,6 +66,7 @@ public final class KernelSettings extends NamedStep {
         var reads = new ArrayList<Read<?>>(List.of(
                 Read.text(Names.SYSCTL), Read.text(Names.SYSCTL_LAST), HostFiles.READ, new Read.Sysctl(FORWARD_LATER)));
         settings(scope.cluster()).keySet().forEach(key -> reads.add(new Read.Sysctl(key)));
+        ofKubelet(scope.cluster(), scope.host()).keySet().forEach(key -> reads.add(new Read.Sysctl(key)));
         reads.addAll(RouterAdvertisements.reads(scope.cluster()));
         return reads;
     }
@@ -62,7 +75,12 @@ public final class KernelSettings extends NamedStep {
     public Decision decide(Seen seen, Fleet fleet) {
         var settings = settings(fleet.cluster());
         var advertisements = RouterAdvertisements.of(seen, fleet.cluster());
-        var text = advertisements.lines() + text(settings.keySet());
+        var kubelet = ofKubelet(fleet.cluster(), seen.host());
+        var text = advertisements.lines()
+                + text(settings.keySet())
+                + kubelet.entrySet().stream()
+                        .map(it -> it.getKey() + " = " + it.getValue() + "\n")
+                        .collect(Collectors.joining());
         var ops = new ArrayList<Op>(NeededOps.text(seen, Names.SYSCTL, text));
         var reason = "settings are missing, or not set at each boot";
 
@@ -101,11 +119,10 @@ public final class KernelSettings extends NamedStep {
             reason = "the next boot would turn settings off, because of " + others;
         }
         ops.addAll(advertisements.ops()); // before forwarding, which drops advertised routes at once
-        settings.forEach((key, value) -> {
-            if (!seen.get(new Read.Sysctl(key)).equals(value)) {
-                ops.add(new Op.Sysctl(key, value));
-            }
-        });
+        Stream.of(settings, kubelet)
+                .flatMap(each -> each.entrySet().stream())
+                .filter(it -> !seen.get(new Read.Sysctl(it.getKey())).equals(it.getValue()))
+                .forEach(it -> ops.add(new Op.Sysctl(it.getKey(), it.getValue())));
         if (seen.get(new Read.Sysctl(FORWARD)).equals(ON)
                 && seen.get(new Read.Sysctl(FORWARD_LATER)).equals("0")) {
             ops.add(new Op.Sysctl(FORWARD_LATER, ON));
