@@ -13,7 +13,7 @@ workers: [10.0.0.21, 10.0.0.22]
 # How nodes reach the API server. nodeProxy runs a load balancer on every node
 # and works in any network, but your own kubeconfig then points to one master.
 # For a virtual IP that moves between the masters, write {vip: 10.0.0.10}.
-# Choose now: a running cluster cannot switch between nodeProxy and a VIP.
+# A running cluster of kubeadm can switch between them later.
 endpoint: nodeProxy
 
 # The CNI plugin and the pod CIDR, which must not overlap your other networks.

@@ -116,7 +116,7 @@ class ChangedClusterTest {
                                     .contains("10.0.0.80")));
         });
         Converged.check(kha, moved);
-        refuses(kha.plan(cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81").port(9443)))), "the same port");
+        Converged.to(kha, cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81").port(9443))));
     }
 
     @SlowAfterFirstCase

@@ -446,7 +446,7 @@ class LeftWorkTest {
             hosts.crash(hosts.host("w1"));
             var outcome = assertInstanceOf(Outcome.Cancelled.class, other.apply(other.plan(cluster, "w1")));
             assertEquals(ErrorCode.POSTPONED, outcome.diagnostics().get(0).code());
-            says(outcome.reason(), "the release of the former VIP needs all hosts");
+            says(outcome.reason(), "the release of the former endpoint needs all hosts");
             hosts.boot(hosts.host("w1"));
             says(ids(Converged.to(other, cluster)), "settings/former-vip");
         }

@@ -183,22 +183,7 @@ class NodeProxyTest {
     }
 
     @Test
-    void aLoadBalancerGivesWayToProxiesAndTheseStay() {
-        var balanced = ONE.with(c -> c.endpoint(Endpoint.existing("10.0.0.80", 6443)));
-        var fleet = Built.fleet(balanced, HOSTS);
-        try (var kha = Built.kha(fleet)) {
-            Converged.to(kha, ONE);
-            assertTrue(fleet.host(WORKER.name())
-                    .text("/etc/kubernetes/kubelet.conf")
-                    .contains("//127.0.0.1:8443"));
-            refused(kha.plan(balanced), "has a proxy on every node");
-            refused(kha.plan(ONE.with(c -> c.endpoint(Endpoint.vip("10.0.0.80")))), "has a proxy on every node");
-            refused(kha.plan(ONE.with(c -> c.endpoint(Endpoint.nodeProxy().port(7443)))), "use the port 8443");
-        }
-    }
-
-    @Test
-    void reorderedMastersChangeNothingAndAVipStays(@TempDir Path folder) {
+    void reorderedMastersChangeNothing(@TempDir Path folder) {
         for (var cluster : List.of(THREE, Layout.STACKED.cluster(folder))) {
             var fleet = cluster.equals(THREE) ? Built.fleet(THREE, HOSTS) : Built.fleet(cluster);
             try (var kha = Built.kha(fleet)) {
@@ -216,9 +201,6 @@ class NodeProxyTest {
                     List.of("/etc/kha/keepalived.conf", "/etc/kha/nginx.conf").forEach(master::delete);
                     Converged.to(kha, reordered);
                     assertEquals(before, master.text("/etc/kha/keepalived.conf"));
-                    refused(
-                            kha.plan(cluster.with(c -> c.endpoint(Endpoint.nodeProxy()))),
-                            "can only move to another VIP");
                 }
             }
         }

@@ -121,9 +121,12 @@ public final class Losses {
                 Statement.of("these volumes and flags name files that kha does not send to new masters"),
                 files(),
                 "keep copies, and give them to a new master before it joins");
-        if (found.settings().path("controlPlaneEndpoint").asText().isEmpty()) {
-            all.add(Statement.of("the cluster has no controlPlaneEndpoint, so kubeadm cannot join more masters")
-                    .warning("kubeadm-config", "stay with one master"));
+        if (found.settings().path("controlPlaneEndpoint").asText().isEmpty()
+                && cluster.masters().size() == 1) {
+            all.add(Statement.of("the cluster has no controlPlaneEndpoint, so all nodes depend on its only master")
+                    .warning(
+                            "kubeadm-config",
+                            "for high availability, add two masters and an endpoint (a VIP, node proxies or your own load balancer) to the definition. One apply does the rest"));
         }
     }
 

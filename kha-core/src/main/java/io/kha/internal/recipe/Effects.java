@@ -180,6 +180,7 @@ final class Effects {
             return HostScript.effect(exec).stream().flatMap(line -> {
                 var words = List.of(line.split(" ", -1));
                 return (words.size() == 1 ? Stream.of("") : words.stream().skip(1))
+                        .filter(object -> !UNFELT.contains(object))
                         .flatMap(object -> scripted(words.get(0), object));
             });
         }

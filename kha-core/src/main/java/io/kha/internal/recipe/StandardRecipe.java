@@ -33,12 +33,12 @@ import io.kha.internal.recipe.components.UnitsRestarted;
 import io.kha.internal.recipe.drift.ConfigsRewritten;
 import io.kha.internal.recipe.drift.FilesRewritten;
 import io.kha.internal.recipe.endpoint.AbsentProxiesNoted;
+import io.kha.internal.recipe.endpoint.FormerReleased;
 import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.endpoint.NginxRuns;
 import io.kha.internal.recipe.endpoint.ProxyCheck;
 import io.kha.internal.recipe.endpoint.ReadyApiserversListed;
 import io.kha.internal.recipe.endpoint.VipGivenUp;
-import io.kha.internal.recipe.endpoint.VipReleased;
 import io.kha.internal.recipe.etcd.DeadMembersRemoved;
 import io.kha.internal.recipe.etcd.EtcdAlarmLifted;
 import io.kha.internal.recipe.etcd.EtcdCertificates;
@@ -477,9 +477,9 @@ public final class StandardRecipe {
                 .toArray(Done[]::new));
     }
 
-    /** The network's pods and other add-ons may use a former VIP until they are replaced. */
+    /** The network's pods and other add-ons may use a former VIP or node proxy until they are replaced. */
     private Done formerVip(Changed changed, Joined joined, Left left, Done hardened, Done addonsSet, Done addons) {
-        return steps.oneAtATime(MASTERS, new VipReleased()).after(changed.settings(), joined.nodes(), left.nodes(), hardened, addonsSet, addons);
+        return steps.oneAtATime(NODES, new FormerReleased()).after(changed.settings(), joined.nodes(), left.nodes(), hardened, addonsSet, addons);
     }
 
     /** The timer's snapshot is tried last, so that its failure holds up nothing else. */

@@ -116,6 +116,11 @@ public final class Keepalived {
                 .anyMatch(own -> own.toCanonicalString().equals(address));
     }
 
+    /** Whether an address is one of a configuration's VIPs. */
+    public static boolean holds(String config, String address) {
+        return INSTANCE.matcher(config).results().anyMatch(found -> has(found.group(2), address));
+    }
+
     /** The peers in kha's configuration that are no longer masters, and are not leaving. */
     public static List<String> retired(String present, Cluster cluster) {
         var masters = Stream.concat(cluster.masters().stream(), cluster.leaving().stream())

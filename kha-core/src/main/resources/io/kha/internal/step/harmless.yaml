@@ -112,6 +112,12 @@
 - why: an earlier version of kha wrote these files for the package's unit, which kha's own unit replaces
   steps: [endpoint/keepalived, endpoint/nginx, endpoint/proxy, settings/former-vip]
   ops: [remove /etc/keepalived/*, remove /etc/systemd/system/*.d/50-kha.conf]
+- why: nginx keeps its connections, and refuses a configuration that it cannot use
+  steps: [endpoint/nginx, endpoint/proxy, settings/former-vip]
+  ops: [script reload-nginx]
+- why: the services are kha's own, and start again if the endpoint does not answer without them
+  steps: [settings/former-vip]
+  ops: [script release-endpoint, remove /etc/kha/*, remove /etc/systemd/system/kha-*, remove /usr/local/sbin/kha-apiservers]
 - why: the member's settings follow from the definition, and the plan's diff shows what is replaced
   steps: [etcd/formed, etcd/configured, etcd/joined, etcd/unit]
   ops: [write /etc/etcd/etcd.conf]

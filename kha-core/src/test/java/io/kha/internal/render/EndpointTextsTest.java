@@ -92,7 +92,7 @@ class EndpointTextsTest {
     void nginxTakesIt() throws IOException {
         var nginx = Tool.of("nginx");
         for (var each : List.of(cluster, six)) {
-            var text = NginxConfig.packaged(each, each.masters(), NginxConfig.DEBIAN_MODULE)
+            var text = NginxConfig.packaged(each, each.masters(), NginxConfig.DEBIAN_MODULE, "")
                     .replace("pid /run/kha-nginx.pid", "pid " + folder.resolve("nginx.pid"))
                     .replace(ReadyApiservers.LIST, file("ready.conf", ReadyApiservers.all(each, each.masters())));
             nginx.accepts("-t", "-c", file("nginx.conf", text));
@@ -106,28 +106,28 @@ class EndpointTextsTest {
         for (var each : List.of(cluster, six)) {
             var proxied = each.with(c -> c.endpoint(Endpoint.nodeProxy().port(7443)));
             var all = NginxConfig.all(each.masters(), proxied);
-            var text = NginxConfig.packaged(proxied, each.masters(), NginxConfig.DEBIAN_MODULE)
+            var text = NginxConfig.packaged(proxied, each.masters(), NginxConfig.DEBIAN_MODULE, "")
                     .replace("pid /run/kha-nginx.pid", "pid " + folder.resolve("nginx.pid"))
                     .replace(ReadyApiservers.LIST, file("ready.conf", ReadyApiservers.all(proxied, each.masters())))
                     .replace(NginxConfig.ALL, file("all.conf", all));
             Tool.of("nginx").accepts("-t", "-c", file("nginx.conf", text));
             assertEquals(Optional.of(7443), NginxConfig.proxyPort(text));
-            assertEquals(Optional.empty(), NginxConfig.proxyPort(NginxConfig.container(each, each.masters())));
+            assertEquals(Optional.empty(), NginxConfig.proxyPort(NginxConfig.container(each, each.masters(), "")));
             assertEquals(each.masters().stream().map(Host::address).toList(), NginxConfig.masters(all));
         }
     }
 
     @Test
     void nginxKnowsEveryMaster() {
-        var text = NginxConfig.container(cluster, cluster.masters());
+        var text = NginxConfig.container(cluster, cluster.masters(), "");
         assertFalse(text.contains("mod-stream"), text);
         for (var address : List.of("10.0.0.11", "10.0.0.12", "10.0.0.13")) {
             assertTrue(text.contains("server " + address + ":6443 max_fails=0 backup;"), text);
         }
         assertTrue(text.contains("listen 8443 so_keepalive=60s:10s:6;"), text);
         assertTrue(text.contains("listen 127.0.0.1:8442;"), text);
-        assertTrue(NginxConfig.container(six, six.masters()).contains("server [fd00::11]:6443 max_fails=0 backup;"));
-        assertTrue(NginxConfig.container(six, six.masters())
+        assertTrue(NginxConfig.container(six, six.masters(), "").contains("server [fd00::11]:6443 max_fails=0 backup;"));
+        assertTrue(NginxConfig.container(six, six.masters(), "")
                 .contains("listen [::]:8443 ipv6only=on so_keepalive=60s:10s:6;"));
     }
 

@@ -32,7 +32,7 @@ public enum Outage {
             "add a worker first, or accept that these pods do not run meanwhile"),
     ENDPOINT_MOVED(
             "clients and nodes outside of the definition keep the former endpoint",
-            "give them the new address, because this plan removes any former VIP"),
+            "give them the new address, because this plan removes any former VIP or node proxy"),
     WORKLOADS_RESTARTED(
             "this plan restarts every Deployment, StatefulSet and DaemonSet whose pods mount a service account token",
             "apply in a maintenance window; to exempt a pod, annotate it with io.kha/reloads-credentials=true"),

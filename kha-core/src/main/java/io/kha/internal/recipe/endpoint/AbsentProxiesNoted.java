@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  */
 public final class AbsentProxiesNoted extends FixedReadsStep {
     /** A line for each node: its name, and the addresses of the masters that it knows. */
-    private static final String NOTE = ReadyApiservers.FOLDER + "/absent";
+    static final String NOTE = ReadyApiservers.FOLDER + "/absent";
 
     public AbsentProxiesNoted() {
         super(

@@ -4,11 +4,13 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.ModeChange;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.PackageUnit;
 import io.kha.internal.recipe.base.Service;
+import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
@@ -27,6 +29,8 @@ import io.kha.transport.Content;
 import io.kha.transport.Engine;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
+import io.kha.transport.UnitState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,11 +39,12 @@ import java.util.Optional;
 /** Runs nginx as the load balancer for all apiservers. This instance is separate from any other nginx on the host. */
 public final class NginxRuns extends NamedStep {
     private static final String CONFIG = NginxConfig.PATH;
-    private static final String NAME = "kha-nginx";
+    static final String NAME = "kha-nginx";
     private static final String UNIT = NginxConfig.UNIT;
     private static final String LABEL = "io.kha.config";
 
-    private static final PackageUnit PACKAGES = new PackageUnit("nginx.service");
+    static final PackageUnit PACKAGES = new PackageUnit("nginx.service");
+    static final Unfinished RELOAD = new Unfinished("nginx-reload");
 
     private NginxRuns(StepId id, String title) {
         super(id, title);
@@ -92,7 +97,7 @@ public final class NginxRuns extends NamedStep {
                                 ? List.of(Read.text(CONFIG))
                                 : service("").reads(),
                         OsRelease.READS,
-                        List.of(Read.file(ReadyApiservers.LIST)),
+                        List.of(Read.file(ReadyApiservers.LIST), RELOAD.read()),
                         modeReads(cluster, balancer),
                         Balancer.onEveryNode(cluster)
                                 ? Lists.with(Roles.reads(), Read.text(NginxConfig.ALL))
@@ -121,37 +126,35 @@ public final class NginxRuns extends NamedStep {
                 : Optional.empty();
     }
 
-    /** Refuses another port for the proxy of a running master. All nodes would lose the API until their kubeconfigs had followed. */
-    private static Optional<Decision> portChange(Seen seen, Cluster cluster) {
-        return NginxConfig.proxyPort(seen.text(CONFIG))
-                .filter(port -> Balancer.onEveryNode(cluster)
-                        && port != cluster.endpoint().port()
-                        && Roles.isMaster(seen))
+    private static Optional<Decision> portClash(Seen seen, Cluster cluster) {
+        return NginxConfig.clash(cluster, seen.text(CONFIG))
                 .map(port -> Decision.refused(
                         "endpoint",
-                        "the nodes' API proxies use the port " + port + ", which cannot change in a running cluster",
-                        "set the port to " + port + " again"));
+                        "the former and the new endpoint both run during the move, and one has the port " + port
+                                + " for the API, the other for its health check",
+                        "give the new endpoint another port"));
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         return Balancer.of(fleet.cluster())
                 .map(balancer -> modeChange(seen, balancer, fleet)
-                        .or(() -> portChange(seen, fleet.cluster()))
-                        .orElseGet(() -> decide(seen, fleet, balancer)))
+                        .or(() -> portClash(seen, fleet.cluster()))
+                        .orElseGet(() -> decide(seen, fleet, balancer, seen.text(CONFIG))))
                 .orElse(Decision.satisfied());
     }
 
-    private static Decision decide(Seen seen, Fleet fleet, Balancer balancer) {
+    /** Keeps the listeners of a former endpoint that the configuration {@code kept} has. */
+    static Decision decide(Seen seen, Fleet fleet, Balancer balancer, String kept) {
         var cluster = fleet.cluster();
         var masters = MasterOrder.of(seen, fleet);
         var ops = balancer.inContainer()
-                ? container(seen, balancer.nginx().image(), NginxConfig.container(cluster, masters))
-                : packaged(seen, cluster, masters);
+                ? container(seen, balancer.nginx().image(), NginxConfig.container(cluster, masters, kept))
+                : packaged(seen, cluster, masters, kept);
         var config = ops.stream()
                 .anyMatch(op -> op instanceof Op.WriteFile w && w.path().equals(CONFIG));
         // nginx needs the lists to start; later they are kept with kha-apiservers.
-        if (config || !seen.file(ReadyApiservers.LIST).exists()) {
+        if ((config && starts(ops)) || !seen.file(ReadyApiservers.LIST).exists()) {
             ops.add(
                     0,
                     NeededOps.written(ReadyApiservers.LIST, "0644", Content.of(ReadyApiservers.all(cluster, masters))));
@@ -169,15 +172,35 @@ public final class NginxRuns extends NamedStep {
 
     /** Whether operations end a load balancer that runs. */
     private static boolean interrupts(Seen seen, Balancer balancer, List<Op> ops) {
-        boolean starts = ops.contains(new Op.Unit(UNIT, Op.Unit.Action.RESTART))
-                || ops.stream().anyMatch(Op.RunContainer.class::isInstance);
-        return starts && (runs(seen, balancer) || ops.containsAll(NeededOps.containerRemoved(NAME)));
+        return starts(ops) && (runs(seen, balancer) || ops.containsAll(NeededOps.containerRemoved(NAME)));
     }
 
-    private static List<Op> packaged(Seen seen, Cluster cluster, List<Host> masters) {
+    private static boolean starts(List<Op> ops) {
+        return ops.contains(new Op.Unit(UNIT, Op.Unit.Action.RESTART))
+                || ops.stream().anyMatch(Op.RunContainer.class::isInstance);
+    }
+
+    /** While the endpoint moves, nginx reads its configuration without a restart, which would end all requests. */
+    private static List<Op> reloading(Seen seen, Cluster cluster, Service service) {
+        var ops = new ArrayList<>(service.ops(seen));
+        var begun = seen.get(RELOAD.read()).exists();
+        if (!begun && (ops.isEmpty() || NginxConfig.former(cluster, seen.text(CONFIG)).isEmpty())) {
+            return ops;
+        }
+        if (seen.unit(UNIT).isActive() && seen.text(NginxConfig.UNIT_PATH).equals(NginxConfig.unit())) {
+            var state = new UnitState(true, "enabled", "active", service.digest(), false);
+            ops.remove(new Op.Unit(UNIT, Op.Unit.Action.RESTART));
+            ops.add(HostScript.of("reload-nginx", service.digest())
+                    .attached(Duration.ofMinutes(1), Map.of(new Read.Unit(UNIT), state)));
+            return RELOAD.around(seen, ops);
+        }
+        return begun ? RELOAD.around(seen, ops) : ops;
+    }
+
+    private static List<Op> packaged(Seen seen, Cluster cluster, List<Host> masters, String kept) {
         var module = Distribution.of(seen).isRedHat() ? NginxConfig.RPM_MODULE : NginxConfig.DEBIAN_MODULE;
         var ops = new ArrayList<>(
-                service(NginxConfig.packaged(cluster, masters, module)).ops(seen));
+                reloading(seen, cluster, service(NginxConfig.packaged(cluster, masters, module, kept))));
         if (!ops.isEmpty()
                 && (cluster.runtime().engine() == Engine.DOCKER || Pending.moveToContainerd(seen, cluster))
                 && seen.get(new Read.Container(NAME)).exists()) {

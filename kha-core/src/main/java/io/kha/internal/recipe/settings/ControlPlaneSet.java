@@ -49,7 +49,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Has kubeadm write the manifests of changed programs and the apiserver's certificate, one master at a time. */
 public final class ControlPlaneSet extends SettingsStep implements Disruptive, Destructive {
@@ -89,6 +88,17 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
                 && !cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey(KubeletServing.FLAG);
     }
 
+    /** kubeadm joins no master while kubeadm-config has no endpoint, even if this master's own address is to be it. */
+    private static boolean blocksJoins(Seen seen, Fleet fleet) {
+        var now = PlannedFleet.advisory(fleet);
+        return now.cluster().endpoint().address().equals(seen.host().address())
+                && Apiservers.existing(now).equals(List.of(seen.host()))
+                && now.cluster().masters().size() > 1
+                && now.answers(Fleet.API)
+                && Known.asked(() -> !ApiLists.clusterConfiguration(now).contains("controlPlaneEndpoint"))
+                        .orElse(false);
+    }
+
     /** Whether an upgrade has yet to reach this master. kubeadm writes its manifests with the new version, which the apiserver must get first. */
     private static boolean isBehind(Seen seen, Fleet fleet) {
         return !Pending.upgradableMasters(fleet.cluster()).isEmpty()
@@ -110,7 +120,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
         return Lists.concat(
                 super.reads(scope),
                 Pending.MANIFESTS,
-                List.of(DefinedFiles.NOTE, ServingCertificate.FILE),
+                List.of(DefinedFiles.NOTE, ServingCertificate.FILE, FormerAddresses.NOTE),
                 FilesInTurn.reads(scope),
                 OwnEncryption.reads(scope));
     }
@@ -119,7 +129,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
     @Override
     Optional<String> unnoted(SettingGroup group, Seen seen, Fleet fleet) {
         if (group == SettingGroup.CERTIFICATE_NAMES) {
-            return Optional.empty();
+            return Optional.of("controlPlaneEndpoint").filter(any -> blocksJoins(seen, fleet));
         }
         if (group == SettingGroup.APISERVER && (beginsToCheck(seen, fleet) || ceasesToCheck(seen, fleet))) {
             return Optional.of("--" + KubeletServing.FLAG);
@@ -213,12 +223,13 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
         if (isBehind(seen, fleet)) {
             ops.add(Pending.UPGRADE.begin()); // the manifests may no longer show that kubeadm's upgrade is due
         }
+        var former = FormerAddresses.all(seen, fleet);
+        var cluster = FormerAddresses.with(fleet.cluster(), former);
+        ops.addAll(FormerAddresses.write(seen, former));
         if (due.contains(SettingGroup.CERTIFICATE_NAMES)) {
             // Nodes use the former endpoint until their turn.
-            var names = Stream.concat(
-                            fleet.cluster().kubeadm().certSans().stream(), EndpointMoved.addressesInUse(fleet))
-                    .toArray(String[]::new);
-            ops.add(script("set-names", seen, fleet.cluster().with(c -> c.kubeadm(k -> k.certSans(names))))
+            var inUse = EndpointMoved.addressesInUse(fleet).toList();
+            ops.add(script("set-names", seen, FormerAddresses.with(cluster, inUse))
                     .attached(Duration.ofMinutes(3), Map.of()));
         }
         var programs = programs(due, seen, fleet).stream()
@@ -228,7 +239,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
         Predicate<String> running = programs(due, seen, fleet).contains(SettingGroup.APISERVER)
                 ? flag -> true
                 : StaticPod.of(seen, "kube-apiserver").flags()::containsKey;
-        var script = AddonScripts.of(script("set-control-plane", seen, fleet.cluster(), running));
+        var script = AddonScripts.of(script("set-control-plane", seen, cluster, running));
         Function<List<String>, Op.Exec> call = some -> script.with(some)
                 .awaiting(Awaiting.staticPods(some))
                 .detached(Duration.ofMinutes(30), ApiLists.REPLACED);

@@ -1,27 +1,21 @@
 package io.kha.internal.recipe.settings;
 
 import io.kha.Cluster;
-import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
-import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
-import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.EndpointReached;
-import io.kha.internal.recipe.endpoint.KeepalivedRuns;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.render.Keepalived;
-import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
@@ -87,37 +81,7 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
                             .as("remove the leaving nodes first, by an apply with the present endpoint"
                                     + former.map(" "::concat).orElse(""))));
         }
-        var proxy = inUse(seen, fleet)
-                .filter(former -> former.startsWith(Endpoint.nodeProxy().address() + ":")
-                        && !Balancer.onEveryNode(cluster)
-                        && !seen.text(NginxConfig.ALL).isEmpty())
-                .findFirst();
-        if (proxy.isPresent()) {
-            return Optional.of(
-                    Decision.refused(
-                            "endpoint",
-                            "the cluster of " + seen.host() + " has a proxy on every node at " + proxy.get()
-                                    + ", and cannot move to another endpoint",
-                            "keep the endpoint nodeProxy. A load balancer for users needs only its name in kubeadm.certSans. If that is not your cluster, take the host out of the definition"));
-        }
-        var keepalived = seen.text(KeepalivedRuns.config(seen));
-        return inUse(seen, fleet)
-                .filter(former -> Keepalived.ours(keepalived)
-                        && Keepalived.has(keepalived, former.replaceAll("\\[|]?:\\d+$", "")))
-                .filter(former -> cluster.endpoint()
-                        .vip()
-                        .filter(vip -> former.endsWith(":" + vip.port()))
-                        .isEmpty())
-                .findFirst()
-                .map(former -> Names.apiserver(seen.host(), cluster).endsWith("/" + former)
-                        ? Decision.refused(
-                                "endpoint",
-                                "the cluster has no endpoint yet, and cannot get one together with further masters",
-                                "add the endpoint and apply, then add the masters")
-                        : Decision.refused(
-                                "endpoint",
-                                "the VIP " + former + " can only move to another VIP with the same port",
-                                "change only the VIP's address"));
+        return Optional.empty();
     }
 
     @Override

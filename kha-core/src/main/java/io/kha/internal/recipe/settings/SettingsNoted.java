@@ -50,12 +50,16 @@ public final class SettingsNoted extends NamedStep implements MaintenanceStep {
                     ? Decision.of("hosts join with the kubelet's new fields", StoredKubeletFields.store(seen, fleet))
                     : Decision.satisfied();
         }
+        var notes = SettingNotes.groups(seen.host(), fleet.cluster()).stream()
+                .flatMap(group -> note(group, seen.host(), fleet).stream()
+                        .flatMap(lines -> write(group, lines, seen, fleet).stream()))
+                .toList();
+        var former = fleet.cluster().masters().contains(seen.host()) && !notes.isEmpty()
+                ? FormerAddresses.all(seen, fleet)
+                : List.<String>of();
         return Decision.of(
                 "settings have changed since the cluster was made",
-                SettingNotes.groups(seen.host(), fleet.cluster()).stream()
-                        .flatMap(group -> note(group, seen.host(), fleet).stream()
-                                .flatMap(lines -> write(group, lines, seen, fleet).stream()))
-                        .toList());
+                Lists.concat(notes, FormerAddresses.write(seen, former)));
     }
 
     /** A master that joins with a backup's ConfigMaps may get earlier settings than its notes say, so the next apply sets them again. */

@@ -117,6 +117,13 @@ public final class Units {
         }
     }
 
+    /** A running process has read the configuration with this digest. */
+    public void reconfigured(String name, String digest) {
+        running.computeIfPresent(name, (any, was) -> new Started(was.launch(), was.daemon(), digest, was.announces()));
+        left.put(name, digest);
+        changes.mark();
+    }
+
     public void enable(String name) {
         var text = requireUnmasked(name, definition(name), 1);
         for (var target : new UnitFile(text).targets()) {

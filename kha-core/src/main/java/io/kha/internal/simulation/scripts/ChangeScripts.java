@@ -191,6 +191,15 @@ record ChangeScripts(SimulatedHost host) {
 
     void endpoint(String hostPort) {
         KUBECONFIGS.forEach(name -> edit(name, "server", "https://" + hostPort));
+        if (host.file("/etc/kubernetes/admin.conf").exists()) {
+            var objects = ApiServers.objects(host);
+            var path = ApiPath.of("/api/v1/namespaces/kube-public/configmaps/cluster-info");
+            Optional.ofNullable(objects.get(path)).map(ObjectNode::deepCopy).ifPresent(info -> {
+                var text = info.at("/data/kubeconfig").asText();
+                info.withObject("/data").put("kubeconfig", text.replaceFirst("https://[^\\s\"]+", "https://" + hostPort));
+                objects.put(path, info);
+            });
+        }
     }
 
     void rotateControlPlane(boolean issues, byte[] script) {

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.scripts;
 
 import io.kha.internal.recipe.network.SharedResolver;
+import io.kha.internal.render.NginxConfig;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.etcd.EtcdReleases;
@@ -125,6 +126,9 @@ final class HostScripts implements Program {
             case "set-kube-proxy" -> new ChangeScripts(host).setKubeProxy(input);
             case "set-names" -> KubeadmCertificates.renew(host, List.of("renew", "apiserver"));
             case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));
+            case "reload-nginx" -> HostParts.of(host).units.reconfigured(NginxConfig.UNIT, arguments.get(0));
+            case "release-endpoint" -> // the operations that follow end a container
+                arguments.stream().filter(name -> name.endsWith(".service")).forEach(host::stop);
             case "rotate-control-plane" ->
                 new KubeadmFiles(host).guarded(() -> new ChangeScripts(host)
                         .rotateControlPlane(!arguments.get(0).isEmpty(), input));

@@ -65,7 +65,7 @@ public final class ApiRecipe {
                 on(dns, AddonReady.dns()),
                 // kubeadm makes one pod of kube-dns, and from 1.11 on two of CoreDNS.
                 on(kubeadm.and(spreadDns).and(coreDns.negate()), new DnsReplicas()),
-                on(spreadDns, new DnsSpread()),
+                on(spreadDns.or(kubeadm.and(DnsSpread::mayFollowMove)), new DnsSpread()),
                 // Last, because these pods work for up to ten seconds before a probe tells.
                 on(kubeadm, new ControlPlaneReady()).after(StepId.KUBEADM_JOIN_CONTROL_PLANE.id()));
         return today.stream().map(OlderApi::of).toList();

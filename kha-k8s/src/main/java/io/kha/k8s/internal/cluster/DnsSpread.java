@@ -1,5 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.Cluster;
+import io.kha.Cni;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.TextDigest;
@@ -38,6 +40,7 @@ final class DnsSpread extends ApiStep {
     static final String DEPLOYMENT = "/apis/apps/v1/namespaces/kube-system/deployments/coredns";
     static final String PODS = Pods.PATH + "?labelSelector=k8s-app%3Dkube-dns";
     static final String LABEL = "io.kha/spread-over";
+    private static final Read.File MOVED = Read.text("/var/lib/kha/settings/endpoint");
     private static final String REST = "all DNS pods are Ready";
     private static final Duration ROLLOUT = Duration.ofMinutes(1); // one makes its first two pods at the same moment
 
@@ -50,11 +53,25 @@ final class DnsSpread extends ApiStep {
                 new Read.Api(NodesReady.NODES));
     }
 
+    /** With a network that kha does not manage, the pods are spread only after a move of the endpoint. */
+    static boolean mayFollowMove(Cluster cluster) {
+        return cluster.network().kind() == Cni.Kind.NONE
+                && Addons.hasDns(cluster)
+                && cluster.masters().size() > 1;
+    }
+
+    private static boolean isLeftAlone(Fleet fleet) {
+        return !ApiRecipe.hasNetwork(fleet.cluster())
+                && fleet.answering(fleet.cluster().masters()).stream()
+                        .noneMatch(master -> fleet.seen(master).get(MOVED).isFile());
+    }
+
     @Override
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
         var deployment = Doc.object(seen, DEPLOYMENT);
         var hosts = fleet.cluster().hosts();
         if (deployment.isEmpty()
+                || isLeftAlone(fleet)
                 || fleet.answering(hosts).size() < hosts.size()
                 || CloudInitialized.isAwaited(seen, fleet)) {
             return Decision.satisfied();
@@ -148,6 +165,9 @@ final class DnsSpread extends ApiStep {
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
+        if (isLeftAlone(fleet)) {
+            return Decision.satisfied();
+        }
         return Decision.change(
                 OPEN,
                 roll(new Content.Later("a label of the set of nodes")),
