@@ -43,6 +43,7 @@ class CommonMistakesTest {
         merges(maps, Pool.masters(), Pool::labels, Pool::mergeLabels);
         merges(maps, Pool.masters(), Pool::kubeletArgs, Pool::mergeKubeletArgs);
         merges(maps, Pool.masters().system(), OperatingSystem::sysctl, OperatingSystem::mergeSysctl);
+        merges(maps, Pool.masters().system(), OperatingSystem::hosts, OperatingSystem::mergeHosts);
         merges(maps, Kubeadm.defaults(), Kubeadm::patches, Kubeadm::mergePatches);
         merges(maps, Dns.defaults(), Dns::requests, Dns::mergeRequests);
         merges(maps, Dns.defaults(), Dns::limits, Dns::mergeLimits);

@@ -30,7 +30,7 @@ public record HostSettings(Seen seen) {
 
     /** Prints tables and keys, but no values: headers may have passwords. */
     private static final Read.Command REGISTRY_KEYS = Read.passing(
-            "grep", "-RHoE", "--include=hosts.toml", "^\\s*(\\[[^]@]*\\]|[A-Za-z_-]+\\s*=)", ContainerdRegistries.FOLDER);
+            "grep", "-RHoE", "--include=hosts.toml", "^\\s*(\\[[^@#]*]|[A-Za-z_-]+\\s*=)", ContainerdRegistries.FOLDER);
 
     private static final Read.Command DEFAULTS = Read.command("containerd", "config", "default");
 

@@ -69,7 +69,7 @@ final class SystemNamesCheck implements Check {
         var where = "system.hosts." + Shown.plain(name);
         if (!NameForms.dnsName(name)) {
             findings.error(where, Shown.quoted(name) + " is not a DNS name", NameForms.DOMAIN_REMEDY);
-        } else if (Ip.address(address).isEmpty()) {
+        } else if (!address.matches("[\\p{XDigit}.:]+") || Ip.address(address).isEmpty()) {
             findings.error(where, Shown.quoted(address) + " is not an IP address", "write one, such as 10.0.0.80");
         } else if (name.equals("localhost")
                 || Lists.concat(draft.masters(), draft.workers()).stream()

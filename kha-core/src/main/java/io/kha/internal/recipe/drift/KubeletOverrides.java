@@ -5,6 +5,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.ExtraArgs;
+import io.kha.internal.adoption.ForeignKubelet;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.remedy.Help;
@@ -40,7 +41,7 @@ final class KubeletOverrides implements Comparison {
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
                 fields(scope.host(), scope.cluster()).isEmpty() ? List.of() : List.of(PROCESS, NodeFiles.FLAGS),
-                scope.cluster().node(scope.host()).kubeletArgs().isEmpty() ? List.of() : ExtraArgs.READS);
+                EditsByHand.areCompared(scope.host(), scope.cluster()) ? ExtraArgs.READS : List.of());
     }
 
     /** The definition's flags, also those that it drops, for which {@link ExtraArgs} have a value that no apply takes out. */
@@ -62,7 +63,7 @@ final class KubeletOverrides implements Comparison {
             var goes = was != null
                     && !was.equals(wanted)
                     && !extra.without(Map.of("--" + flag, was)).isEmpty();
-            if (differs && !goes) {
+            if (differs && !goes && !new ForeignKubelet(seen).exists()) { // its drop-in is replaced
                 all.add(overridden(NodeFile.FLAGS, "--" + flag, ExtraArgs.NAME, seen));
             }
         });
