@@ -75,6 +75,8 @@ final class Redundancy {
         var address = cluster.endpoint().address();
         if (cluster.endpoint().vip().isPresent() && usesEndpoint()) {
             groups.add(onMasters(Leader.VIP, "load balancer"));
+        } else if (usesEndpoint() && !told(HealthPart.PROVIDER).isEmpty()) {
+            groups.addAll(providers());
         } else if (usesEndpoint()
                 && cluster.masters().stream()
                         .anyMatch(master -> master.address().equals(address))) {
@@ -100,12 +102,30 @@ final class Redundancy {
                         uncounted
                                 ? "the endpoint in use may have no spare"
                                 : groups.get(0).words())
-                .filter(any -> least == 0 || !known);
+                .filter(any -> least == 0 || !known)
+                .or(() -> Optional.of("kha cannot tell who provides the endpoint, and assumes that it reaches all masters")
+                        .filter(any -> usesEndpoint() && !told(HealthPart.NO_PROVIDER).isEmpty()));
         return new Health(
                 trouble.isPresent() ? State.DEGRADED : State.HEALTHY,
                 known ? OptionalInt.of(least) : OptionalInt.empty(),
                 Stream.concat(limit.stream(), trouble.stream()).distinct().collect(Collectors.joining("; ")),
                 differs());
+    }
+
+    /** The hosts that hold somebody else's endpoint, and the apiservers that it leads to. */
+    private List<Group> providers() {
+        var holders = told(HealthPart.PROVIDER).entrySet().stream()
+                .filter(it -> !unjoined.contains(it.getKey()))
+                .map(it -> Optional.of(it.getValue() && !told(HealthPart.BAD_DISK).containsKey(it.getKey())))
+                .toList();
+        var listed = cluster.masters().stream()
+                .map(Host::name)
+                .filter(name -> !unjoined.contains(name) && !told(HealthPart.UNLISTED).containsKey(name))
+                .map(name -> isGone(name) ? Optional.of(false) : Optional.ofNullable(told(HealthPart.APISERVER).get(name)))
+                .toList();
+        return List.of(
+                Group.of(holders.equals(List.of(Optional.of(true))) ? "master as its endpoint" : HealthPart.PROVIDER, holders, 1),
+                Group.of("HAProxy backend", listed, 1));
     }
 
     /** Some faults show only on the host, so a cluster with an unread part is not known to be healthy. */

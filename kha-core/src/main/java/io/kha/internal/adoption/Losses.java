@@ -48,6 +48,7 @@ public final class Losses {
                 "they keep it until the next upgrade");
         losses.installers(nodes);
         losses.hosts(nodes);
+        losses.all.addAll(Neighbours.warnings(nodes));
         for (var node : nodes) {
             losses.kubelet(node);
             if (cluster.masters().contains(node.seen().host())) {

@@ -57,6 +57,7 @@ public record NodeFiles(Seen seen) {
         var reads = new ArrayList<Read<?>>(List.of(FLAGS, KUBELET, AUTHORITY, USUAL_FOLDER, PATCHES, UNIT));
         reads.addAll(ForeignKubelet.READS);
         reads.addAll(HostSettings.READS);
+        reads.add(Neighbours.READ);
         if (master) {
             reads.addAll(List.of(SERVING, NGINX, ADMIN));
             StaticPod.PROGRAMS.forEach(program -> reads.add(StaticPod.file(program)));

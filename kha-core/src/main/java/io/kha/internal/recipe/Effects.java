@@ -340,7 +340,7 @@ final class Effects {
     }
 
     private String remark(Act act) {
-        var away = apiDown || !Collections.disjoint(outages, EnumSet.of(Outage.APISERVER_RESTART, Outage.ETCD_RESTART));
+        var away = apiDown || !Collections.disjoint(outages, EnumSet.range(Outage.APISERVER_RESTART, Outage.ETCD_RESTART));
         var stays = !away && atOnce.getOrDefault(act, 1) == 1 ? "; the API stays available" : "";
         return switch (act.verb().equals("restart") ? act.object() : act.verb()) {
             case "apply" -> newWorkloads.contains(act.object()) ? "" : "; pods are replaced if their template changes";

@@ -11,6 +11,7 @@ import io.kha.internal.recipe.certificates.KubeadmRenewed;
 import io.kha.internal.recipe.certificates.StaleProcesses;
 import io.kha.internal.recipe.endpoint.VipCheck;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Kubeconfig;
@@ -38,6 +39,7 @@ final class MasterUnitsPart implements HealthPart {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(List.of(Roles.KUBELET, readiness(scope.host(), scope.cluster())));
         reads.addAll(StaleProcesses.reads(scope));
+        reads.addAll(Providers.reads(scope.cluster()));
         units(scope.host(), scope.cluster()).values().forEach(unit -> reads.add(unit.read()));
         if (scope.cluster().endpoint().vip().isPresent()) {
             reads.addAll(VipCheck.services(scope.cluster()));
@@ -71,6 +73,15 @@ final class MasterUnitsPart implements HealthPart {
         units(seen.host(), cluster).forEach((component, unit) -> status.instance(component, name, unit.isWell(seen)));
         if (cluster.endpoint().vip().isPresent()) {
             status.instance(Leader.VIP, name, VipCheck.canHold(seen, cluster));
+        }
+        if (Providers.isForeign(cluster)) {
+            var providers = Providers.of(fleet);
+            providers.all().forEach(it -> status.instance(PROVIDER, it.host().name(), it.works()));
+            if (providers.all().isEmpty()) {
+                status.instance(NO_PROVIDER, name, false);
+            } else if (!providers.omitting(seen.host()).isEmpty()) {
+                status.instance(UNLISTED, name, false);
+            }
         }
         if (!fleet.answers(Fleet.API) && seen.get(Roles.KUBELET).exists()) {
             var answer = seen.get(readiness(seen.host(), cluster));

@@ -6,6 +6,7 @@ import io.kha.Problem;
 import io.kha.Taint;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
@@ -30,9 +31,15 @@ public final class Outages {
         var fleet = plan.fleet();
         var cluster = fleet.cluster();
         var felt = EnumSet.noneOf(Outage.class);
+        var providers = Providers.of(fleet);
         for (var it : Availability.of(plan)) {
             if (!felt.contains(it.outage()) && isFelt(it, cluster)) {
                 felt.add(it.outage());
+            }
+            if (it.outage() == Outage.APISERVER_RESTART
+                    && !Trait.KEEPS_STATIC_PODS.isOf(it.step())
+                    && providers.needs(it.host(), StepId.UPGRADE_HOST.id().equals(it.step()))) {
+                felt.add(Outage.ENDPOINT_RESTART);
             }
         }
         if (StepId.REPAIR_DRAINED.isAmong(plan.steps())
@@ -43,6 +50,7 @@ public final class Outages {
         }
         if (felt.contains(Outage.APISERVER_RESTART) || felt.contains(Outage.RESTORE)) {
             felt.remove(Outage.ETCD_RESTART); // the plan already says that the API is away
+            felt.remove(Outage.ENDPOINT_RESTART);
         }
         if (felt.contains(Outage.RESTORE)) {
             felt.remove(Outage.APISERVER_RESTART);

@@ -20,6 +20,7 @@ import io.kha.internal.recipe.node.NoWorkers;
 import io.kha.internal.recipe.node.PulledImages;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.node.WorkersBehind;
+import io.kha.internal.recipe.removal.ProvidersReview;
 import io.kha.internal.recipe.removal.RemovedHosts;
 import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.recipe.restore.LeftWork;
@@ -59,6 +60,8 @@ public final class Reviews {
             new Review(Topic.LEFTOVERS, ErrorCode.DRIFT, NewHosts::warnings),
             new Review(Topic.OTHER_INSTALLERS, plan -> OtherInstallers.problems(plan.fleet(), plan.steps())),
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, RemovedHosts::besideSilentHosts),
+            new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, ProvidersReview::refusals),
+            new Review(Topic.LEFTOVERS, ProvidersReview::problems),
             new Review(Topic.LEFTOVERS, RemovedHosts::problems),
             new Review(Topic.IMAGES, plan -> PulledImages.warnings(plan.fleet())),
             new Review(Topic.UPGRADE, ErrorCode.UNSAFE_CHANGE, LostEdits::refusals),

@@ -15,6 +15,15 @@ public interface HealthPart extends StatusPart {
     /** Has an instance for each adopted node that keeps its kubelet. */
     String KEPT_KUBELET = "kept kubelet";
 
+    /** The masters that provide an endpoint which kha does not run. */
+    String PROVIDER = "endpoint provider";
+
+    /** Has an instance for each master that somebody's HAProxy does not list. */
+    String UNLISTED = "unlisted";
+
+    /** Has an instance if kha has looked for the endpoint's providers, and no master is one. */
+    String NO_PROVIDER = "no provider";
+
     /** Has an instance if the hosts have no cluster yet. */
     String UNBUILT = "unbuilt";
 

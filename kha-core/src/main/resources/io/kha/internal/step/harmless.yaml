@@ -16,11 +16,11 @@
   ops: [remove /var/lib/kha/unfinished-*]
 - why: the script or command only reads, waits, or adds something
   ops: [script await-node, script check-fields, script check-flags, script check-kubelet, script images-arrived, script keep-containerd,
-    script pull-etcd, script pull-image, script pull-images, script request, script restore-try, script restore-write,
+    script pull-etcd, script pull-image, script pull-images, script request, script restore-try, script restore-write, script super-admin,
     run firewall-*cmd *--add-*, run ufw allow *, run semanage port -a *, run groupadd *, run useradd *]
 - why: a program starts again, or reads its settings again; pods and data stay
   ops: [run systemctl reload *, run systemctl restart *, run docker restart kha-etcd, script end-control-plane, script restart-containerd,
-    script restart-master, script restart-pod, script restart-running, script node-moved]
+    script restart-master, script restart-pod, script restart-running, script node-moved, script kubeconfig-users]
 - why: kubeadm gives the field to each node that needs it
   ops: [script forget-resolver]
 - why: the container is kha's, and has its data on the host
@@ -103,6 +103,8 @@
   ops: [script rewrite-secrets]
 
 # etcd and the endpoint
+- why: the host is about to be wiped, and only gives up a VIP
+  ops: [script leave-endpoint]
 - why: listing alarms changes no data
   ops: [script etcd-raft-snapshot]
 - why: the member's keys stay; a member is taken out only if the others have a quorum with all its data

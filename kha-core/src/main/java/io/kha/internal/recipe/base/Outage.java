@@ -45,6 +45,9 @@ public enum Outage {
             Help.of("give external clients new kubeconfigs first, from ", Remedy.ANY_ACCESS, Help.manual(""))),
     /** Felt only if the host has the only apiserver. */
     APISERVER_RESTART("the API is unavailable while the only apiserver restarts", "apply in a maintenance window"),
+    /** No step declares this: it follows from the restart of an apiserver that has siblings. */
+    ENDPOINT_RESTART(
+            "the endpoint is unavailable while the only master behind it restarts", "apply in a maintenance window"),
     /** Felt only if the other members are no quorum. */
     ETCD_RESTART(
             "the API is unavailable while an etcd member restarts, because the others are too few for a quorum",

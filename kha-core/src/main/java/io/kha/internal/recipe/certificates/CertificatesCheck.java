@@ -63,6 +63,7 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
             PkiFiles.FOLDER + "apiserver-kubelet-client.crt",
             PkiFiles.FOLDER + "front-proxy-client.crt",
             Roles.ADMIN.path(),
+            Roles.SUPER_ADMIN.path(),
             KUBERNETES + "controller-manager.conf",
             KUBERNETES + "scheduler.conf");
 

@@ -1,12 +1,14 @@
 package io.kha.internal.recipe.certificates;
 
 import io.kha.Cluster;
+import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.components.StaticPods;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.state.MountedKubeconfigs;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
@@ -59,7 +61,7 @@ public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Roles.reads());
         needed(scope.cluster()).forEach(reads::add);
-        reads.addAll(List.of(ADMIN, RotationNote.READ, UNFINISHED.read()));
+        reads.addAll(List.of(ADMIN, RotationNote.READ, UNFINISHED.read(), KubeadmRenewed.SUPER_ADMIN, Neighbours.READ));
         reads.addAll(Pending.MANIFESTS);
         return reads;
     }
@@ -74,18 +76,21 @@ public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
             return Decision.satisfied();
         }
         var ops = RotationNote.beforeSigning(seen, cluster);
+        var reread = new MountedKubeconfigs(seen, fleet).reread(true);
         if (reason.isEmpty()) {
-            return Decision.change(Expiry.reason(admin.orElseThrow()), Lists.with(ops, renewAdmin(seen, fleet)));
+            return Decision.change(
+                    Expiry.reason(admin.orElseThrow()), Lists.concat(ops, List.of(renewAdmin(seen, fleet)), reread));
         }
         var changed = new ArrayList<>(KubeadmRenewed.CHANGED);
         StackedEtcd.certificates(cluster).forEach(changed::add);
         var renew = new StaticPods(cluster)
-                .renew(seen.host(), KubeadmRenewed.running(seen, fleet), true)
+                .renew(seen.host(), KubeadmRenewed.running(seen, fleet), true, KubeadmRenewed.keepsSuperAdmin(seen, fleet))
                 .detached(Duration.ofMinutes(15), ApiLists.disturbedAnd(changed));
-        return Decision.change(reason.get(), UNFINISHED.around(Lists.with(ops, NodeBack.AWAITED.begin(), renew)));
+        return Decision.change(
+                reason.get(), UNFINISHED.around(Lists.concat(ops, List.of(NodeBack.AWAITED.begin(), renew), reread)));
     }
 
-    /** Later steps reach the API with admin.conf. No component reads it, so nothing restarts. */
+    /** Later steps reach the API with admin.conf. No component of Kubernetes reads it. */
     private static Op renewAdmin(Seen seen, Fleet fleet) {
         var command = KubeadmRenewed.running(seen, fleet).renewCertificate().split(" ");
         return HostScript.of("renew-admin", command)

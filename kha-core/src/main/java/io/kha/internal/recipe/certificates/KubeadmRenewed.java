@@ -2,6 +2,7 @@ package io.kha.internal.recipe.certificates;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
@@ -17,7 +18,9 @@ import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.node.NodeFilesWhole;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.DiskFault;
+import io.kha.internal.recipe.state.MountedKubeconfigs;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.step.Agenda;
@@ -60,8 +63,10 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
             .map(name -> new Read.Certificates("/etc/kubernetes/" + name))
             .toList();
 
+    static final Read.Certificates SUPER_ADMIN = new Read.Certificates(Neighbours.SUPER_ADMIN);
+
     /** The reads that a renewal changes. */
-    public static final List<Read<?>> CHANGED = Lists.with(CERTIFICATES, Roles.ADMIN);
+    public static final List<Read<?>> CHANGED = Lists.with(CERTIFICATES, Roles.ADMIN, SUPER_ADMIN);
 
     /** kubeadm's certificates live for a year, whatever the definition says of kha's. A new one must not be due again. */
     private static final Duration EARLIEST = Duration.ofDays(180);
@@ -89,7 +94,8 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Roles.reads());
-        reads.addAll(CERTIFICATES);
+        reads.addAll(Lists.with(CERTIFICATES, SUPER_ADMIN, Neighbours.READ));
+        reads.addAll(Providers.reads(scope.cluster()));
         StackedEtcd.certificates(scope.cluster()).forEach(reads::add);
         reads.add(UNFINISHED.read());
         reads.addAll(Pending.MANIFESTS);
@@ -131,14 +137,15 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         // A restart in turn would wait for the pod of a lost manifest.
         boolean atOnce = !unrepaired.files(seen.host(), fleet).isEmpty();
         Op renew = new StaticPods(cluster)
-                .renew(seen.host(), running(seen, fleet), atOnce)
+                .renew(seen.host(), running(seen, fleet), atOnce, keepsSuperAdmin(seen, fleet))
                 .detached(Duration.ofMinutes(25), ApiLists.disturbedAnd(CHANGED));
         // Certificates that an earlier step of the plan renews have not expired by then.
         Predicate<Host> expired =
                 master -> Settled.unlessPending(() -> Expiry.passed(certificates(cluster), fleet.seen(master), fleet)
                                 .isPresent())
                         .orElse(false);
-        var ops = new ArrayList<>(Components.inTurn(UNFINISHED, List.of(renew), seen, fleet, expired));
+        var work = Lists.concat(List.of(renew), new MountedKubeconfigs(seen, fleet).reread(atOnce));
+        var ops = new ArrayList<>(Components.inTurn(UNFINISHED, work, seen, fleet, expired));
         cluster.masters().stream()
                 .filter(master -> unrepaired.stops(master, fleet)
                         || DiskFault.isOn(master, fleet)
@@ -156,6 +163,11 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
                 .orElse(Release.of(fleet.cluster()));
     }
 
+    static boolean keepsSuperAdmin(Seen master, Fleet fleet) {
+        return new MountedKubeconfigs(master, fleet).keepsSuperAdmin()
+                && !PlannedFleet.advisory(fleet).seen(master.host()).get(SUPER_ADMIN).isEmpty();
+    }
+
     private static Stream<Read.Certificates> certificates(Cluster cluster) {
         return Stream.concat(CERTIFICATES.stream(), StackedEtcd.certificates(cluster));
     }
@@ -166,7 +178,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         // KubeadmExpired renews an expired admin.conf, without a restart.
         var admin =
                 Settled.get(master, KubeadmExpired.ADMIN).flatMap(Expiry::of).filter(fleet.now()::isBefore);
-        return certificates(cluster)
+        return Stream.concat(certificates(cluster), Stream.of(SUPER_ADMIN).filter(any -> keepsSuperAdmin(master, fleet)))
                 .filter(file -> admin.isPresent() || !file.equals(KubeadmExpired.ADMIN))
                 .flatMap(file -> Expiry.of(master.get(file)).stream())
                 .min(Comparator.naturalOrder())

@@ -5,6 +5,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Rotation;
+import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.EtcdFolder;
@@ -18,6 +19,8 @@ import io.kha.internal.recipe.node.KubernetesPackages;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.MountedKubeconfigs;
+import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.releases.AcceptedSettings;
@@ -28,6 +31,7 @@ import io.kha.internal.render.KubeadmTimeouts;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Advice;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -78,8 +82,9 @@ public record StaticPods(Cluster cluster) implements Components {
      *
      * @param expired whether the programs serve nobody; then they end at once, and nothing waits for them
      */
-    public HostScript renew(Host master, Release running, boolean expired) {
+    public HostScript renew(Host master, Release running, boolean expired, boolean superAdmin) {
         var names = "apiserver apiserver-kubelet-client front-proxy-client " + KUBECONFIGS
+                + (superAdmin ? " super-admin.conf" : "")
                 + (cluster.etcd().isStacked()
                         ? " etcd-server etcd-peer etcd-healthcheck-client apiserver-etcd-client"
                         : "");
@@ -112,7 +117,9 @@ public record StaticPods(Cluster cluster) implements Components {
             var signer = keys.stage() == Rotation.DISTRUST_OLD ? CaFiles.CLUSTER.certificate() : RotationNote.SIGNER;
             script = withFlag(script, seen, MANAGER, "cluster-signing-cert-file", signer);
         }
-        return List.of(script.detached(Duration.ofMinutes(20), keys.makes()));
+        return Lists.concat(
+                List.of(script.detached(Duration.ofMinutes(20), keys.makes())),
+                authority ? new MountedKubeconfigs(seen, fleet).reread(false) : List.of());
     }
 
     /** Completes kubeadm's join of a master while the cluster has two CAs. */
@@ -126,7 +133,7 @@ public record StaticPods(Cluster cluster) implements Components {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return cluster.masters().contains(scope.host())
-                ? List.of(Roles.SUPER_ADMIN, Apiservers.manifest(MANAGER))
+                ? Lists.with(Providers.reads(cluster), Roles.SUPER_ADMIN, Apiservers.manifest(MANAGER), Neighbours.READ)
                 : List.of();
     }
 

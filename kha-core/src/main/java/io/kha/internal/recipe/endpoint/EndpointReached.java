@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -15,6 +16,7 @@ import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Checks that every node reaches the API's endpoint, since some networks pass a VIP only to some hosts. If no node reaches the
@@ -99,14 +101,20 @@ public final class EndpointReached extends NamedCheck implements NeedsControlPla
         if (answers.values().stream().noneMatch(CommandAnswer::ok)) {
             return List.of();
         }
-        return answers.entrySet().stream()
+        var unreached = answers.entrySet().stream()
                 .filter(told -> !told.getValue().ok())
                 .map(told -> error(
                         told.getKey().name(),
                         "the host cannot reach the API at " + cluster.endpoint().hostPort() + ": "
                                 + why(told.getValue()),
-                        remedy(cluster)))
-                .toList();
+                        remedy(cluster)));
+        var idle = Providers.of(fleet).all().stream()
+                .filter(it -> !it.works() && !it.program().isEmpty() && cluster.masters().contains(it.host()))
+                .map(it -> warning(
+                        it.host().name(),
+                        "the host cannot take over the endpoint with its " + it.program(),
+                        "read the logs of " + it.program() + " and of " + (it.backends().isEmpty() ? "the apiserver" : "HAProxy")));
+        return Stream.concat(unreached, idle).toList();
     }
 
     private static String why(CommandAnswer answer) {

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.kubeadm;
 
+import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.HostScript;
@@ -8,7 +9,9 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.network.SharedResolver;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.MountedKubeconfigs;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
@@ -39,7 +42,7 @@ import java.util.regex.Pattern;
 /**
  * Makes the first control plane on one master; the other masters join it. At the end, removes super-admin.conf, a second
  * administrator's kubeconfig that no RBAC rule limits and nobody can revoke. Only kubeadm needs the file, and only until then. An
- * operator can make such a kubeconfig again with the cluster's CA.
+ * operator can make such a kubeconfig again with the cluster's CA. The file stays if a static pod mounts it.
  */
 public final class KubeadmInit extends NamedStep {
     private static final Pattern SERVER = Pattern.compile("(?m)^\\s*server: \"?https://([^\\s\"]+)");
@@ -54,6 +57,8 @@ public final class KubeadmInit extends NamedStep {
         reads.add(Read.text(Names.JOIN_DOCUMENT));
         reads.add(Read.text(Names.INIT_COPY));
         reads.add(Roles.ADMIN);
+        reads.add(Neighbours.READ);
+        reads.addAll(Providers.reads(scope.cluster())); // for the plan's reviews
         reads.add(Read.text(Notes.RESTORE_BEGUN));
         if (Release.of(scope.cluster()).leavesSuperAdmin(scope.cluster().programs())) {
             reads.add(Roles.SUPER_ADMIN);
@@ -77,7 +82,9 @@ public final class KubeadmInit extends NamedStep {
     }
 
     private static Decision decide(Seen seen, Fleet fleet, Supplier<Content> configuration) {
-        var left = Release.of(fleet.cluster()).leavesSuperAdmin(fleet.cluster().programs());
+        var written = Release.of(fleet.cluster()).leavesSuperAdmin(fleet.cluster().programs());
+        var mounted = new MountedKubeconfigs(seen, fleet);
+        var left = written && !mounted.keepsSuperAdmin();
         var remove = new Op.Remove(Roles.SUPER_ADMIN.path());
         var cleaning = left
                         && seen.get(Roles.SUPER_ADMIN).exists()
@@ -88,6 +95,9 @@ public final class KubeadmInit extends NamedStep {
             var other = Roles.isMaster(seen) ? otherSettings(seen, fleet) : Optional.<Decision>empty();
             if (other.isPresent()) {
                 return other.get();
+            }
+            if (written && !left && Roles.isMaster(seen)) {
+                return Decision.of("a static pod mounts super-admin.conf, which is missing", mounted.provided());
             }
             return Decision.of("super-admin.conf is still on the host", cleaning);
         }

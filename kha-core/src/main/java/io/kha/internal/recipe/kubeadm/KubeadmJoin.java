@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.kubeadm;
 
+import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.pki.Issuer;
 import io.kha.internal.pki.Leaf;
@@ -12,6 +13,7 @@ import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.MountedKubeconfigs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeadmDocuments;
@@ -67,8 +69,9 @@ public final class KubeadmJoin extends NamedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = Lists.with(run.reads(), Read.file(DISCOVERY));
+        // The running pods are for the wait on the API that follows.
         return controlPlane
-                ? Lists.with(reads, RunningPods.READ) // for the wait on the API that follows
+                ? Lists.with(reads, RunningPods.READ, Neighbours.READ, Roles.SUPER_ADMIN)
                 : Lists.concat(reads, InstallersProxy.reads(scope.cluster()));
     }
 
@@ -163,6 +166,7 @@ public final class KubeadmJoin extends NamedStep {
                 Content.of(KubeadmDocuments.join(fleet.cluster(), seen.host(), DISCOVERY)),
                 List.of()));
         proxy.ifPresent(it -> ops.addAll(it.ops(seen, fleet.cluster())));
+        ops.addAll(controlPlane ? new MountedKubeconfigs(seen, fleet).provided() : List.of());
         ops.addAll(run.succeeded(seen) ? NeededOps.removed(seen, DISCOVERY) : List.of(new Op.Remove(DISCOVERY)));
         return ops;
     }

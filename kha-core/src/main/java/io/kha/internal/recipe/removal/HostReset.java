@@ -3,6 +3,7 @@ package io.kha.internal.recipe.removal;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
+import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.backup.TimerFiles;
@@ -29,6 +30,7 @@ import io.kha.internal.recipe.runtime.StoppedDocker;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.KeptPrograms;
 import io.kha.internal.recipe.state.OriginalFiles;
+import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.recipe.system.SystemUndone;
 import io.kha.internal.render.HostsFile;
@@ -68,6 +70,8 @@ public record HostReset(StepId stepId, String title)
                         Read.file(Notes.RESET_BEGUN),
                         ResetScope.read(scope.cluster()),
                         new Read.Unit(Firewall.FIREWALLD)),
+                List.of(Neighbours.READ),
+                Providers.reads(scope.cluster()),
                 HostNames.READS,
                 Ownership.READS,
                 SystemUndone.READS,
@@ -113,6 +117,10 @@ public record HostReset(StepId stepId, String title)
         // With the marker one operation less is left, by which a saved plan knows that the host's changes are its own.
         var ops = new ArrayList<Op>(NeededOps.text(seen, Notes.RESET_BEGUN, ""));
         ops.addAll(TimerFiles.removed(seen));
+        var providers = Providers.of(fleet);
+        // A service stays for the next cluster on these hosts.
+        ops.addAll(stepId == StepId.DESTROY_CLUSTER ? List.of() : providers.serviceStopped(seen));
+        ops.addAll(providers.podStopped(seen.host()));
         if (cluster.runtime().engine() == Engine.DOCKER) {
             ops.addAll(new DockerLogins(cluster).removed(seen));
         }

@@ -14,6 +14,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.identity.Leaving;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.upgrade.DrainingStep;
 import io.kha.internal.recipe.workloads.DrainGates;
@@ -61,6 +62,7 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
                         Read.file(Notes.ETCD_FORMED),
                         new Read.Unit(Names.KUBELET)),
                 Balancer.onEveryNode(scope.cluster()) ? List.of(Read.text(NginxConfig.ALL)) : List.of(),
+                Providers.reads(scope.cluster()),
                 KubeletExpired.READS);
     }
 
@@ -89,6 +91,12 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
         var ops = new ArrayList<>(NeededOps.off(seen, Names.KUBELET));
         if (evicts(host, fleet)) {
             ops.addAll(0, StackedEtcd.leave(host, fleet));
+        }
+        if (!ops.isEmpty()) { // the VIP moves while the host's apiserver still serves
+            var providers = Providers.of(fleet);
+            ops.addAll(0, Lists.concat(providers.serviceStopped(seen), providers.podStopped(host)));
+        }
+        if (evicts(host, fleet)) {
             if (!KubeletExpired.hasExpired(seen, fleet)
                     && !isCutOff(seen, fleet)) { // a node drains itself, which the API would refuse
                 ops.add(0, DrainingStep.drain(host, cluster));

@@ -20,6 +20,7 @@ import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.runtime.StoppedDocker;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.RebuildFiles;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.recipe.state.Roles;
@@ -73,6 +74,7 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
                 Ownership.READS,
+                Providers.reads(scope.cluster()),
                 List.of(
                         Misfits.WIPING,
                         Restore.NOTE,
@@ -187,6 +189,7 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
         var files = RebuildFiles.of(cluster, OutsideAuthority.outside(cluster));
         var id = Restore.ids(seen.text(Misfits.WIPING.path())).findFirst().orElse(restore.id());
         var ops = new ArrayList<>(NeededOps.text(seen, Misfits.WIPING.path(), id + "\n"));
+        ops.addAll(Providers.of(fleet).podStopped(seen.host()));
         ops.add(wipe(id, files, seen, fleet));
         if (cluster.masters().contains(seen.host())) {
             var other = RestoredKeys.differing(restore, seen, cluster);

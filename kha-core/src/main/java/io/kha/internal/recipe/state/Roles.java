@@ -2,6 +2,7 @@ package io.kha.internal.recipe.state;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
@@ -29,7 +30,7 @@ public final class Roles {
     public static final Read.File KUBELET = Read.file("/etc/kubernetes/kubelet.conf");
 
     /** The kubeconfig of {@code system:masters} that {@code kubeadm init} writes, see {@link Release#leavesSuperAdmin}. */
-    public static final Read.File SUPER_ADMIN = Read.file("/etc/kubernetes/super-admin.conf");
+    public static final Read.File SUPER_ADMIN = Read.file(Neighbours.SUPER_ADMIN);
 
     /** The state of a kubeconfig after kubeadm has written it. No step reads its content. */
     public static final FileState WRITTEN =

@@ -22,6 +22,7 @@ import io.kha.internal.recipe.node.KubernetesPresent;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.MountedKubeconfigs;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
@@ -120,6 +121,7 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
         if (first) {
             work.addAll(SharedResolver.afterUpload(seen, cluster));
         }
+        work.addAll(new MountedKubeconfigs(seen, fleet).reread(false)); // kubeadm has renewed them
         ops.addAll(Components.inTurn(Pending.UPGRADE, work, seen, fleet));
         return Decision.change(reason.get(), ops);
     }

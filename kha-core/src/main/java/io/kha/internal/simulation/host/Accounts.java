@@ -52,7 +52,12 @@ public final class Accounts {
     static void register(SimulatedFleet fleet) {
         fleet.program(
                 "getent",
-                (host, argv, input) -> Program.failed(HostParts.of(host).files.hasUser(argv.get(2)) ? 0 : 2, ""));
+                (host, argv, input) -> argv.get(1).equals("ahosts")
+                        ? Program.ok(host.text("/etc/hosts")
+                                .lines()
+                                .filter(line -> List.of(line.split("\\s+", -1)).indexOf(argv.get(2)) > 0)
+                                .collect(Collectors.joining("\n")))
+                        : Program.failed(HostParts.of(host).files.hasUser(argv.get(2)) ? 0 : 2, ""));
         for (var program : List.of("groupadd", "useradd")) { // a simulated user and its group are one
             fleet.program(program, (host, argv, input) -> {
                 HostParts.of(host).files.addUser(argv.get(argv.size() - 1));

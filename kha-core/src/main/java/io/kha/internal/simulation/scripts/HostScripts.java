@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.scripts;
 
 import io.kha.internal.recipe.network.SharedResolver;
+import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdClusters;
@@ -115,6 +116,12 @@ final class HostScripts implements Program {
             case "restore-discard" ->
                 List.of(arguments.get(0) + "/restored/member", arguments.get(1)).forEach(host::delete);
             case "restore-write" -> RestoreScripts.write(host);
+            case "super-admin" -> {
+                host.delete(arguments.get(0));
+                host.write(arguments.get(0), "0600", "root:root", host.text(Kubeconfig.ADMIN).getBytes(StandardCharsets.UTF_8));
+                HostParts.of(host).files.flush();
+            }
+            case "kubeconfig-users", "leave-endpoint" -> {} // others' pods have no credentials or addresses here
             case "end-control-plane" -> host.stop("kubelet.service"); // simulated static pods end with their kubelet
             case "restart-master" -> restartMaster(host);
             case "set-control-plane" -> new ChangeScripts(host).setControlPlane(input, arguments);

@@ -7,6 +7,7 @@ import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.kubernetes.LoadedCertificates;
+import io.kha.internal.simulation.kubernetes.Neighbourhood;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -50,6 +51,8 @@ record Answers(SimulatedFleet fleet) {
             return Program.ok(Disks.faults(host, c.argv().subList(4, c.argv().size())));
         } else if (read instanceof Read.Command c && c.argv().indexOf("stale-processes") == 3) {
             return Program.ok(LoadedCertificates.stale(host));
+        } else if (read instanceof Read.Command c && c.argv().indexOf("neighbours") == 3) {
+            return Program.ok(Neighbourhood.of(host));
         } else if (read instanceof Read.Command c) {
             return FleetParts.of(fleet).runProgram(host, c.argv(), new byte[0]);
         }

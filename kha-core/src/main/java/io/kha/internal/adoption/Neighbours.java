@@ -1,0 +1,107 @@
+package io.kha.internal.adoption;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Diagnostic;
+import io.kha.internal.remedy.Statement;
+import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.render.Templates;
+import io.kha.internal.util.Lists;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What others run on a host beside Kubernetes: static pods, kube-vip, keepalived and HAProxy. */
+public final class Neighbours {
+    public static final Read.Command READ = Read.passing("bash", "-c", Templates.text("neighbours"), "neighbours");
+    public static final String SUPER_ADMIN = "/etc/kubernetes/super-admin.conf";
+
+    private final Map<String, List<String[]>> lines;
+
+    private Neighbours(String answer) {
+        var split = answer.lines().map(line -> line.split(":", 2)).filter(parts -> parts.length == 2);
+        lines = Lists.grouped(split.toList(), parts -> parts[0]);
+    }
+
+    /** @throws UnknownRead if the host has not told */
+    public static Neighbours of(Seen seen) {
+        var answer = seen.get(READ);
+        if (!answer.ok()) {
+            throw new UnknownRead(seen.host(), READ, UnknownRead.Why.UNANSWERED, "it failed or did not end in time");
+        }
+        return new Neighbours(answer.out());
+    }
+
+    /** The lines that the script has printed under a key. */
+    public List<String> lines(String key) {
+        return lines.getOrDefault(key, List.of()).stream().map(parts -> parts[1]).toList();
+    }
+
+    /** The static pods that are not kubeadm's. */
+    public List<JsonNode> pods() {
+        return lines.keySet().stream()
+                .filter(key -> key.startsWith("pod"))
+                .map(key -> Documents.first(String.join("\n", lines(key))))
+                .filter(pod -> pod.at("/spec/containers").isArray() && !StaticPod.PROGRAMS.contains(name(pod)))
+                .toList();
+    }
+
+    public List<String> names() {
+        return pods().stream().map(Neighbours::name).distinct().sorted().toList();
+    }
+
+    /** The static pods that mount one of these paths. */
+    public List<String> mounting(String... paths) {
+        return pods().stream()
+                .filter(pod -> Lists.stream(pod.at("/spec/volumes"))
+                        .map(volume -> volume.at("/hostPath/path").asText().replaceFirst("/+$", ""))
+                        .anyMatch(List.of(paths)::contains))
+                .map(Neighbours::name)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The static pods that can read super-admin.conf. The script {@code upgrade} has the same rule. */
+    public List<String> withSuperAdmin() {
+        return mounting(SUPER_ADMIN, "/etc/kubernetes");
+    }
+
+    /** The static pods that have to restart for a new certificate or CA. */
+    public List<String> withKubeconfig() {
+        return mounting(SUPER_ADMIN, Kubeconfig.ADMIN);
+    }
+
+    private static String name(JsonNode pod) {
+        return pod.at("/metadata/name").asText();
+    }
+
+    /** What an adoption says of them. */
+    static List<Diagnostic> warnings(List<NodeFiles> nodes) {
+        var all = new ArrayList<Diagnostic>();
+        var hosts = Lists.grouped(nodes, node -> of(node.seen()).names());
+        var found = hosts.entrySet().stream()
+                .filter(it -> !it.getKey().isEmpty())
+                .map(it -> String.join(" and ", it.getKey()) + " on " + Lists.few(names(it.getValue().stream())))
+                .toList();
+        if (!found.isEmpty()) {
+            all.add(Statement.of("kha keeps these static pods, but does not put them on new hosts")
+                    .detail(": ", String.join("; ", found))
+                    .warning("nodes", "copy their manifests, and the files that they mount, to each host that needs them"));
+        }
+        var keeping = names(nodes.stream().filter(node -> !of(node.seen()).withSuperAdmin().isEmpty()));
+        if (!keeping.isEmpty()) {
+            all.add(Statement.of("kha keeps and renews super-admin.conf, because a static pod mounts it")
+                    .detail(". ", "The file's credentials bypass RBAC")
+                    .warning(Lists.few(keeping), "let the pod mount admin.conf; the next apply then deletes the file"));
+        }
+        return all;
+    }
+
+    private static List<String> names(Stream<NodeFiles> nodes) {
+        return nodes.map(node -> node.seen().host().name()).toList();
+    }
+}

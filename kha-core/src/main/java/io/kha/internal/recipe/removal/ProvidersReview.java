@@ -1,0 +1,197 @@
+package io.kha.internal.recipe.removal;
+
+import io.kha.Host;
+import io.kha.Problem;
+import io.kha.internal.adoption.Neighbours;
+import io.kha.internal.objects.LiveObjects;
+import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Providers;
+import io.kha.internal.recipe.state.Providers.Provider;
+import io.kha.internal.recipe.state.Repairs;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
+import io.kha.internal.remedy.Statement;
+import io.kha.internal.step.Reported;
+import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
+import io.kha.internal.util.Lists;
+import io.kha.step.Fleet;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** What hosts that come and go mean for an endpoint and for static pods that kha does not run. */
+public final class ProvidersReview {
+    private static final Read.Api PODS = new Read.Api("/api/v1/namespaces/kube-system/pods");
+
+    private final Fleet fleet;
+    private final List<Host> wiped;
+    private final List<Host> going;
+    private final List<Host> joining;
+    private final List<Problem> problems = new ArrayList<>();
+
+    private ProvidersReview(Draft plan) {
+        fleet = plan.fleet();
+        wiped = hosts(plan, id -> Trait.RESETS_HOST.isOf(id) && !Trait.DESTROYS_CLUSTER.isOf(id));
+        going = Lists.concat(wiped, StepId.REPAIR_DRAINED.isAmong(plan.steps()) ? Repairs.toDrain(fleet) : List.of());
+        boolean runs = fleet.cluster().masters().stream().anyMatch(this::isNode);
+        joining = hosts(plan, Trait.ADDS_MASTERS::isOf).stream()
+                .filter(host -> runs && !isNode(host))
+                .toList();
+    }
+
+    private boolean isNode(Host host) {
+        return Known.orElse(() -> fleet.seen(host).get(Roles.KUBELET).exists(), false);
+    }
+
+    private List<Host> hosts(Draft plan, Predicate<String> step) {
+        var names = plan.steps().stream().filter(it -> step.test(it.id())).map(it -> it.host()).toList();
+        return Where.withLeaving(fleet.cluster()).stream()
+                .filter(host -> names.contains(host.name()))
+                .toList();
+    }
+
+    public static List<Problem> refusals(Draft plan) {
+        return problems(plan).stream().filter(it -> it.severity() == Problem.Severity.ERROR).toList();
+    }
+
+    /** All problems, which are warnings in a plan that {@link #refusals} has let pass. */
+    public static List<Problem> problems(Draft plan) {
+        var review = new ProvidersReview(plan);
+        if (!review.going.isEmpty() || !review.joining.isEmpty()) {
+            review.endpoint();
+            review.pods();
+        }
+        return review.problems;
+    }
+
+    private void endpoint() {
+        var cluster = fleet.cluster();
+        if (!Providers.isForeign(cluster)) {
+            return;
+        }
+        for (var master : fleet.answering(cluster.masters())) {
+            Known.asked(() -> {
+                LiveObjects.ask(Providers.reads(cluster), fleet.seen(master));
+                return master;
+            });
+        }
+        var providers = Providers.of(fleet);
+        var endpoint = "the endpoint " + cluster.endpoint().hostPort();
+        var staying = providers.working().stream().filter(it -> !going.contains(it.host())).toList();
+        var last = going.stream().filter(host -> staying.isEmpty() && provides(host, providers)).toList();
+        var listed = fleet.answering(cluster.masters()).stream()
+                .filter(master -> !going.contains(master) && providers.omitting(master).isEmpty());
+        if (!last.isEmpty()) {
+            problems.add(Reported.error(
+                    fleet,
+                    "endpoint",
+                    Statement.of(endpoint + " would be down without " + names(last))
+                            .detail(", ", "because no other host provides it"),
+                    Help.of("keep the host until a master that stays provides the endpoint")
+                            .or("or first move the cluster to another endpoint, such as ", Remedy.ANY_VIP.mention())));
+        } else if (!going.isEmpty() && !staying.isEmpty() && listed.findAny().isEmpty()) {
+            problems.add(Reported.error(
+                    fleet,
+                    "endpoint",
+                    "HAProxy at " + endpoint + " lists no master that stays",
+                    Help.of("first add the masters to HAProxy's configuration, and reload it")));
+        } else if (providers.all().isEmpty()
+                && (!joining.isEmpty() || going.stream().anyMatch(host -> !cluster.workers().contains(host)))) {
+            warn("endpoint", "kha cannot tell who provides " + endpoint + ", or which masters it reaches",
+                    "check that its load balancer runs on no host that goes, and lists the masters of the definition");
+        }
+        joining.forEach(master -> joins(master, providers, endpoint));
+        for (var host : wiped) {
+            if (!Known.orElse(() -> providers.serviceStopped(fleet.seen(host)), List.of()).isEmpty()) {
+                warn(host.name(), "this plan stops and disables keepalived, so that the VIP leaves the host",
+                        "first move any other address that only this keepalived serves; enable it again if the host rejoins");
+            }
+        }
+    }
+
+    /** kha does not connect to a host that is out for repair, so the API has to tell. */
+    private boolean provides(Host host, Providers providers) {
+        if (fleet.answers(host)) {
+            return providers.at(host).filter(Provider::works).isPresent();
+        }
+        return providers.at(host).isPresent()
+                || Known.asked(() -> ApiLists.items(fleet, PODS)).orElse(List.of()).stream()
+                        .anyMatch(pod -> pod.at("/spec/nodeName").asText().equals(host.name())
+                                && providers.isKubeVip(pod));
+    }
+
+    private void joins(Host master, Providers providers, String endpoint) {
+        var first = providers.all().stream().findFirst();
+        if (first.isPresent() && providers.at(master).isEmpty()) {
+            var program = first.get().program();
+            var daemonSet = program.equals(Providers.KUBE_VIP)
+                    && Neighbours.of(fleet.seen(first.get().host())).pods().stream().noneMatch(providers::isKubeVip);
+            var hosts = names(providers.all().stream().map(Provider::host).toList());
+            warn(
+                    master.name(),
+                    daemonSet
+                            ? "the new master provides " + endpoint + " only if kube-vip's DaemonSet selects it"
+                            : "the new master will not provide " + endpoint + ", which depends on " + hosts,
+                    daemonSet
+                            ? "check the DaemonSet's node selector and tolerations"
+                            : program.isEmpty()
+                                    ? "move the cluster to an endpoint that survives the loss of a master"
+                                    : "set up " + program + " on it as on " + first.get().host().name());
+        }
+        var omitting = providers.omitting(master).stream().map(Provider::host).toList();
+        if (!omitting.isEmpty()) {
+            warn(master.name(), "HAProxy on " + names(omitting) + " does not list the new master",
+                    "add " + master.address() + " to its servers, and reload it");
+        }
+    }
+
+    private void pods() {
+        var cluster = fleet.cluster();
+        var ofMasters = pods(Lists.concat(cluster.masters(), cluster.leaving()).stream()
+                .filter(host -> cluster.masters().contains(host)
+                        ? isNode(host)
+                        : Known.orElse(() -> Roles.isMaster(fleet.seen(host)), false))
+                .toList());
+        for (var master : joining) {
+            without(ofMasters, List.of(master)).ifPresent(pods -> warn(
+                    master.name(),
+                    "the new master will lack static pods that other masters have: " + pods,
+                    "if it needs them, copy their manifests and the files that they mount to the host"));
+        }
+        var staying = cluster.hosts().stream().filter(host -> !wiped.contains(host)).toList();
+        for (var host : wiped) {
+            without(pods(List.of(host)), staying).ifPresent(pods -> warn(
+                    host.name(),
+                    "the reset deletes static pods that kha has found on no host that stays: " + pods,
+                    "if the cluster needs them, first copy their manifests to another host"));
+        }
+    }
+
+    private Optional<String> without(List<String> pods, List<Host> hosts) {
+        var lacking = new ArrayList<>(pods);
+        lacking.removeAll(pods.isEmpty() ? List.of() : pods(hosts));
+        return lacking.isEmpty() ? Optional.empty() : Optional.of(String.join(", ", lacking));
+    }
+
+    private List<String> pods(List<Host> hosts) {
+        return hosts.stream()
+                .flatMap(host -> Known.orElse(() -> Neighbours.of(fleet.seen(host)).names(), List.<String>of()).stream())
+                .distinct()
+                .toList();
+    }
+
+    private void warn(String where, String what, String remedy) {
+        problems.add(Reported.warning(fleet, where, what, Help.of(remedy)));
+    }
+
+    private static String names(List<Host> hosts) {
+        return Lists.few(hosts.stream().map(Host::name).toList());
+    }
+}

@@ -1,0 +1,42 @@
+package io.kha.internal.recipe.state;
+
+import io.kha.internal.adoption.Neighbours;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Keeps kubeadm's kubeconfigs working for others' static pods, such as kube-vip. Steps read {@link Neighbours#READ}. */
+public record MountedKubeconfigs(Seen seen, Fleet fleet) {
+    private Neighbours neighbours() {
+        return Neighbours.of(PlannedFleet.advisory(fleet).seen(seen.host()));
+    }
+
+    public boolean keepsSuperAdmin() {
+        return !neighbours().withSuperAdmin().isEmpty();
+    }
+
+    /** Only {@code kubeadm init} writes super-admin.conf, and only until then does admin.conf lack its rights. */
+    public List<Op> provided() {
+        return neighbours().mounting(Neighbours.SUPER_ADMIN).isEmpty()
+                        || seen.get(Roles.SUPER_ADMIN).isFile()
+                ? List.of()
+                : List.of(HostScript.of("super-admin", Neighbours.SUPER_ADMIN)
+                        .attached(Duration.ofMinutes(1), Map.of(Roles.SUPER_ADMIN, Roles.WRITTEN)));
+    }
+
+    /** Restarts the pods after their kubeconfig has changed. {@code atOnce} does not wait for them. */
+    public List<Op> reread(boolean atOnce) {
+        var pods = neighbours().withKubeconfig();
+        return pods.isEmpty()
+                ? List.of()
+                : List.of(HostScript.of("kubeconfig-users")
+                        .with(pods)
+                        .using(atOnce ? "at_once=yes\n" : "")
+                        .detached(Duration.ofMinutes(6), Map.of()));
+    }
+}

@@ -1,0 +1,212 @@
+package io.kha.internal.recipe.state;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.internal.adoption.Neighbours;
+import io.kha.internal.recipe.base.HostAddresses;
+import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.base.Where;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Ip;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
+import io.kha.step.Fleet;
+import io.kha.step.Seen;
+import io.kha.transport.Op;
+import io.kha.transport.Read;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The hosts that provide an endpoint which kha does not run, by what has been read of them before the plan. */
+public final class Providers {
+    public static final String KUBE_VIP = "kube-vip";
+    public static final String KEEPALIVED = "keepalived";
+    private static final Read.Unit SERVICE = new Read.Unit("keepalived.service");
+    private static final Pattern SERVER = Pattern.compile("(?m)^\\s*server\\s+\\S+\\s+(\\S+)");
+
+    /**
+     * @param program what moves the address between hosts; empty if the host just has it
+     * @param backends the apiservers of the HAProxy on the endpoint's port; none if there is no such list
+     */
+    public record Provider(Host host, String program, boolean works, List<String> backends) {}
+
+    private final Fleet fleet;
+    private final Cluster cluster;
+    private final Set<String> addresses;
+    private final boolean owned;
+    private final Map<Host, Optional<Provider>> byHost = new HashMap<>();
+
+    private Providers(Fleet fleet) {
+        this.fleet = fleet;
+        cluster = fleet.cluster();
+        addresses = isForeign(cluster) ? addresses() : Set.of();
+        owned = Where.withLeaving(cluster).stream().anyMatch(this::owns);
+    }
+
+    public static Providers of(Fleet fleet) {
+        return new Providers(PlannedFleet.advisory(fleet));
+    }
+
+    /** Whether the endpoint is neither kha's VIP nor a proxy on each node. */
+    public static boolean isForeign(Cluster cluster) {
+        return cluster.endpoint().vip().isEmpty() && !cluster.endpoint().isLocal();
+    }
+
+    public static List<Read<?>> reads(Cluster cluster) {
+        return isForeign(cluster)
+                ? Lists.concat(List.of(Neighbours.READ, HostAddresses.READ, SERVICE), lookup(cluster))
+                : List.of();
+    }
+
+    private static List<Read.Command> lookup(Cluster cluster) {
+        var name = cluster.endpoint().address();
+        return Ip.address(name).isPresent() ? List.of() : List.of(Read.passing("getent", "ahosts", name));
+    }
+
+    /** None for a name that each master resolves in its own way. Debian gives a host's own name a loopback address. */
+    private Set<String> addresses() {
+        var name = cluster.endpoint().address();
+        if (lookup(cluster).isEmpty()) {
+            return Set.of(name);
+        }
+        var answers = Lists.concat(cluster.masters(), cluster.leaving()).stream()
+                .map(host -> Known.orElse(() -> fleet.seen(host).get(lookup(cluster).get(0)).out(), "")
+                        .lines()
+                        .map(line -> Ip.canonical(line.replaceFirst("\\s.*", "")))
+                        .filter(address -> !Ip.isLoopback(address))
+                        .collect(Collectors.toSet()))
+                .filter(found -> !found.isEmpty())
+                .distinct()
+                .toList();
+        return answers.size() == 1
+                ? answers.get(0)
+                : Where.withLeaving(cluster).stream()
+                        .filter(host -> host.name().equals(name))
+                        .map(Host::address)
+                        .collect(Collectors.toSet());
+    }
+
+    private boolean owns(Host host) {
+        return addresses.contains(host.address());
+    }
+
+    private boolean isEndpoint(String words) {
+        return Stream.of(words.replaceFirst("[#!].*", "").split("[\\s,/{}]+", -1))
+                .anyMatch(word -> addresses.contains(Ip.canonical(word))
+                        || word.equalsIgnoreCase(cluster.endpoint().address()));
+    }
+
+    /** Whether a pod is a kube-vip for this endpoint. */
+    public boolean isKubeVip(JsonNode pod) {
+        return Lists.stream(pod.at("/spec/containers"))
+                .filter(it -> (it.path("name").asText() + it.path("image").asText()).contains(KUBE_VIP))
+                .flatMap(it -> Lists.stream(it.path("env")))
+                .anyMatch(it -> it.path("name").asText().matches("(vip_)?address")
+                        && isEndpoint(it.path("value").asText()));
+    }
+
+    private Optional<Provider> on(Host host) {
+        if (owns(host)) {
+            var backends = Known.orElse(() -> backends(Neighbours.of(fleet.seen(host))), List.<String>of());
+            boolean up = fleet.answers(host) || PlannedFleet.refuses(fleet, host);
+            return Optional.of(new Provider(host, "", up, backends));
+        }
+        var found = Neighbours.of(fleet.seen(host));
+        var runs = found.lines("runs");
+        boolean holds = Known.orElse(
+                () -> HostAddresses.of(fleet.seen(host).get(HostAddresses.READ)).others().stream()
+                        .anyMatch(addresses::contains),
+                false);
+        var backends = backends(found);
+        boolean serves = backends.isEmpty()
+                ? !cluster.masters().contains(host) || Known.orElse(() -> Apiservers.runs(host, fleet), true)
+                : runs.contains("haproxy");
+        boolean elects = found.lines(KUBE_VIP).stream().anyMatch(this::isEndpoint);
+        if (elects || found.pods().stream().anyMatch(this::isKubeVip)) {
+            boolean works = (holds || elects) && found.lines("rejected").isEmpty() && serves;
+            return Optional.of(new Provider(host, KUBE_VIP, works, backends));
+        }
+        if (found.lines(KEEPALIVED).stream().anyMatch(this::isEndpoint)) {
+            return Optional.of(new Provider(host, KEEPALIVED, runs.contains(KEEPALIVED) && serves, backends));
+        }
+        return holds ? Optional.of(new Provider(host, "", serves, backends)) : Optional.empty();
+    }
+
+    private List<String> backends(Neighbours found) {
+        var lines = found.lines("haproxy");
+        var binds = "\\s*bind\\s.*:" + cluster.endpoint().port() + "\\b.*";
+        var port = ":" + cluster.kubeadm().bindPort();
+        return Matches.of(SERVER, String.join("\n", lines))
+                .filter(server -> server.endsWith(port) && lines.stream().anyMatch(line -> line.matches(binds)))
+                .map(server -> server.substring(0, server.length() - port.length()))
+                .map(server -> Ip.canonical(server.replaceAll("[\\[\\]]", "")))
+                .toList();
+    }
+
+    /** None for a load balancer outside of the cluster, or if kha cannot tell. */
+    public List<Provider> all() {
+        return Where.withLeaving(cluster).stream().flatMap(host -> at(host).stream()).toList();
+    }
+
+    public List<Provider> working() {
+        return all().stream().filter(Provider::works).toList();
+    }
+
+    public Optional<Provider> at(Host host) {
+        return addresses.isEmpty() || (owned && !owns(host))
+                ? Optional.empty()
+                : byHost.computeIfAbsent(host, any -> Known.orEmpty(() -> on(host)));
+    }
+
+    /** The providers whose HAProxy does not list a master. A name that kha does not know may stand for any master. */
+    public List<Provider> omitting(Host master) {
+        var known = Where.withLeaving(cluster).stream().map(Host::name).toList();
+        return all().stream()
+                .filter(it -> !it.backends().isEmpty()
+                        && it.backends().stream()
+                                .noneMatch(server -> server.equals(master.address())
+                                        || server.equals(master.name())
+                                        || (Ip.address(server).isEmpty() && !known.contains(server))))
+                .toList();
+    }
+
+    /** Whether the endpoint is away while a master's apiserver restarts, or the {@code whole} host. */
+    public boolean needs(Host master, boolean whole) {
+        var others = working().stream()
+                .filter(it -> !cluster.leaving().contains(it.host()))
+                .filter(it -> !it.host().equals(master) || (!whole && !it.backends().isEmpty()));
+        boolean listsOthers = fleet.answering(cluster.masters()).stream()
+                .anyMatch(other -> !other.equals(master) && omitting(other).isEmpty());
+        return !working().isEmpty() && (others.findAny().isEmpty() || !listsOthers);
+    }
+
+    /** Ends a pod that holds the VIP, before its host is wiped. */
+    public List<Op> podStopped(Host host) {
+        return at(host)
+                .map(Provider::program)
+                .filter(program -> program.equals(KUBE_VIP)
+                        || (program.equals(KEEPALIVED)
+                                && Neighbours.of(fleet.seen(host)).lines("in-pod").contains(program)))
+                .map(program -> List.<Op>of(HostScript.of("leave-endpoint", program)
+                        .with(addresses.stream().sorted().toList())
+                        .attached(Duration.ofMinutes(3), Map.of())))
+                .orElse(List.of());
+    }
+
+    /** Switches off a keepalived that would keep the VIP on a host without a cluster. */
+    public List<Op> serviceStopped(Seen seen) {
+        return at(seen.host()).filter(it -> it.program().equals(KEEPALIVED)).isPresent()
+                ? NeededOps.off(seen, SERVICE.name())
+                : List.of();
+    }
+}

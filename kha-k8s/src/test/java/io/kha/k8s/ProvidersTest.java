@@ -1,0 +1,203 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.Endpoint;
+import io.kha.Etcd;
+import io.kha.Host;
+import io.kha.Kha;
+import io.kha.Plan;
+import io.kha.Programs;
+import io.kha.Rotation;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
+import java.time.Duration;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Endpoints and static pods that kha does not run. */
+class ProvidersTest {
+    private static final List<Host> HOSTS = IntStream.rangeClosed(1, 4)
+            .mapToObj(i -> Host.of("m" + i, "10.0.0.1" + i))
+            .toList();
+    private static final String SUPER_ADMIN = "/etc/kubernetes/super-admin.conf";
+    private static final String STAYS = "the API stays available";
+    private static final Cluster THREE = Cluster.of("prod", c -> c.kubernetes("1.34.3")
+            .masters(HOSTS.subList(0, 3))
+            .etcd(Etcd.stacked())
+            .endpoint(Endpoint.existing("api.example.org", 6443))
+            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))
+            .network(Cni.flannel("10.244.0.0/16")));
+    private static final Cluster REPLACED =
+            THREE.with(c -> c.masters(HOSTS.subList(1, 4)).leaving(HOSTS.subList(0, 1)));
+    private static final Cluster UPDATED = THREE.with(c -> c.maintenance(m -> m.hostUpdate("june")));
+
+    private SimulatedFleet fleet;
+    private Kha kha;
+
+    @AfterEach
+    void close() {
+        kha.close();
+    }
+
+    /** All cases share one cluster, whose endpoint's name stands for this address. */
+    private void given(Cluster cluster, String address) {
+        fleet = Built.fleet(cluster, HOSTS);
+        kha = Built.kha(fleet);
+        fleet.hosts().forEach(host -> host.write("/etc/hosts", address + " api.example.org\n" + host.text("/etc/hosts")));
+    }
+
+    private void kubeVip(String host, String kubeconfig) {
+        fleet.host(host).write("/etc/kubernetes/manifests/kube-vip.yaml", """
+                kind: Pod
+                metadata: {name: kube-vip, namespace: kube-system}
+                spec:
+                  containers: [{name: kube-vip, args: [manager], env: [{name: address, value: 10.0.0.80}]}]
+                  volumes: [{name: kubeconfig, hostPath: {path: %s}}]
+                """.formatted(kubeconfig));
+    }
+
+    private void withoutKha() {
+        fleet.hosts().forEach(host -> Stream.of("/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
+                .forEach(host::delete));
+        fleet.ask(
+                "PATCH",
+                "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy",
+                "application/merge-patch+json",
+                "{spec: {template: {metadata: {annotations: null}}}}");
+    }
+
+    private static void says(Object said, String... words) {
+        Stream.of(words).forEach(word -> assertTrue(said.toString().contains(word), said::toString));
+    }
+
+    private static String ops(Plan plan) {
+        return plan.steps().stream()
+                .flatMap(step -> step.ops().stream())
+                .map(op -> op.with().getOrDefault("argv", "").replace("'", ""))
+                .filter(argv -> argv.startsWith("bash -s "))
+                .toList()
+                .toString();
+    }
+
+    private void tolerates(int failures, Cluster cluster) {
+        var health = kha.status(cluster).health();
+        assertEquals(OptionalInt.of(failures), health.failuresTolerated(), health::toString);
+    }
+
+    @Test
+    void aMountedSuperAdminStaysAndIsRenewed() {
+        given(THREE, "10.0.0.80");
+        withoutKha();
+        var m1 = fleet.host("m1");
+        Stream.of(m1, fleet.host("m2")).forEach(it -> it.write(SUPER_ADMIN, it.text("/etc/kubernetes/admin.conf")));
+        kubeVip("m1", SUPER_ADMIN);
+        var found = kha.adopt(HOSTS.get(0));
+        says(found.warnings(), "kube-vip on m1", "keeps and renews super-admin.conf");
+        var plan = kha.plan(found);
+        says(plan.summary(), "deletes super-admin.conf, which bypasses RBAC, on m2");
+        kha.apply(plan).orThrow();
+        assertTrue(m1.file(SUPER_ADMIN).isFile());
+        assertFalse(fleet.host("m2").file(SUPER_ADMIN).exists());
+        says(ops(kha.rotate(found, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)), "kubeconfig-users kube-vip");
+        says(ops(kha.plan(THREE.with(c -> c.kubernetes("1.35.6")))), "kubeconfig-users kube-vip");
+
+        var old = m1.text(SUPER_ADMIN);
+        fleet.advance(Duration.ofDays(350));
+        says(kha.verify(found).findings(), SUPER_ADMIN + " expires");
+        var renewal = kha.renew(found);
+        says(ops(renewal), "scheduler.conf super-admin.conf", "kubeconfig-users kube-vip");
+        kha.apply(renewal).orThrow();
+        assertNotEquals(old, m1.text(SUPER_ADMIN));
+        m1.write(SUPER_ADMIN, old);
+        says(ops(kha.renew(found)), "super-admin.conf");
+    }
+
+    @Test
+    void theMasterWhoseNameIsTheEndpointStays() {
+        given(THREE, "10.0.0.11");
+        says(kha.verify(THREE).health(), "can take no failure: it has 1 master as its endpoint");
+        says(kha.plan(REPLACED).errors(), "would be down without m1");
+        says(kha.plan(THREE.with(c -> c.outForRepair("m1"))).errors(), "would be down without m1");
+        var update = kha.plan(UPDATED).summary();
+        says(update, "the endpoint is unavailable");
+        assertFalse(update.contains(STAYS), update);
+    }
+
+    @Test
+    void onlyKubeVipsThatWorkCount() {
+        given(THREE, "10.0.0.80");
+        says(kha.status(THREE).health(), "can take 1 failure: kha cannot tell who provides the endpoint");
+        says(kha.plan(REPLACED).problems(), "kha cannot tell who provides");
+        kubeVip("m1", "/etc/kubernetes/admin.conf");
+        kubeVip("m2", SUPER_ADMIN);
+        fleet.host("m2").mkdir(SUPER_ADMIN);
+        tolerates(0, THREE);
+        says(kha.verify(THREE).findings(), "cannot take over the endpoint with its kube-vip");
+        says(kha.plan(REPLACED).errors(), "would be down without m1");
+
+        Converged.to(kha, THREE);
+        tolerates(1, THREE);
+        says(kha.plan(UPDATED).summary(), STAYS);
+        fleet.host("m1").write("/etc/kubernetes/manifests/audit.yaml", "{metadata: {name: audit}, spec: {containers: []}}");
+        var plan = kha.plan(REPLACED);
+        says(plan.problems(), "will not provide the endpoint", "will lack static pods", "no host that stays: audit");
+        says(ops(plan), "leave-endpoint kube-vip 10.0.0.80");
+        kubeVip("m4", SUPER_ADMIN);
+        Converged.to(kha, REPLACED);
+        tolerates(1, REPLACED);
+    }
+
+    @Test
+    void keepalivedLeavesWithItsMasterAndHaproxyHasToListTheOthers() {
+        given(THREE, "10.0.0.80");
+        var members = Stream.of("m1", "m2", "m3").map(fleet::host).toList();
+        members.forEach(host -> balancer(host, "server m1 10.0.0.11:6443 check\n"));
+        tolerates(0, THREE);
+        says(kha.plan(REPLACED).errors(), "lists no master that stays");
+
+        members.forEach(host -> balancer(host, "server m1 10.0.0.11:6443\nserver b m2:6443\nserver c 10.0.0.13:6443\n"));
+        tolerates(1, THREE);
+        var plan = kha.plan(REPLACED);
+        says(plan.problems(), "stops and disables keepalived", "set up keepalived on it", "does not list the new master");
+        kha.apply(plan).orThrow();
+        assertFalse(fleet.host("m1").unit("keepalived.service").isActive());
+        tolerates(1, REPLACED);
+        fleet.host("m2").stop("haproxy.service");
+        tolerates(0, REPLACED);
+    }
+
+    private void balancer(SimulatedHost host, String servers) {
+        host.write("/etc/keepalived/keepalived.conf", "vrrp_instance a {\n  virtual_ipaddress {\n    10.0.0.80/24\n  }\n}\n");
+        host.write("/etc/haproxy/haproxy.cfg", "frontend api\n  bind *:6443\nbackend api\n" + servers);
+        for (var name : List.of("keepalived", "haproxy")) {
+            fleet.repository(name, "1.0-1", List.of("/usr/sbin/" + name), name + ".service", "/usr/sbin/" + name);
+            host.install(name, "1.0-1");
+            host.start(name + ".service");
+        }
+    }
+
+    @Test
+    void theOnlyMasterWithoutAnEndpointIsNotPromisedToStay() {
+        var one = Cluster.of("prod", c -> c.kubernetes("1.34.3")
+                .masters(HOSTS.get(0))
+                .etcd(Etcd.stacked())
+                .programs(THREE.programs())
+                .network(THREE.network()));
+        given(one, "10.0.0.80");
+        withoutKha();
+        fleet.advance(Duration.ofDays(350));
+        var summary = kha.plan(kha.adopt(HOSTS.get(0))).summary();
+        says(summary, "the only apiserver restarts");
+        assertFalse(summary.contains(STAYS), summary);
+    }
+}
