@@ -9,6 +9,7 @@ import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Definition;
+import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Hosts;
 import io.kha.Kha;
@@ -33,7 +34,7 @@ class OrdinaryClustersTest {
     private static final String MANAGER = "/etc/kubernetes/manifests/kube-controller-manager.yaml";
     private static final List<String> PACKAGES = List.of("kubeadm", "kubectl", "kubelet");
 
-    private final List<Host> hosts = Hosts.range("10.0.0.1", 3);
+    private final List<Host> hosts = Hosts.range("10.0.0.1", 4);
     private final SimulatedFleet fleet = SimulatedFleet.of(hosts);
     private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
 
@@ -111,14 +112,19 @@ class OrdinaryClustersTest {
 
     @Test
     void anEditBeforeTheFirstApplyIsMadeOrIsTheOnlyRefusal() {
+        install(host(1), "1.33.4");
         var found = kha.adopt(hosts.get(0));
         var errors = kha.plan(found.with(c -> c.kubernetes("1.34.1"))).problems();
         assertEquals(1, errors.size(), errors::toString);
         says(errors, "kubernetes is 1.34.3 in the cluster");
 
-        var plan = converge(found.with(c -> c.kubeadm(k -> k.certSans("api.example.org"))));
+        var edited = found.with(c -> c.endpoint(Endpoint.vip("10.0.0.80")).kubeadm(k -> k.certSans("api.example.org")));
+        var plan = converge(edited);
         says(plan.summary(), "the API is unavailable while the only apiserver restarts");
         says(configMap("kubeadm-config"), "api.example.org");
+        var more = converge(edited.with(c -> c.masters(hosts.get(0), hosts.get(2), hosts.get(3))));
+        Stream.of(plan, more).forEach(it -> assertFalse(it.diff().contains("drain"), it::diff));
+        assertEquals("1.33.4-1.1", host(1).installed("kubelet").version());
     }
 
     @Test
