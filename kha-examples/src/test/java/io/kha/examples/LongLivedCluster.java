@@ -38,7 +38,7 @@ abstract class LongLivedCluster extends OnTheLab {
 
     /**
      * Fills the site, and returns the file of {@code kha init} with one worker and containerd 2.1. The proxies on the nodes come later,
-     * because no endpoint moves away from them, and no host joins them by a command.
+     * because no host joins them by a command.
      */
     Cluster prepared() throws IOException {
         var site = new LabSite(Stream.concat(Stream.of(lab.get("LAB_VERSION")), upgrades.stream())
