@@ -118,7 +118,9 @@ record CrossingAdvice(Fix.Action action) {
                     case "remove-hosts" -> kha -> site.forget(hosts());
                     case "use-endpoint" ->
                         kha -> site.edit(
-                                c -> c.endpoint(Endpoint.vip(argument("address").split(":", -1)[0])));
+                                c -> c.endpoint(argument("address").startsWith("127.")
+                                        ? Endpoint.nodeProxy()
+                                        : Endpoint.vip(argument("address").split(":", -1)[0])));
                     case "set kubernetes" -> kha -> site.edit(c -> c.kubernetes(value()));
                     case "retry", "apply", "renew", "reset-cluster" ->
                         kha -> hosts().stream()

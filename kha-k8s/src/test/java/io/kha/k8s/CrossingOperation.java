@@ -54,9 +54,9 @@ enum CrossingOperation {
     static final Secret KEY = Secret.of("A".repeat(43) + "=");
     private static final Map<String, String> QUOTA = Map.of("quota-backend-bytes", "4294967296");
 
-    /** The layout in which it meets every event. A cluster with a proxy on every node keeps its endpoint. */
+    /** The layout in which it meets every event. */
     Layout home() {
-        return this == ENDPOINT ? Layout.STACKED : Layout.INIT;
+        return Layout.INIT;
     }
 
     CrossingCommand command() {
