@@ -2,10 +2,13 @@ package io.kha;
 
 import io.kha.internal.definition.Sources;
 import io.kha.internal.operations.AdoptionRun;
+import io.kha.internal.operations.EditsRun;
+import io.kha.internal.recipe.drift.EditsImport;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
+import io.kha.step.Recipe;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +27,7 @@ final class Adoption {
             return recorded.get();
         }
         requireApi.run();
-        AdoptionRun.Result found;
+        EditsImport.Result found;
         try {
             found = new AdoptionRun(resources.engine(), entry).run();
         } catch (KhaException e) {
@@ -48,6 +51,19 @@ final class Adoption {
                 Map.of(),
                 wording,
                 Sources.NONE.importing(warnings));
+    }
+
+    static Cluster withEdits(Resources resources, Cluster cluster, Recipe recipe) throws InterruptedException {
+        var resolved = resources.resolved(cluster);
+        var found = new EditsRun(resources.engine(), cluster, resolved)
+                .run(Optional.of(recipe), resources.inventories().read(resolved));
+        var edited = found.cluster();
+        return new Cluster(
+                edited.draft,
+                Lists.concat(edited.warnings(), Diagnostics.problems(found.warnings())),
+                Map.of(),
+                cluster.wording(),
+                edited.sources.importing(found.warnings()));
     }
 
     /** Empty if a file is missing, and for one with secrets: no host decides which of this machine's secrets a cluster gets. */

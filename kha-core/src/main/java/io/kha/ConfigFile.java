@@ -28,9 +28,15 @@ public final class ConfigFile {
     private final Content content;
     private final String mode;
     private final String trouble;
+    private final boolean mastersOnly;
     private final Map<String, String> fingerprints = new ConcurrentHashMap<>();
 
     private ConfigFile(Content content, String mode, String trouble) {
+        this(content, mode, trouble, false);
+    }
+
+    private ConfigFile(Content content, String mode, String trouble, boolean mastersOnly) {
+        this.mastersOnly = mastersOnly;
         this.content = content;
         this.mode = mode;
         this.trouble = trouble;
@@ -63,7 +69,20 @@ public final class ConfigFile {
     /** Sets the permissions, in octal: {@code 0755} or {@code 755}. */
     public ConfigFile mode(String mode) {
         var given = Given.word("mode", mode);
-        return new ConfigFile(content, given.matches("[0-7]{3}") ? "0" + given : given, trouble);
+        return new ConfigFile(content, given.matches("[0-7]{3}") ? "0" + given : given, trouble, mastersOnly);
+    }
+
+    /**
+     * Sets whether a {@linkplain OperatingSystem#file file for hosts} goes only to the masters. Such a file may also lie in {@code
+     * /etc/kubernetes/pki}. The default is false.
+     */
+    public ConfigFile mastersOnly(boolean only) {
+        return new ConfigFile(content, mode, trouble, only);
+    }
+
+    /** Whether only the masters get the file. */
+    public boolean isMastersOnly() {
+        return mastersOnly;
     }
 
     /** The content: {@link Content.Hidden} for a secret, otherwise {@link Content.Text}. */
@@ -107,12 +126,13 @@ public final class ConfigFile {
         return o instanceof ConfigFile f
                 && content.equals(f.content)
                 && mode.equals(f.mode)
+                && mastersOnly == f.mastersOnly
                 && trouble.equals(f.trouble);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(content, mode, trouble);
+        return Objects.hash(content, mode, trouble, mastersOnly);
     }
 
     @Override

@@ -3,10 +3,15 @@ package io.kha;
 import io.kha.internal.definition.Confinement;
 import io.kha.internal.definition.DefinitionEditor;
 import io.kha.internal.definition.DefinitionText;
+import io.kha.internal.definition.DefinitionWriter;
 import io.kha.internal.definition.Located;
 import io.kha.internal.definition.Schema;
+import io.kha.internal.engine.DiffText;
 import io.kha.internal.model.Draft;
 import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.GivenText;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -141,6 +146,21 @@ public final class Definition {
     /** The same as {@link #edit(String, Fix)} for a text that refers to secrets of the caller. */
     public static String edit(String text, Fix fix, Function<String, Secret> secrets) {
         return editor(Optional.of(secrets)).of(text).following(fix);
+    }
+
+    /**
+     * Makes a file define a cluster. A new file gets the text of {@link #toYaml(Cluster)}; one that exists is changed as by {@link
+     * #edit(Path, Cluster)}. Each secret that no definition has named, as after {@link Kha#adopt(Host)}, goes into a file beside it with
+     * the mode 0600, to which the definition refers.
+     *
+     * @return the changed lines as a diff, without secrets; empty if the file defined this cluster already
+     * @throws KhaException if the change cannot be made safely, or a secret's file exists with another content; nothing is changed then
+     */
+    public static String write(Path file, Cluster cluster) throws IOException {
+        var editor = Optional.of(file).filter(Files::exists).map(editor(Optional.empty(), Optional.empty(), cluster.wording())::of);
+        var before = editor.isEmpty() ? "" : GivenText.of(Files.readAllBytes(file));
+        DefinitionWriter.write(file, cluster, editor);
+        return String.join("\n", DiffText.between(before, GivenText.of(Files.readAllBytes(file))));
     }
 
     private static DefinitionEditor.Reading editor(Optional<Function<String, Secret>> secrets) {

@@ -278,6 +278,18 @@ public final class Kha implements AutoCloseable {
     }
 
     /**
+     * Returns the cluster with the edits by hand that {@link #verify} reports, and with the files that their flags name. Changes
+     * nothing; {@link Definition#write} puts the result into the definition's file. Its {@link Cluster#warnings()} name the edits that
+     * were left out, and those for which the next apply restarts something, such as an edit that only some masters have.
+     *
+     * @throws KhaException if a node cannot be read
+     */
+    @CheckReturnValue
+    public Cluster adoptEdits(Cluster cluster) {
+        return calls.read("adoptEdits", cluster, it -> Adoption.withEdits(it, cluster, recipe));
+    }
+
+    /**
      * Returns the cluster's last applies with their definitions, the newest first. Changes nothing, and needs no API.
      *
      * @throws KhaException if no master answers

@@ -1,8 +1,11 @@
 package io.kha.cli;
 
 import io.kha.Definition;
+import io.kha.ErrorCode;
 import io.kha.Host;
+import io.kha.Kha;
 import io.kha.Wording;
+import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -19,10 +22,15 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "adopt",
         description = "Writes the definition of an existing kha or kubeadm cluster. Changes nothing.",
-        footer = {"%nExample:", "  kha adopt 10.0.0.11 --file prod.yaml"})
+        footer = {"%nExample:", "  kha adopt 10.0.0.11 --file prod.yaml", "  kha adopt --edits"})
 final class Adopt extends HostsCommand {
-    @Parameters(paramLabel = "MASTER", description = "The address of any control plane node.")
+    @Parameters(paramLabel = "MASTER", arity = "0..1", description = "The address of any control plane node.")
     private String master = "";
+
+    @Option(
+            names = "--edits",
+            description = "Instead of MASTER: add the manual edits that verify reports to the existing definition.")
+    private boolean edits;
 
     @Option(names = "--port", paramLabel = "N", description = "The SSH port of the hosts. Default: 22.")
     private int port = 22;
@@ -33,6 +41,14 @@ final class Adopt extends HostsCommand {
     @Override
     int execute() throws IOException {
         var file = onlyFile();
+        if (edits != master.isEmpty()) {
+            throw ErrorCode.INVALID_CALL.exception(
+                    "give either MASTER or --edits",
+                    "name a master to write a new definition, or use --edits for one that exists");
+        }
+        if (edits) {
+            return addEdits(file);
+        }
         if (Files.exists(file)) {
             throw new FileAlreadyExistsException(file.toString());
         }
@@ -49,20 +65,33 @@ final class Adopt extends HostsCommand {
             var cluster = kha.adopt(Host.of(master).port(port), Wording.COMMAND);
             var problems = Definition.diagnostics(cluster);
             terminal().warn(problems);
-            var text = Definition.toYaml(cluster, where -> {
-                var name = where.replace('/', '_');
-                secrets.add(file.resolveSibling(name));
-                return Map.of("file", name);
+            Definition.write(file, cluster);
+            var unused = Definition.toYaml(cluster, where -> { // only tells which secrets there are
+                secrets.add(file.resolveSibling(where.replaceAll("[/:\\\\]", "_")));
+                return Map.of("file", where);
             });
-            Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
-            var missing = secrets.stream().map(Path::toString).toList();
-            document(Map.of("file", file.toString(), "problems", problems, "secretFiles", missing));
+            var written = secrets.stream().map(Path::toString).toList();
+            document(Map.of("file", file.toString(), "problems", problems, "secretFiles", written));
         }
         people().println("Wrote " + file + ". Read it, then run kha plan.");
-        if (!secrets.isEmpty()) { // a warning has told what they are
-            people().println(
-                            "kha did not copy the secrets that the warnings name. Before you plan, put them into these files:");
+        if (!secrets.isEmpty()) {
+            people().println("It refers to these files with the cluster's secrets. Keep them out of version control:");
             secrets.forEach(secret -> people().println("  " + secret));
+        }
+        return Main.DONE;
+    }
+
+    private int addEdits(Path file) throws IOException {
+        var cluster = definition();
+        try (var kha = Kha.over(hosts(login, folder -> SimulatedFleet.keptIn(folder, cluster)), log::addTo)) {
+            var edited = kha.adoptEdits(cluster);
+            var problems = Definition.diagnostics(edited);
+            terminal().warn(problems);
+            var diff = Definition.write(file, edited);
+            var text = diff.isEmpty()
+                    ? "No edits to add to " + file + "."
+                    : diff + "\nChanged " + file + ". Read it, then run kha apply.";
+            verbatim(text, Map.of("file", file.toString(), "problems", problems, "diff", diff));
         }
         return Main.DONE;
     }

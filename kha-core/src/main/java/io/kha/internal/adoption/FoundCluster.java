@@ -159,12 +159,15 @@ public record FoundCluster(
     }
 
     static JsonNode section(JsonNode settings, String program) {
-        return settings.at(
-                switch (program) {
-                    case "kube-apiserver" -> "/apiServer";
-                    case "kube-controller-manager" -> "/controllerManager";
-                    case "kube-scheduler" -> "/scheduler";
-                    default -> "/etcd/local";
-                });
+        return settings.at(pointer(program));
+    }
+
+    static String pointer(String program) {
+        return switch (program) {
+            case "kube-apiserver" -> "/apiServer";
+            case "kube-controller-manager" -> "/controllerManager";
+            case "kube-scheduler" -> "/scheduler";
+            default -> "/etcd/local";
+        };
     }
 }

@@ -112,7 +112,7 @@ public final class FoundFiles {
                             .detail(": ", String.join(", ", secret))
                             .warning(
                                     master.host().name(),
-                                    "for a definition in YAML, copy them from this host to the files that the definition names"));
+                                    "keep their copies beside the definition out of version control"));
         }
         return cluster;
     }

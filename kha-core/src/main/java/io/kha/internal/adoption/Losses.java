@@ -5,15 +5,12 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.IpFamily;
-import io.kha.internal.pki.BadPemException;
-import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.remedy.Statement;
-import io.kha.internal.render.ApiNames;
 import io.kha.internal.render.CloudFlags;
 import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.util.Given;
-import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import java.util.ArrayList;
@@ -172,7 +169,12 @@ public final class Losses {
         var paths = new TreeSet<String>();
         ControlPlaneFiles.PROGRAMS.forEach(
                 program -> cluster.kubeadm().extraVolumes(program).forEach(volume -> paths.add(volume.hostPath())));
-        if (cluster.kubeadm().extraArgs(Component.APISERVER).containsKey("encryption-provider-config")) {
+        var sent = cluster.system().files().keySet();
+        var flags = cluster.kubeadm().extraArgs(Component.APISERVER);
+        var keys = flags.get("encryption-provider-config");
+        Stream.concat(sent.stream(), Stream.ofNullable(flags.get("audit-log-path")))
+                .forEach(file -> paths.removeIf(path -> (file + "/").startsWith(path.replaceFirst("/*$", "/"))));
+        if (keys != null && !sent.contains(HostFileReaders.onHost(keys, cluster, Component.APISERVER))) {
             paths.add("--encryption-provider-config");
         }
         return List.copyOf(paths);
@@ -219,37 +221,23 @@ public final class Losses {
 
     private void manifests(Seen master) {
         for (var program : found.programs()) {
+            var edits = new ArrayList<>(StaticPod.of(master, program).edits(found));
+            edits.removeAll(new InForce(cluster, List.of(master)).settings(program));
             warn(
                     master.host().name(),
-                    Statement.of("the manifest of " + program + " differs from the ConfigMap kubeadm-config")
-                            .detail(", ", "and the next upgrade or change of settings reverts the difference"),
-                    StaticPod.of(master, program).edits(found),
-                    "put what should stay into the ConfigMap, then adopt again");
+                    Statement.of("these edits in the manifest of " + program + " are not in the definition")
+                            .detail(", ", "and stay on this host until an upgrade or a change of settings"),
+                    edits,
+                    "after the first apply, verify tells how to keep each");
         }
     }
 
     private void names(Seen master) {
-        var known = new ArrayList<>(ApiNames.of(cluster));
-        known.addAll(List.of(
-                "kubernetes",
-                "kubernetes.default",
-                "kubernetes.default.svc",
-                "kubernetes.default.svc." + cluster.dnsDomain()));
-        Ip.address(cluster.clusterDns())
-                .ifPresent(tenth -> known.add(Ip.canonical(tenth.increment(-9).toString())));
-        try {
-            warn(
-                    master.host().name(),
-                    Statement.of("these names are only in the apiserver's certificate")
-                            .detail(", ", "and are lost when it is regenerated"),
-                    LeafCheck.names(master.get(NodeFiles.SERVING)).stream()
-                            .filter(name -> !known.contains(Ip.canonical(name)))
-                            .toList(),
-                    "add them to apiServer.certSANs in the ConfigMap kubeadm-config, then adopt again");
-        } catch (BadPemException e) {
-            all.add(Statement.of("the names in " + NodeFiles.SERVING.path() + " are unknown")
-                    .detail(": ", String.valueOf(e.getMessage()))
-                    .warning(master.host().name(), "check the file on the host"));
-        }
+        warn(
+                master.host().name(),
+                Statement.of("these names are only in the apiserver's certificate")
+                        .detail(", ", "and are lost when it is regenerated"),
+                InForce.furtherNames(master, cluster),
+                "to give them to all masters, add them to kubeadm.certSans");
     }
 }

@@ -4,6 +4,7 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.remedy.Statement;
+import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.Ip;
 import java.util.ArrayList;
@@ -103,10 +104,12 @@ public final class Obstacles {
                                 "the node has the address " + host.address() + ", but its apiserver has " + advertised)
                         .error(ErrorCode.UNSUPPORTED, host.name(), "give its kubelet the flag node-ip=" + advertised));
             }
-            if (StaticPod.of(master.seen(), "kube-apiserver").edits(found).contains("--encryption-provider-config")) {
+            if (StaticPod.of(master.seen(), "kube-apiserver").edits(found).contains("--encryption-provider-config")
+                    && masters.stream().map(it -> it.apiserver(EncryptionConfig.FLAG)).anyMatch(it -> it.isEmpty()
+                            || !it.equals(master.apiserver(EncryptionConfig.FLAG)))) {
                 all.add(Statement.of("the apiserver's --encryption-provider-config differs from the value in " + CONFIG)
                         .detail(", ", "so an upgrade would make Secrets unreadable")
-                        .error(ErrorCode.UNSUPPORTED, host.name(), "add the flag and its volume to the ConfigMap"));
+                        .error(ErrorCode.UNSUPPORTED, host.name(), "give all apiservers the same flag"));
             }
         }
         if (masters.stream()

@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Kubeadm.Volume;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ParseCache;
@@ -63,6 +64,13 @@ public record StaticPod(String program, JsonNode spec) {
                 .filter(volume -> names.contains(volume.path("name")))
                 .map(volume -> volume.at("/hostPath/path").asText())
                 .findFirst();
+    }
+
+    boolean has(Volume volume) {
+        return hostPath(volume.mountPath()).equals(Optional.of(volume.hostPath()))
+                && Lists.stream(container().path("volumeMounts"))
+                        .filter(mount -> mount.path("mountPath").asText().equals(volume.mountPath()))
+                        .allMatch(it -> it.path("readOnly").asBoolean() == volume.readOnly() && !it.has("subPath"));
     }
 
     /** Where the host has a file of the container; the same path if no volume holds it. */

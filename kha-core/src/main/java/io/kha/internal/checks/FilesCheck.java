@@ -7,6 +7,7 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.RegistryHosts;
 import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.SecretRule;
@@ -77,7 +78,9 @@ final class FilesCheck implements Check {
                         where,
                         "kha, Kubernetes or the system writes to " + path,
                         "use system.containerd, or a drop-in such as " + ContainerdConfig.DROP_INS + "own.toml");
-            } else if (TAKEN.matcher(path).matches()
+            } else if (file.isMastersOnly() && ContainerdConfig.isDropIn(path)) {
+                findings.error(where, "a drop-in of containerd goes to all nodes", "remove mastersOnly");
+            } else if ((TAKEN.matcher(path).matches() && !isBesideKeys(path, file, draft))
                     || path.startsWith(draft.etcd().dataDir() + "/")
                     || path.startsWith(draft.kubeadm().certificatesDir().orElse("-") + "/")) {
                 findings.error(
@@ -89,6 +92,15 @@ final class FilesCheck implements Check {
             }
             content(where, file, findings);
         });
+    }
+
+    /** Guides put such files there, because the control plane mounts that directory. Elsewhere it is a link that comes later. */
+    private static boolean isBesideKeys(String path, ConfigFile file, Draft draft) {
+        return file.isMastersOnly()
+                && draft.binaries() == null
+                && draft.kubeadm().certificatesDir().isEmpty()
+                && path.startsWith(PkiFiles.FOLDER)
+                && !PkiFiles.isOwn(path);
     }
 
     private static void ofProgram(Component program, Draft draft, Findings findings) {

@@ -32,6 +32,7 @@ public final class Validation {
                 new HostCheck(),
                 new SshCheck(),
                 new EtcdCheck(),
+                new OwnAddresses(),
                 new ExistingEtcdCheck(now),
                 new EndpointCheck(),
                 new NetworkCheck(),

@@ -88,11 +88,15 @@ public final class DefinitionEditor {
 
     /** The text that defines this cluster. */
     public String toward(Cluster wanted) {
-        var draft = Draft.of(Objects.requireNonNull(wanted, "wanted")).withHosts(host -> wanted.dnsName(host)
+        return toward(wanted, Sources.in(Objects.requireNonNull(wanted, "wanted")));
+    }
+
+    String toward(Cluster wanted, Sources sources) {
+        var draft = Draft.of(wanted).withHosts(host -> wanted.dnsName(host)
                 .map(name -> new Host(host.name(), name, host.port()))
                 .orElse(host));
         var tree = trees.of(draft);
-        return checked(edited(original, tree, () -> tree, Sources.in(wanted)));
+        return checked(edited(original, tree, () -> tree, sources));
     }
 
     /** The text after the edits of a fix. */

@@ -109,12 +109,19 @@ final class FileSettings {
 
     private static Section<ConfigFile, ConfigFile> withMode(Section<ConfigFile, ConfigFile> section) {
         return section.key(
-                "mode",
-                "\"0755\"",
-                "The permissions, in octal. Default: 0600 for a secret, otherwise 0644.",
-                TEXT,
-                ConfigFile::mode,
-                ConfigFile::mode);
+                        "mode",
+                        "\"0755\"",
+                        "The permissions, in octal. Default: 0600 for a secret, otherwise 0644.",
+                        TEXT,
+                        ConfigFile::mode,
+                        ConfigFile::mode)
+                .key(
+                        "mastersOnly",
+                        "true",
+                        "Whether only the masters get a file of system.files. Default: false.",
+                        Scalars.SWITCH,
+                        ConfigFile::isMastersOnly,
+                        ConfigFile::mastersOnly);
     }
 
     private static Section<Kubeadm, Kubeadm> with(Section<Kubeadm, Kubeadm> section, String name, Component program) {

@@ -51,6 +51,10 @@ public record Sources(
         return new Sources(names, paths, origins, positions, warnings, confined);
     }
 
+    Sources with(List<Origin> all) {
+        return new Sources(names, paths, all, positions, imported, confined);
+    }
+
     /** These warnings with all that is known of them. */
     public List<Diagnostic> diagnostics(List<Problem> warnings) {
         var known = new Reported.Table();

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Shows operations as the lines of a diff. */
-final class DiffText {
+public final class DiffText {
     private static final Pattern LINE_ENDING = Pattern.compile("\r\n?|\n");
 
     /** Many hosts get the same change of a file. Its lines are computed once, and shared by their steps. */
@@ -56,6 +56,11 @@ final class DiffText {
             }
         }
         return lines;
+    }
+
+    /** The change of a text, without its secrets. */
+    public static List<String> between(String before, String after) {
+        return masked(new Edit(before, after, true));
     }
 
     private static String note(Content content) {

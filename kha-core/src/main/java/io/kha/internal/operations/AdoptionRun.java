@@ -25,6 +25,7 @@ import io.kha.internal.engine.Remedies;
 import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.drift.EditsImport;
 import io.kha.internal.recipe.hardening.HostHardened;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.DefinedFiles;
@@ -33,11 +34,13 @@ import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
+import io.kha.step.Inventory;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -47,10 +50,7 @@ import java.util.function.Function;
  * @param entry stands for the cluster until it is known, and has only that master
  */
 public record AdoptionRun(Engine engine, Cluster entry) {
-    /** A definition with its warnings, which also say what it lacks of the cluster. */
-    public record Result(Cluster cluster, List<Diagnostic> warnings) {}
-
-    public Result run() throws InterruptedException {
+    public EditsImport.Result run() throws InterruptedException {
         try {
             return read();
         } catch (UnknownRead u) {
@@ -64,7 +64,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         return entry.masters().get(0);
     }
 
-    private Result read() throws InterruptedException {
+    private EditsImport.Result read() throws InterruptedException {
         var first = engine.read(
                 entry,
                 List.of(master(), Fleet.API),
@@ -145,12 +145,16 @@ public record AdoptionRun(Engine engine, Cluster entry) {
             cluster = withOwnEtcd(FoundOwn.added(cluster, first.seen(master()), losses::add), first.seen(master()));
         }
         cluster = withTimer(cluster, first.seen(master()), losses::add);
-        if (!claim.isEmpty()) {
+        if (claim.isEmpty()) {
+            var edits = new EditsRun(engine, cluster, cluster).run(Optional.empty(), Inventory.EMPTY);
+            cluster = edits.cluster();
+            losses.addAll(edits.warnings());
+        } else {
             cluster = withFiles(cluster, first.seen(master()), nodes, losses::add);
         }
         losses.addAll(Losses.of(found, cluster, nodes));
         losses.addAll(0, Diagnostics.all(ErrorCode.INVALID_DEFINITION, cluster.warnings()));
-        return new Result(cluster, losses);
+        return new EditsImport.Result(cluster, losses);
     }
 
     private Cluster withOwnEtcd(Cluster cluster, Seen master) throws InterruptedException {
@@ -204,7 +208,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         return hosts.stream().map(host -> host.port(master().port())).toList();
     }
 
-    private static Diagnostic unread(UnknownRead u) {
+    static Diagnostic unread(UnknownRead u) {
         return Diagnostics.error(u.code(), u.host().name(), String.valueOf(u.getMessage()), Remedies.of(u));
     }
 

@@ -131,6 +131,7 @@ import io.kha.internal.recipe.settings.KubeletSet;
 import io.kha.internal.recipe.settings.KubeletsKnown;
 import io.kha.internal.recipe.settings.SettingsNoted;
 import io.kha.internal.recipe.settings.SettingsRecovered;
+import io.kha.internal.recipe.settings.SettingsStored;
 import io.kha.internal.recipe.settings.StackedFlagsSet;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.upgrade.AddonsSpared;
@@ -235,9 +236,10 @@ public final class StandardRecipe {
     /** An adoption comes first: all other steps would take its nodes for bare hosts. */
     private Done adoption() {
         var kubeProxy = steps.on(Where.adoptable(theApi), new KubeProxyAdopted());
-        var nodes = steps.on(Where.adoptable(NODES), new NodeAdopted()).after(kubeProxy);
+        var stored = steps.on(SettingNotes.on(Where.when(SettingsStored::applies, theApi)), new SettingsStored());
+        var nodes = steps.on(Where.adoptable(NODES), new NodeAdopted()).after(stored, kubeProxy);
         steps.on(KUBEADM_MASTERS, new StackedEtcdKept()).after(nodes);
-        return nodes;
+        return Done.all(stored, nodes);
     }
 
     /** What forbids the work is found while the cluster is as it was. */

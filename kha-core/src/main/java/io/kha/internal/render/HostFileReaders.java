@@ -6,6 +6,7 @@ import io.kha.Kubeadm.Component;
 import io.kha.Kubeadm.Volume;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -16,7 +17,9 @@ public final class HostFileReaders {
     /** The paths that the program's flags or fields name, or that its volumes show it. None where the program does not run. */
     public static List<String> paths(Cluster cluster, Host host, Component program) {
         var runs = runs(cluster, host, program);
-        return cluster.system().files().keySet().stream()
+        return cluster.system().files().entrySet().stream()
+                .filter(file -> !file.getValue().isMastersOnly() || cluster.masters().contains(host))
+                .map(Map.Entry::getKey)
                 .filter(path -> runs && reads(path, cluster, host, program))
                 .toList();
     }

@@ -54,6 +54,12 @@ public final class PkiFiles {
 
     private PkiFiles() {}
 
+    /** Whether kubeadm or kha keeps this file in the folder of the certificates, which kubespray calls ssl. */
+    public static boolean isOwn(String path) {
+        return path.matches("/etc/kubernetes/(pki|ssl)/((etcd|existing-etcd|rotation|admin|kha|audit-policy-).*"
+                + "|(sa|(front-proxy-)?ca|front-proxy-client|apiserver(-(etcd|kubelet)-client)?)\\.[\\w.]+)");
+    }
+
     /** Whether {@link #USUAL}, in this state, is a link to a folder beside it. */
     public static boolean leadsTo(FileState usual, String folder) {
         return usual.kind() == FileState.Kind.LINK

@@ -16,6 +16,7 @@ public enum Rewrite {
     UPGRADE,
     REBUILD,
     SET_CONTROL_PLANE,
+    SET_NAMES,
     ETCD_PATCHES,
     ETCD_FLAGS,
     ROTATE_CONTROL_PLANE,

@@ -11,6 +11,7 @@ import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.step.Scope;
+import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,6 +67,14 @@ public final class DriftCheck extends NamedCheck implements SymptomCheck {
             }
         }
         return found;
+    }
+
+    /** The edits in the files that kha writes itself, for which a definition has no setting. */
+    Stream<Drift> otherEdits(Seen seen, Fleet fleet) {
+        return comparisons(seen.host(), fleet.cluster()).stream()
+                .filter(each -> !(each instanceof EditsByHand))
+                .flatMap(each -> each.drift(seen, fleet).stream())
+                .filter(drift -> drift.kind() == Drift.Kind.EDITED);
     }
 
     private Symptom symptom(Fleet fleet, String host, Drift drift) {

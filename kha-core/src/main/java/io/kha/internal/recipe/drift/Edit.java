@@ -1,8 +1,11 @@
 package io.kha.internal.recipe.drift;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.kha.Host;
 import io.kha.internal.adoption.Documents;
+import io.kha.internal.checks.OwnAddresses;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.settings.FixedSettings;
@@ -63,7 +66,7 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
                 Edit.class,
                 () -> SecretRule.maskedTree(Documents.first(
                         NormalForm.of(fleet.cluster(), fleet.inventory()).yaml())));
-        var key = name.replaceFirst("^--", "");
+        var key = key();
         var kept = keptBy.orElseThrow();
         while (!kept.has(key) && kept.isObject() && kept.size() == 1) {
             var section = kept.fieldNames().next();
@@ -71,6 +74,36 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
             definition = definition.path(section);
         }
         return Optional.ofNullable(definition.get(key)).map(value -> "the definition has " + line(value));
+    }
+
+    private String key() {
+        return name.replaceFirst("^--", "");
+    }
+
+    private String value() {
+        return keptBy.map(kept -> kept.findPath(key()).asText()).orElse("");
+    }
+
+    /** The address of a node at which the edit has a program listen. No other node could. */
+    Optional<String> ownAddress(Fleet fleet) {
+        return Lists.concat(fleet.cluster().hosts(), fleet.cluster().leaving()).stream()
+                .map(Host::address)
+                .filter(address -> OwnAddresses.has(key(), value(), address))
+                .findFirst();
+    }
+
+    private Help forAllHosts(String address) {
+        var why = "it has the host's own address, which a definition cannot give to all hosts";
+        JsonNode kept = keptBy.orElseThrow().deepCopy();
+        return OwnAddresses.forAll(key(), value(), address)
+                .map(all -> {
+                    ((ObjectNode) kept.findParent(key())).put(key(), all);
+                    return Help.of(
+                            why + "; to listen on all of each host's addresses instead, ",
+                            Remedy.MERGE_SETTINGS.of(fields(kept)),
+                            Remedy.APPLY.as(", and apply that before any other change"));
+                })
+                .orElse(Help.of(why));
     }
 
     /** Names the hosts that were given another value, since a definition keeps only one. */
@@ -96,6 +129,10 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
         if (FixedSettings.differsBetweenNodes(name, path, fleet)) {
             return Help.of(
                     "the definition cannot keep it, because other nodes run with another value, which must not change");
+        }
+        var own = ownAddress(fleet);
+        if (own.isPresent()) {
+            return forAllHosts(own.get());
         }
         var yaml = fields(keptBy.get());
         return Help.of(

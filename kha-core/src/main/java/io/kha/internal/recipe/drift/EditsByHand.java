@@ -2,18 +2,23 @@ package io.kha.internal.recipe.drift;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.adoption.InForce;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
+import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.kubeadm.InitDocument;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.render.Patches;
+import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Fleet;
@@ -23,7 +28,10 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The edits by hand of the files that kubeadm writes. */
 final class EditsByHand implements Comparison {
@@ -42,7 +50,8 @@ final class EditsByHand implements Comparison {
         SettingNotes.groups(scope.host(), scope.cluster())
                 .forEach(group -> reads.add(Unfinished.of(group).read()));
         return scope.cluster().masters().contains(scope.host())
-                ? Lists.concat(reads, Pending.MANIFESTS, StackedFlags.READS, List.of(ServingCertificate.FILE))
+                ? Lists.concat(
+                        reads, Pending.MANIFESTS, StackedFlags.READS, List.of(ServingCertificate.FILE, InForce.CERTIFICATE))
                 : reads;
     }
 
@@ -56,6 +65,44 @@ final class EditsByHand implements Comparison {
         return programs.stream()
                 .flatMap(program -> ManifestEdits.of(program, source, seen, fleet).stream())
                 .toList();
+    }
+
+    /** The SANs that only a master's certificate has. */
+    static List<Edit> names(Seen seen, Fleet fleet) {
+        var group = SettingGroup.CERTIFICATE_NAMES;
+        var cluster = fleet.cluster();
+        if (!cluster.masters().contains(seen.host()) || Baseline.isChanging(group, seen)) {
+            return List.of();
+        }
+        var names = new ArrayList<>(InForce.furtherNames(seen, cluster));
+        if (!names.isEmpty() && seen.get(Ownership.CLAIM).exists()) {
+            var first = YamlTrees.ifReadable(InitDocument.text(fleet)).stream()
+                    .flatMap(document -> Lists.stream(document.at("/apiServer/certSANs")))
+                    .map(name -> InForce.plain(name.asText()))
+                    .toList();
+            var noted = SettingNotes.inForce(group, seen, fleet);
+            var leaving = cluster.leaving().stream().flatMap(host -> Stream.of(host.name(), host.address()));
+            names.removeAll(Lists.concat(first, noted.orElse(Set.of()), leaving.toList()));
+            // Nothing records the masters and endpoints that came and went, which stay in certificates.
+            var hadOthers = SettingNotes.isNoted(group, seen)
+                    || !cluster.masters().stream().map(Host::address).allMatch(first::contains);
+            names.removeIf(name -> noted.isEmpty() || (hadOthers && (!Ip.isDnsName(name) || !name.contains("."))));
+        }
+        return names.stream()
+                .map(name -> new Edit(
+                        InForce.CERTIFICATE.path(),
+                        "the SAN " + name,
+                        false,
+                        Optional.of(Edit.below(List.of(name), "kubeadm", "certSans"))))
+                .toList();
+    }
+
+    /** All that verify reports of a node. */
+    static List<Edit> all(Seen seen, Fleet fleet) {
+        return Lists.concat(
+                inDocuments(Baseline.Source.ANY, seen, fleet),
+                new KubeletEdits(seen, fleet).flags(),
+                names(seen, fleet));
     }
 
     /** The edits of one file on all nodes. */
@@ -85,15 +132,13 @@ final class EditsByHand implements Comparison {
         if (!areCompared(seen.host(), fleet.cluster())) {
             return List.of();
         }
-        var edits =
-                Lists.concat(inDocuments(Baseline.Source.ANY, seen, fleet), new KubeletEdits(seen, fleet).flags())
-                        .stream()
-                        .map(edit -> new Drift(
-                                edit.path(),
-                                Drift.Kind.EDITED,
-                                "is edited: " + edit.name() + " " + edit.verb(),
-                                edit.howToKeep(fleet).or("otherwise undo the edit in the file")))
-                        .toList();
+        var edits = all(seen, fleet).stream()
+                .map(edit -> new Drift(
+                        edit.path(),
+                        Drift.Kind.EDITED,
+                        "is edited: " + edit.name() + " " + edit.verb(),
+                        edit.howToKeep(fleet).or("otherwise undo the edit in the file")))
+                .toList();
         var invalid = new Drift(
                 NodeFile.CONFIG,
                 Drift.Kind.EDITED,

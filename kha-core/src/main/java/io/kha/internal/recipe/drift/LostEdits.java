@@ -57,7 +57,10 @@ public final class LostEdits {
         var kubelet = new KubeletEdits(seen, fleet);
         return switch (script) {
             case UPGRADE -> EditsByHand.inDocuments(Baseline.Source.CONFIG_MAP, seen, fleet);
-            case REBUILD -> Lists.concat(EditsByHand.inDocuments(defined, seen, fleet), kubelet.flags());
+            case REBUILD ->
+                Lists.concat(
+                        EditsByHand.inDocuments(defined, seen, fleet), kubelet.flags(), EditsByHand.names(seen, fleet));
+            case SET_NAMES -> EditsByHand.names(seen, fleet);
             case SET_CONTROL_PLANE ->
                 Lists.concat(EditsByHand.inManifests(arguments, defined, seen, fleet), stored(fleet));
             case ETCD_PATCHES -> ManifestEdits.of("etcd", defined, seen, fleet);

@@ -34,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Writes the files that the definition gives to hosts. It takes over a file of others only with the content that it has. */
@@ -55,7 +54,7 @@ public final class HostFilesPlaced extends NamedStep implements Destructive {
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
                 Roles.reads(),
-                DefinedFiles.reads(scope.cluster().system().files()),
+                DefinedFiles.reads(DefinedFiles.ofSystem(scope.host(), scope.cluster())),
                 FilesInTurn.reads(scope),
                 OwnEncryption.reads(scope));
     }
@@ -76,7 +75,7 @@ public final class HostFilesPlaced extends NamedStep implements Destructive {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var files = fleet.cluster().system().files();
+        var files = DefinedFiles.ofSystem(seen.host(), fleet.cluster());
         var noted = DefinedFiles.noted(seen);
         var changed = new ArrayList<String>();
         var foreign = new ArrayList<String>();
@@ -116,7 +115,7 @@ public final class HostFilesPlaced extends NamedStep implements Destructive {
 
     /** A containerd that runs gets its drop-ins from the steps that restart it, which take back what it refuses. */
     private static Map<String, ConfigFile> own(Seen seen, Cluster cluster) {
-        var files = new TreeMap<>(cluster.system().files());
+        var files = DefinedFiles.ofSystem(seen.host(), cluster);
         files.keySet()
                 .removeIf(path -> ContainerdConfig.isDropIn(path)
                         && cluster.runtime().engine() == Engine.CONTAINERD

@@ -56,6 +56,13 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
+        var recovered = recovered(seen, fleet);
+        return recovered instanceof Decision.Satisfied && Roles.isNode(seen)
+                ? Decision.of("the node has the new settings already", SettingsStored.notes(seen, fleet))
+                : recovered;
+    }
+
+    private static Decision recovered(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         if (!Roles.isNode(seen)
                 || !ControlPlane.allAnswer(fleet)

@@ -7,8 +7,8 @@ import io.kha.Secret;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.PasswordFiles;
+import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
-import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
@@ -41,10 +41,17 @@ public final class DefinedFiles {
 
     /** All files of a host, by their paths. */
     public static Map<String, ConfigFile> of(Host host, Cluster cluster) {
-        var files = new TreeMap<>(cluster.system().files());
+        var files = ofSystem(host, cluster);
         if (cluster.masters().contains(host)) {
             files.putAll(ControlPlaneFiles.all(cluster));
         }
+        return files;
+    }
+
+    /** Those of {@code system.files} that are for a host. */
+    public static Map<String, ConfigFile> ofSystem(Host host, Cluster cluster) {
+        var files = new TreeMap<>(cluster.system().files());
+        files.values().removeIf(file -> file.isMastersOnly() && !cluster.masters().contains(host));
         return files;
     }
 
@@ -72,7 +79,7 @@ public final class DefinedFiles {
     /** Audit policies are not noted: clusters have them from before there was a note, and their plans stay empty. */
     private static Set<String> entries(Map<String, ConfigFile> files) {
         return files.keySet().stream()
-                .filter(path -> !path.startsWith(PkiFiles.FOLDER))
+                .filter(path -> !path.startsWith(AuditLog.POLICIES))
                 .map(path -> path.replaceFirst("^(" + FOLDER + ")/.*", "$1"))
                 .collect(Collectors.toCollection(TreeSet::new));
     }

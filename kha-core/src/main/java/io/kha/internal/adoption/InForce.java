@@ -1,0 +1,135 @@
+package io.kha.internal.adoption;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.kha.Cluster;
+import io.kha.Kubeadm.Component;
+import io.kha.Kubeadm.Volume;
+import io.kha.internal.pki.BadPemException;
+import io.kha.internal.pki.LeafCheck;
+import io.kha.internal.render.ApiNames;
+import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.util.Ip;
+import io.kha.internal.util.JsonTrees;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The definition's own settings that some nodes all have in their files, whoever put them there. They need no restart.
+ *
+ * @param nodes at least one
+ */
+public record InForce(Cluster cluster, List<Seen> nodes) {
+    /** The components with flags and volumes, by the names of their pods. */
+    public static final Map<String, Component> COMPONENTS = Map.of(
+            "kube-apiserver", Component.APISERVER,
+            "kube-controller-manager", Component.CONTROLLER_MANAGER,
+            "kube-scheduler", Component.SCHEDULER);
+
+    public static final Read.Certificates CERTIFICATE = NodeFiles.SERVING;
+
+    private Map<String, String> flags(String program) {
+        var component = COMPONENTS.get(program);
+        var flags = new TreeMap<>(
+                component == null ? cluster.etcd().extraArgs() : cluster.kubeadm().extraArgs(component));
+        nodes.forEach(node -> flags.entrySet()
+                .removeIf(it -> !StaticPod.of(node, program).values(it.getKey()).equals(List.of(it.getValue()))));
+        return flags;
+    }
+
+    private List<Volume> volumes(String program) {
+        return Stream.ofNullable(COMPONENTS.get(program))
+                .flatMap(component -> cluster.kubeadm().extraVolumes(component).stream())
+                .filter(volume -> nodes.stream().allMatch(node -> StaticPod.of(node, program).has(volume)))
+                .toList();
+    }
+
+    /** The flags and volumes of a static pod, as {@link StaticPod#settings} names them. */
+    public List<String> settings(String program) {
+        return Stream.concat(
+                        flags(program).keySet().stream().map("--"::concat),
+                        volumes(program).stream().map(volume -> StaticPod.VOLUME + volume.mountPath()))
+                .toList();
+    }
+
+    /** Whether it is one of the definition's SANs, and in the certificates. */
+    public boolean hasName(String name) {
+        return cluster.kubeadm().certSans().stream().anyMatch(name::equalsIgnoreCase)
+                && nodes.stream().allMatch(node -> names(node).contains(plain(name)));
+    }
+
+    public boolean hasField(String field) {
+        return nodes.stream().allMatch(node -> isIn(Documents.first(node.text(NodeFiles.KUBELET_PATH)), field));
+    }
+
+    /** Whether a KubeletConfiguration has the definition's value of a field. */
+    public boolean isIn(JsonNode document, String field) {
+        var defined = leaves(JsonTrees.JSON.valueToTree(cluster.kubeadm().kubelet()), field);
+        return !defined.isEmpty() && defined.equals(leaves(document, field));
+    }
+
+    private static Map<String, String> leaves(JsonNode document, String field) {
+        return NodeFiles.fieldSettings(JsonTrees.JSON.createObjectNode().set(field, document.path(field)))
+                .values();
+    }
+
+    public static String plain(String name) {
+        return Ip.canonical(name).toLowerCase(Locale.ROOT);
+    }
+
+    private static List<String> names(Seen master) {
+        try {
+            return LeafCheck.names(master.get(CERTIFICATE)).stream().map(InForce::plain).toList();
+        } catch (BadPemException reportedByTheCheckOfCertificates) {
+            return List.of();
+        }
+    }
+
+    /** The names in a master's certificate that kubeadm would not give it for the definition. */
+    public static List<String> furtherNames(Seen master, Cluster cluster) {
+        var known = new ArrayList<>(ApiNames.of(cluster));
+        var service = "kubernetes.default.svc";
+        known.addAll(List.of("kubernetes", "kubernetes.default", service, service + "." + cluster.dnsDomain()));
+        Ip.address(cluster.clusterDns()).ifPresent(tenth -> known.add(tenth.increment(-9).toString()));
+        known.replaceAll(InForce::plain);
+        return names(master).stream().filter(name -> !known.contains(name)).toList();
+    }
+
+    /** Adds a static pod's flags and volumes to a ClusterConfiguration that lacks them. */
+    public void addTo(ObjectNode stored, String program) {
+        var path = FoundCluster.pointer(program);
+        flags(program).forEach((flag, value) -> {
+            if (value.equals(KubeadmSettings.arguments(stored.at(path + "/extraArgs")).get(flag))) {
+                return;
+            }
+            if (stored.path("apiVersion").asText().matches(".*/v1beta[123]")) {
+                stored.withObject(path + "/extraArgs").put(flag, value);
+            } else {
+                var list = stored.withArray(path + "/extraArgs");
+                list.removeIf(it -> it.path("name").asText().equals(flag));
+                list.addObject().put("name", flag).put("value", value);
+            }
+        });
+        for (var volume : volumes(program)) {
+            if (!StaticPod.given(program, stored).has(volume)) {
+                var list = stored.withArray(path + "/extraVolumes");
+                list.removeIf(it -> it.path("mountPath").asText().equals(volume.mountPath()));
+                int free = 0;
+                while (list.findValuesAsText("name").contains("extra-" + free)) {
+                    free++;
+                }
+                list.addObject()
+                        .put("name", "extra-" + free)
+                        .put("hostPath", volume.hostPath())
+                        .put("mountPath", volume.mountPath())
+                        .put("readOnly", volume.readOnly());
+            }
+        }
+    }
+}

@@ -1,0 +1,196 @@
+package io.kha.internal.recipe.drift;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Cluster;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
+import io.kha.InvalidClusterException;
+import io.kha.Kubeadm.Component;
+import io.kha.Kubeadm.Volume;
+import io.kha.Problem;
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.settings.FixedSettings;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.step.Symptom;
+import io.kha.internal.step.SymptomCheck;
+import io.kha.internal.util.Given;
+import io.kha.internal.util.Lists;
+import io.kha.internal.util.SecretRule;
+import io.kha.step.Fleet;
+import io.kha.step.Recipe;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.transport.Read;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Puts the edits that {@link DriftCheck} reports into a definition. It is a check, so that the engine reads what it asks for. */
+public final class EditsImport extends NamedCheck implements SymptomCheck {
+    /** A definition with its warnings, which also say what it lacks of the cluster. */
+    public record Result(Cluster cluster, List<Diagnostic> warnings) {}
+
+    private final Cluster given;
+    private final Optional<DriftCheck> managed;
+    private Optional<Result> result = Optional.empty();
+
+    /** @param recipe empty in an adoption, which takes only the control plane's edits that need no restart, and lists the rest itself */
+    public EditsImport(Cluster given, Optional<Recipe> recipe) {
+        super("adopt/edits", cluster -> recipe.isEmpty() ? cluster.masters() : DriftCheck.checked(cluster));
+        this.given = given;
+        this.managed = recipe.map(DriftCheck::new);
+    }
+
+    /** Empty until the check has read all its hosts. */
+    public Optional<Result> result() {
+        return result;
+    }
+
+    public static Optional<Cluster> ifValid(Cluster cluster, Consumer<Cluster.Builder> change) {
+        try {
+            return Optional.of(cluster.with(change));
+        } catch (InvalidClusterException listedAsNotImported) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public List<Read<?>> reads(Scope scope) {
+        return managed.map(check -> check.reads(scope))
+                .orElseGet(() -> Lists.concat(Roles.reads(), new EditsByHand().reads(scope)));
+    }
+
+    @Override
+    public List<Symptom> symptoms(Fleet fleet) {
+        // A silent host may have other values, so it throws.
+        var nodes = hosts(fleet.cluster()).stream()
+                .map(fleet::seen)
+                .filter(seen -> seen.get(Roles.KUBELET).exists())
+                .toList();
+        var masters = nodes.stream().filter(it -> fleet.cluster().masters().contains(it.host())).toList();
+        var owners = new LinkedHashMap<Edit, List<String>>();
+        var warnings = new ArrayList<Diagnostic>();
+        for (var seen : nodes) {
+            var host = seen.host().name();
+            if (EditsByHand.areCompared(seen.host(), fleet.cluster())) {
+                EditsByHand.all(seen, fleet)
+                        .forEach(edit -> owners.computeIfAbsent(edit, any -> new ArrayList<>()).add(host));
+            }
+            managed.stream()
+                    .flatMap(check -> check.otherEdits(seen, fleet))
+                    .forEach(it -> warnings.add(warning(host, "not imported: " + it.sentence(), it.remedy())));
+        }
+        var taken = new ArrayList<>(owners.keySet());
+        taken.removeIf(edit -> !suits(edit, owners, isOfKubelet(edit) ? nodes : masters, fleet));
+        var cluster = with(taken);
+        owners.forEach((edit, hosts) -> {
+            var what = edit.name() + " in " + edit.path();
+            if (managed.isEmpty()) {
+                return;
+            }
+            if (!taken.contains(edit)) {
+                warnings.add(warning(Lists.few(hosts), "not imported: " + what, edit.howToKeep(fleet)));
+            } else if (isPatch(edit) || hosts.size() < masters.size()) {
+                var effect = "the next apply gives all masters " + what + ", with a restart";
+                warnings.add(warning(Lists.few(hosts), effect, Help.of("read the plan")));
+            }
+        });
+        result = Optional.of(new Result(cluster, warnings));
+        return List.of();
+    }
+
+    private Diagnostic warning(String where, String what, Help help) {
+        return help.to(Diagnostic.of(ErrorCode.DRIFT, Problem.warning(where, what, "")), given.wording());
+    }
+
+    private static boolean isOfKubelet(Edit edit) {
+        return edit.path().equals(NodeFile.CONFIG) || edit.path().equals(NodeFile.FLAGS);
+    }
+
+    private static boolean isPatch(Edit edit) {
+        return edit.keptBy().orElseThrow().path("kubeadm").has("patches");
+    }
+
+    /** Masters are meant to be alike, but one kubelet's edit may be for its hardware. */
+    private boolean suits(Edit edit, Map<Edit, List<String>> owners, List<Seen> alike, Fleet fleet) {
+        if (edit.keptBy().filter(kept -> !kept.toString().contains(SecretRule.MASK)).isEmpty()
+                || edit.ownAddress(fleet).isPresent()
+                || edit.name().equals("providerID")
+                || FixedSettings.differsBetweenNodes(edit.name(), edit.path(), fleet)) {
+            return false;
+        }
+        var shared = owners.getOrDefault(edit, List.of()).size() == alike.size();
+        if (managed.isEmpty()) {
+            return shared && !isOfKubelet(edit) && !isPatch(edit) && !edit.keptBy().get().has("images");
+        }
+        return shared
+                || (!isOfKubelet(edit)
+                        && owners.keySet().stream()
+                                .filter(it -> it.path().equals(edit.path()) && it.name().equals(edit.name()))
+                                .allMatch(edit::equals));
+    }
+
+    /** The definition with these edits. Those that would make it invalid are taken out of the list. */
+    private Cluster with(List<Edit> edits) {
+        // Some flags are valid only together.
+        return merged(given, edits).orElseGet(() -> {
+            var cluster = given;
+            for (var edit : List.copyOf(edits)) {
+                var next = merged(cluster, List.of(edit));
+                cluster = next.orElse(cluster);
+                edits.removeIf(it -> it.equals(edit) && next.isEmpty());
+            }
+            return cluster;
+        });
+    }
+
+    private static Optional<Cluster> merged(Cluster cluster, List<Edit> edits) {
+        var settings = edits.stream().map(edit -> edit.keptBy().orElseThrow()).toList();
+        var etcd = new TreeMap<String, String>();
+        settings.forEach(kept -> etcd.putAll(KubeadmSettings.arguments(kept.at("/etcd/extraArgs"))));
+        return ifValid(cluster, c -> {
+            settings.forEach(kept -> merge(kept, c));
+            if (!etcd.isEmpty()) {
+                c.etcd(cluster.etcd().mergeExtraArgs(etcd));
+            }
+        });
+    }
+
+    private static void merge(JsonNode kept, Cluster.Builder cluster) {
+        var kubeadm = kept.path("kubeadm");
+        if (kept.has("images")) {
+            cluster.images(images -> images.repository(kept.at("/images/repository").asText()));
+        }
+        for (var component : Component.values()) {
+            var key = component.name().toLowerCase(Locale.ROOT).replace("_m", "M");
+            var flags = KubeadmSettings.arguments(kubeadm.path("extraArgs").path(key));
+            if (!flags.isEmpty()) {
+                cluster.kubeadm(k -> k.mergeExtraArgs(component, flags));
+            }
+            for (var volume : kubeadm.path("extraVolumes").path(key)) {
+                var path = volume.path("mountPath").asText();
+                var added = new Volume(volume.path("hostPath").asText(), path, volume.path("readOnly").asBoolean());
+                cluster.kubeadm(k -> {
+                    var others = k.extraVolumes(component).stream().filter(it -> !it.mountPath().equals(path));
+                    return k.extraVolumes(component, Lists.with(others.toList(), added));
+                });
+            }
+        }
+        kubeadm.path("certSans")
+                .forEach(name -> cluster.kubeadm(k -> k.certSans(Lists.with(k.certSans(), name.asText()).toArray(String[]::new))));
+        if (kubeadm.has("patches")) {
+            cluster.kubeadm(k -> k.mergePatches(KubeadmSettings.arguments(kubeadm.path("patches"))));
+        }
+        if (kubeadm.has("kubelet")) { // the file has the whole field
+            cluster.kubeadm(k -> k.kubelet(Given.plus(k.kubelet(), Documents.fields(kubeadm.path("kubelet").toString()))));
+        }
+    }
+}

@@ -1,0 +1,243 @@
+package io.kha.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Backup;
+import io.kha.Cluster;
+import io.kha.Cni;
+import io.kha.ConfigFile;
+import io.kha.Definition;
+import io.kha.Endpoint;
+import io.kha.Etcd;
+import io.kha.Host;
+import io.kha.Hosts;
+import io.kha.InvalidClusterException;
+import io.kha.Kha;
+import io.kha.KhaException;
+import io.kha.Programs;
+import io.kha.Secret;
+import io.kha.internal.adoption.Documents;
+import io.kha.internal.pki.LeafCheck;
+import io.kha.internal.recipe.base.Names;
+import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.util.JsonTrees;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Edits of the control plane come into the definition, at an adoption and later. */
+class EditsImportedTest {
+    private static final String CONFIG = "/api/v1/namespaces/kube-system/configmaps/kubeadm-config";
+    private static final String KEYS = "/etc/kubernetes/enc/keys.yaml";
+    private static final String CA = "/etc/kubernetes/pki/oidc-ca.crt";
+    private static final String KEY = "c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/Cg==";
+    private static final String SAN = "public.example.org";
+    private static final List<Host> HOSTS = Hosts.range("10.0.0.11", 5);
+    private static final List<Host> MASTERS = HOSTS.subList(0, 3);
+    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.34.3")
+            .masters(MASTERS)
+            .workers(HOSTS.get(4))
+            .etcd(Etcd.stacked())
+            .endpoint(Endpoint.nodeProxy())
+            .network(Cni.flannel("10.244.0.0/16")));
+
+    private final SimulatedFleet fleet = SimulatedFleet.of(HOSTS);
+    private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
+
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void close() {
+        kha.close();
+    }
+
+    private SimulatedHost host(int index) {
+        return fleet.host(HOSTS.get(index).name());
+    }
+
+    private static String manifest(String program) {
+        return "/etc/kubernetes/manifests/" + program + ".yaml";
+    }
+
+    /** Sets flags, and mounts the folder of the keys if one of them names those. */
+    private static void edit(SimulatedHost host, String program, String... flags) {
+        var pod = Documents.first(host.text(manifest(program)));
+        var command = pod.withArray("/spec/containers/0/command");
+        for (var flag : flags) {
+            command.removeIf(word -> word.asText().startsWith(flag.replaceFirst("=.*", "=")));
+            command.add(flag);
+            if (flag.endsWith(KEYS)) {
+                var path = "/etc/kubernetes/enc";
+                var volume = pod.withArray("/spec/volumes").addObject().put("name", "enc");
+                volume.putObject("hostPath").put("path", path);
+                var mount = pod.withArray("/spec/containers/0/volumeMounts").addObject();
+                mount.put("name", "enc").put("mountPath", path).put("readOnly", true);
+                host.write(KEYS, """
+                        apiVersion: apiserver.config.k8s.io/v1
+                        kind: EncryptionConfiguration
+                        resources: [{resources: [secrets], providers: [{aescbc: {keys: [{name: a, secret: "%s"}]}}, {identity: {}}]}]
+                        """.formatted(KEY));
+            }
+        }
+        host.write(manifest(program), KubeadmSettings.text(pod));
+    }
+
+    /** Builds the cluster with a SAN that only its certificates tell of. */
+    private void build() {
+        kha.apply(kha.plan(CLUSTER.with(c -> c.kubeadm(k -> k.certSans(SAN))))).orThrow();
+        var stored = Documents.first(fleet.ask("GET", CONFIG, "", "").body())
+                .at("/data/ClusterConfiguration")
+                .asText();
+        var patch = Map.of("data", Map.of("ClusterConfiguration", withoutSan(stored)));
+        var body = JsonTrees.JSON.valueToTree(patch).toString();
+        assertTrue(fleet.ask("PATCH", CONFIG, "application/merge-patch+json", body).found());
+        host(0).write(Names.INIT_DOCUMENT, withoutSan(host(0).text(Names.INIT_DOCUMENT)));
+    }
+
+    private static String withoutSan(String text) {
+        return text.replaceAll(".*" + SAN + ".*\n", "");
+    }
+
+    private static void says(Object said, String... words) {
+        Stream.of(words).forEach(word -> assertTrue(said.toString().contains(word), said::toString));
+    }
+
+    private void applyWithoutRestarts(Cluster cluster) {
+        var plan = kha.plan(cluster);
+        assertEquals(List.of(), plan.errors());
+        assertEquals(List.of(), plan.destroys());
+        assertFalse(plan.diff().matches("(?s).*(script |restart kube|" + KEY + ").*"), plan::diff);
+        kha.apply(plan).orThrow();
+        assertTrue(kha.plan(cluster).isUpToDate());
+    }
+
+    private void hasTheEdits(SimulatedHost master) {
+        says(master.text(manifest("kube-apiserver")), "https://10.0.0.11:9443", KEYS, "/etc/kubernetes/enc");
+        says(master.text(manifest("kube-scheduler")), "--bind-address=0.0.0.0");
+        says(master.text(manifest("etcd")), "--heartbeat-interval=200");
+        says(master.text(KEYS), KEY);
+        says(master.text(CA), "BEGIN CERTIFICATE");
+        says(LeafCheck.names(master.text("/etc/kubernetes/pki/apiserver.crt")), SAN);
+    }
+
+    private void editMasters() {
+        for (int i = 0; i < 3; i++) {
+            host(i).write(CA, host(0).text("/etc/kubernetes/pki/ca.crt"));
+            edit(
+                    host(i),
+                    "kube-apiserver",
+                    "--oidc-issuer-url=https://10.0.0.11:9443",
+                    "--oidc-client-id=kubernetes",
+                    "--oidc-ca-file=" + CA,
+                    "--encryption-provider-config=" + KEYS);
+            edit(host(i), "kube-scheduler", "--bind-address=0.0.0.0");
+            edit(host(i), "etcd", "--heartbeat-interval=200");
+        }
+    }
+
+    @Test
+    void anAdoptionImportsWhatAllMastersHave() throws IOException {
+        build();
+        fleet.hosts().forEach(host -> List.of("/var/lib/kha", Names.INIT_DOCUMENT, Names.JOIN_DOCUMENT)
+                .forEach(host::delete));
+        editMasters();
+        edit(host(1), "kube-scheduler", "--v=4");
+        var found = kha.adopt(HOSTS.get(0));
+        says(found.warnings(), "kube-scheduler", "--v");
+        assertFalse(found.warnings().toString().matches(".*(oidc|/enc|" + SAN + ").*"), found.warnings()::toString);
+
+        var file = folder.resolve("cluster.yaml");
+        assertFalse((Definition.write(file, found) + Files.readString(file)).contains(KEY));
+        var secret = folder.resolve("system.files._etc_kubernetes_enc_keys.yaml.secret");
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(secret)));
+        var cluster = Definition.read(file);
+        assertEquals(found, cluster);
+        applyWithoutRestarts(cluster);
+        assertFalse(host(4).file(KEYS).exists());
+
+        var replaced = cluster.with(
+                c -> c.programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))).masters(HOSTS.subList(1, 4)).leaving(HOSTS.subList(0, 1)));
+        kha.apply(kha.plan(replaced)).orThrow();
+        hasTheEdits(host(3));
+        var newer = replaced.with(c -> c.kubernetes("1.35.6").leaving(List.of()));
+        kha.apply(kha.plan(newer)).orThrow();
+        fleet.advance(Duration.ofDays(340));
+        kha.apply(kha.renew(newer)).orThrow();
+        hasTheEdits(host(1));
+        var backup = Backup.at(folder.resolve("backup"));
+        kha.backup(newer, backup);
+        kha.apply(kha.resetCluster(newer)).orThrow();
+        kha.apply(kha.restore(newer, backup)).orThrow();
+        hasTheEdits(host(3));
+    }
+
+    @Test
+    void laterEditsComeIntoTheFile() throws IOException {
+        build();
+        editMasters();
+        for (int i : List.of(0, 1, 2, 4)) {
+            host(i).write(HandEdit.CONFIG, host(i).text(HandEdit.CONFIG) + "maxPods: 77\n");
+            host(i).write(HandEdit.FLAGS, host(i).text(HandEdit.FLAGS).replace("ARGS=\"", "ARGS=\"--v=3 "));
+        }
+        edit(host(1), "etcd", "--listen-metrics-urls=http://127.0.0.1:2381,http://10.0.0.12:2381");
+        says(kha.verify(CLUSTER), "the SAN " + SAN, "{listen-metrics-urls: \"http://0.0.0.0:2381\"}");
+        says(kha.plan(CLUSTER.with(c -> c.kubeadm(k -> k.certSans("vpn.example.org")))).destroys(), "the SAN " + SAN);
+
+        var file = Files.writeString(folder.resolve("cluster.yaml"), "# ours\n" + Definition.toYaml(CLUSTER));
+        var edited = kha.adoptEdits(Definition.read(file));
+        assertEquals(1, edited.warnings().size(), edited.warnings()::toString);
+        says(edited.warnings(), "not imported: --listen-metrics-urls");
+        says(Definition.write(file, edited), "+", "oidc-client-id", "keys.yaml.secret");
+        says(Files.readString(file), "# ours\n");
+        assertFalse(Files.readString(file).contains(KEY));
+
+        edit(host(1), "etcd", "--listen-metrics-urls=http://127.0.0.1:2381");
+        var cluster = Definition.read(file);
+        assertFalse(kha.verify(cluster).toString().contains("by hand"));
+        applyWithoutRestarts(cluster);
+        assertEquals("", Definition.write(file, kha.adoptEdits(cluster)));
+        Converged.to(kha, cluster.with(c -> c.masters(HOSTS.subList(0, 4))));
+        hasTheEdits(host(3));
+        says(host(3).text(HandEdit.CONFIG), "maxPods: 77");
+
+        edit(host(1), "kube-scheduler", "--v=4");
+        var four = cluster.with(c -> c.masters(HOSTS.subList(0, 4)));
+        says(kha.adoptEdits(four).warnings(), "gives all masters --v", "with a restart");
+        fleet.crash(host(1));
+        says(assertThrows(KhaException.class, () -> kha.adoptEdits(four)).getMessage(), HOSTS.get(1).name());
+    }
+
+    @Test
+    void oneHostsAddressIsNotForAll() {
+        var own = Etcd.stacked().extraArgs(Map.of("listen-metrics-urls", "http://127.0.0.1:2381,http://10.0.0.11:2381"));
+        var alone = CLUSTER.with(c -> c.masters(HOSTS.get(0)).etcd(own));
+        says(
+                assertThrows(InvalidClusterException.class, () -> alone.with(c -> c.masters(MASTERS))),
+                "etcd.extraArgs.listen-metrics-urls",
+                "use http://0.0.0.0:2381");
+    }
+
+    @Test
+    void anotherSecretIsNotOverwritten() throws IOException {
+        var other = Files.writeString(folder.resolve("system.files._etc_token.secret"), "old");
+        var cluster = CLUSTER.with(c -> c.system(s -> s.file("/etc/token", ConfigFile.secret(Secret.of("new")))));
+        var file = folder.resolve("cluster.yaml");
+        says(assertThrows(KhaException.class, () -> Definition.write(file, cluster)), "has another secret");
+        assertEquals("old", Files.readString(other));
+        assertFalse(Files.exists(file));
+    }
+}
