@@ -29,7 +29,7 @@ not stopped, as they only check or wait:
    upgrade/kubelet-flags]
 not stopped, as they answer an event:
   [charts/failed, hardening/undone, kubelet/certificate-read, node/files, settings/address, settings/dropped-files, settings/noted,
-   settings/recovered, rotation/joined, rotation/keys, upgrade/dead-nodes]
+   settings/recovered, settings/stored, rotation/joined, rotation/keys, upgrade/dead-nodes]
 not stopped on the layout of init, which lacks them:
   [adopt/kube-proxy, adopt/node, binaries/control-plane-set, binaries/expired, binaries/flanneld-set, binaries/node-set, etcd/configured,
    etcd/identity, etcd/joined, etcd/unit, existing-etcd/files, hardening/modes-released, kubeadm/etcd-servers,

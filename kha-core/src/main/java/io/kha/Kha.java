@@ -25,7 +25,7 @@ import java.util.function.Function;
 /**
  * Plans, applies and verifies clusters. Methods block and can be called from any thread; calls wait for each other, until the
  * thread is interrupted or the call is cancelled. But {@code status}, {@code verify}, {@code access}, {@code certificates}, {@code history},
- * {@code snapshots}, {@code stages} and {@code adopt} wait only for one another, and not for an apply. A listener must not call the same
+ * {@code snapshots}, {@code stages}, {@code adopt} and {@code adoptEdits} wait only for one another, and not for an apply. A listener must not call the same
  * {@code Kha}, which would throw a {@link KhaException}. Connections stay open until a call with another definition, or {@link #close()}.
  *
  * <p>If the masters belong to another cluster, a call throws with {@link ErrorCode#OTHER_CLUSTER}, or its plan says so.

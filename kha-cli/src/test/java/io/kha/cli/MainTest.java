@@ -579,10 +579,18 @@ class MainTest {
         var adopted = kha(0, "adopt 10.0.0.11 -f ./found.yaml").says("/etc/shop/token", copy.getFileName() + "\n");
         adopted.says("the definition refers to these files as secrets\n");
         assertFalse((adopted + Files.readString(folder.resolve("found.yaml"))).contains("opensesame"));
-        Files.writeString(copy, "opensesame");
+        assertEquals("opensesame", Files.readString(copy));
         kha(0, "plan --diff -f ./found.yaml").says("no changes");
         kha(0, "apply").says("no changes");
         assertEquals(1, kha(0, "history --json").json().size());
+
+        var master = fleet.host("ip-10-0-0-11");
+        var manifest = "/etc/kubernetes/manifests/kube-scheduler.yaml";
+        master.write(manifest, master.text(manifest).replaceFirst("(?m)^( *- )kube-scheduler$", "$0\n$1--v=4"));
+        kha(1, "adopt 10.0.0.11 --edits").says("either MASTER or --edits");
+        kha(0, "adopt --edits").says("+kubeadm:", "Changed ");
+        kha(0, "adopt --edits").says("No edits");
+        assertFalse(kha(0, "apply --yes").out.contains("restart"));
     }
 
     @Test

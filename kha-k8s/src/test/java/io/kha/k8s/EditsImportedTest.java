@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -75,7 +76,7 @@ class EditsImportedTest {
 
     /** Sets flags, and mounts the folder of the keys if one of them names those. */
     private static void edit(SimulatedHost host, String program, String... flags) {
-        var pod = Documents.first(host.text(manifest(program)));
+        var pod = (ObjectNode) Documents.first(host.text(manifest(program)));
         var command = pod.withArray("/spec/containers/0/command");
         for (var flag : flags) {
             command.removeIf(word -> word.asText().startsWith(flag.replaceFirst("=.*", "=")));

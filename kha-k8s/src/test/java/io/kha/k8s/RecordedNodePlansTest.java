@@ -169,6 +169,20 @@ class RecordedNodePlansTest extends WithRecordedPlans {
     }
 
     @Test
+    void importedEdits() {
+        running(c -> {});
+        var scheduler = HandEdit.manifest("kube-scheduler");
+        cluster.masters().stream()
+                .map(master -> fleet.host(master.name()))
+                .forEach(it ->
+                        it.write(scheduler, it.text(scheduler).replaceFirst("(?m)^( *- )kube-scheduler$", "$0\n$1--v=4")));
+        cluster.hosts().stream()
+                .map(node -> fleet.host(node.name()))
+                .forEach(it -> it.write(HandEdit.CONFIG, it.text(HandEdit.CONFIG) + "maxPods: 77\n"));
+        change("the edits in the definition", c -> c.kubeadm(kha.adoptEdits(cluster).kubeadm()));
+    }
+
+    @Test
     void timerAndRotation() {
         running(c -> {});
         change("a timer", c -> c.maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(1)))));

@@ -49,7 +49,7 @@ public final class FoundNodes {
     }
 
     /** The fields that all these kubelets have in their files, and that suit a further one. */
-    public static Map<String, Object> fields(List<NodeFiles> nodes) {
+    private static Map<String, Object> fields(List<NodeFiles> nodes) {
         var fields = shared(nodes, node -> Given.tree("kubelet", node.kubeletFields()));
         fields.entrySet()
                 .removeIf(field -> KubeletFields.isCommon(field.getKey())

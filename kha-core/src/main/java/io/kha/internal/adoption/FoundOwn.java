@@ -64,10 +64,7 @@ public final class FoundOwn {
                 c.kubeadm(k -> k.extraArgs(Component.APISERVER, flags)
                         .encryptionKeys(keys.stream().map(Secret::of).toArray(Secret[]::new)));
                 warnings.accept(Statement.of("the definition refers to the cluster's encryption keys as secrets")
-                        .warning(
-                                master.host().name(),
-                                "for a definition in YAML, copy each key from " + KEYS.path()
-                                        + " into the file that the definition names, in the same order"));
+                        .warning(master.host().name(), "keep their copies beside the definition out of version control"));
             }
         });
     }

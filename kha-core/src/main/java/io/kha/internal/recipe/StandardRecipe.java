@@ -236,7 +236,7 @@ public final class StandardRecipe {
     /** An adoption comes first: all other steps would take its nodes for bare hosts. */
     private Done adoption() {
         var kubeProxy = steps.on(Where.adoptable(theApi), new KubeProxyAdopted());
-        var stored = steps.on(SettingNotes.on(Where.when(SettingsStored::applies, theApi)), new SettingsStored());
+        var stored = steps.on(SettingNotes.on(Where.when(SettingsStored::applies, theApi)), new SettingsStored()).after(kubeProxy);
         var nodes = steps.on(Where.adoptable(NODES), new NodeAdopted()).after(stored, kubeProxy);
         steps.on(KUBEADM_MASTERS, new StackedEtcdKept()).after(nodes);
         return Done.all(stored, nodes);

@@ -115,8 +115,7 @@ public enum StepId {
             .namesLosses("patch /api/v1/namespaces/*", "delete */kube-system/configmaps/kha-pod-security")),
     ADDONS_FIELDS_NOTED(builds(ADDONS).inRestore(DATA_UNKNOWN)
             .harmless("the Secret is kha's, and keeps the marks that objects still need", "patch */kube-system/secrets/kha-fields", "delete */kube-system/secrets/kha-fields")),
-    ADOPT_KUBE_PROXY(vital(ADOPTION)
-            .harmless("the ConfigMap only gets fields that all kubelets have", "patch */kube-system/configmaps/kubelet-config*")),
+    ADOPT_KUBE_PROXY(vital(ADOPTION)),
     ADOPT_NODE(vital(ADOPTION, ADOPTS)
             .harmless("the kubelet's flags only get labels and taints that its node has already", "write /var/lib/kubelet/kubeadm-flags.env")
             .harmless("an installer's kubelet keeps its binaries, flags and fields, in kubeadm's places", "script move-programs", "write /var/lib/kubelet/config.yaml", "write /etc/systemd/system/kubelet.service*")),
@@ -277,7 +276,8 @@ public enum StepId {
     SETTINGS_KUBELET_CERTIFICATE(configures(CONFIGURATION, NEEDS_NODE_FILES).coded(ErrorCode.CERTIFICATE_PROBLEM)),
     SETTINGS_KUBELETS_KNOWN(builds(CONFIGURATION).inRestore(NEVER).coded(ErrorCode.CERTIFICATE_PROBLEM)),
     SETTINGS_NOTED(repairs(CONFIGURATION, ADDS_MASTERS)), SETTINGS_RECOVERED(vital(CONFIGURATION)),
-    SETTINGS_STORED(vital(CONFIGURATION).inRestore(NEVER)),
+    SETTINGS_STORED(vital(CONFIGURATION).inRestore(NEVER)
+            .harmless("the ConfigMaps only get settings that the nodes run with", "patch */kube-system/configmaps/kubeadm-config", "patch */kube-system/configmaps/kubelet-config*")),
     SETTINGS_ADDRESS(vital(CONFIGURATION, SETS_KUBELET)),
     SETTINGS_CONTROL_PLANE(configures(CONFIGURATION, NEEDS_ONE_AUTHORITY, SETS_CONTROL_PLANE)
             .namesLosses("run rm -rf /var/lib/kha/settings/files-before")),

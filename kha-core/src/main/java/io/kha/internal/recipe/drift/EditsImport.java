@@ -190,7 +190,8 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
             cluster.kubeadm(k -> k.mergePatches(KubeadmSettings.arguments(kubeadm.path("patches"))));
         }
         if (kubeadm.has("kubelet")) { // the file has the whole field
-            cluster.kubeadm(k -> k.kubelet(Given.plus(k.kubelet(), Documents.fields(kubeadm.path("kubelet").toString()))));
+            Documents.fields(kubeadm.path("kubelet").toString())
+                    .forEach((field, value) -> cluster.kubeadm(k -> k.kubelet(Given.plus(k.kubelet(), field, value))));
         }
     }
 }

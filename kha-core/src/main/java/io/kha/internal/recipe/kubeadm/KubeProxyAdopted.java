@@ -8,7 +8,6 @@ import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.StepId;
-import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -39,9 +38,8 @@ public final class KubeProxyAdopted extends FixedReadsStep implements Maintenanc
             return Decision.satisfied();
         }
         var daemonSet = Documents.object(seen, DAEMON_SET);
-        var fields = SharedFields.stored(fleet);
         if (!daemonSet.isObject() || daemonSet.at("/metadata/annotations").has(NOTE)) {
-            return Decision.of("the cluster is being adopted", fields);
+            return Decision.satisfied();
         }
         var full = FullEtcd.adoptionRefusal(fleet);
         if (full.isPresent()) {
@@ -53,13 +51,14 @@ public final class KubeProxyAdopted extends FixedReadsStep implements Maintenanc
         var patch = JsonNodeFactory.instance.objectNode();
         Stream.of(patch, daemonSet)
                 .forEach(object -> object.withObject("/metadata/annotations").put(NOTE, version));
-        var annotate = new Op.Api(
-                "annotate the DaemonSet kube-proxy, without a restart",
-                "PATCH",
-                DAEMON_SET.path(),
-                "application/merge-patch+json",
-                Content.of(patch.toString()),
-                Map.of(DAEMON_SET, new ApiAnswer(200, daemonSet.toString())));
-        return Decision.change("the cluster is being adopted", Lists.with(fields, annotate));
+        return Decision.change(
+                "the cluster is being adopted",
+                new Op.Api(
+                        "annotate the DaemonSet kube-proxy, without a restart",
+                        "PATCH",
+                        DAEMON_SET.path(),
+                        "application/merge-patch+json",
+                        Content.of(patch.toString()),
+                        Map.of(DAEMON_SET, new ApiAnswer(200, daemonSet.toString()))));
     }
 }
