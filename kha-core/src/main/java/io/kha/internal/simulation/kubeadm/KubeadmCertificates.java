@@ -1,6 +1,8 @@
 package io.kha.internal.simulation.kubeadm;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.pki.Leaf;
+import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.pki.Profile;
 import io.kha.internal.simulation.base.ClientCertificates;
@@ -8,6 +10,7 @@ import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.simulation.host.StaticPods;
 import io.kha.internal.simulation.host.Trust;
+import io.kha.internal.util.Lists;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
@@ -40,22 +43,31 @@ public record KubeadmCertificates(SimulatedHost host) {
 
     private Leaf pair(String name) {
         return switch (name) {
-            case "apiserver" ->
-                Trust.issue(
-                        host,
-                        LeafRequest.host(
-                                Profile.SERVER,
-                                "kube-apiserver",
-                                List.of(host.name(), host.address(), "kubernetes.default.svc")),
-                        "ca");
+            case "apiserver" -> { // a renewal keeps the names
+                var old = host.text(Trust.PKI + "apiserver.crt");
+                yield serving(old.contains("-----END CERTIFICATE-----") ? LeafCheck.names(old) : List.of());
+            }
             case "apiserver-kubelet-client" ->
                 Trust.issue(host, ClientCertificates.client("kube-apiserver-kubelet-client", MASTERS), "ca");
             default -> Trust.issue(host, ClientCertificates.client(name, ""), "front-proxy-ca");
         };
     }
 
+    private Leaf serving(List<String> more) {
+        var names = Lists.with(more, host.name(), host.address(), "kubernetes.default.svc");
+        return Trust.issue(host, LeafRequest.host(Profile.SERVER, "kube-apiserver", names), "ca");
+    }
+
+    /** Creates the apiserver's certificate anew, with the names of a ClusterConfiguration. */
+    public void issueServing(JsonNode cluster) {
+        write("apiserver", serving(Json.texts(cluster.at("/apiServer/certSANs"))));
+    }
+
     /** Creates the missing certificates and keys of a control plane. */
-    void place() {
+    void place(JsonNode cluster) {
+        if (!host.file(Trust.PKI + "apiserver.crt").isFile()) {
+            issueServing(cluster);
+        }
         PAIRS.stream()
                 .filter(name -> !host.file(Trust.PKI + name + ".crt").isFile())
                 .forEach(name -> write(name, pair(name)));

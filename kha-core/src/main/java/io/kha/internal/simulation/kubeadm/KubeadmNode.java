@@ -109,7 +109,7 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
     /** The control plane's certificates, kubeconfigs and static pods. */
     void controlPlane(ObjectNode local) {
 
-        new KubeadmCertificates(host).place();
+        new KubeadmCertificates(host).place(cluster);
         kubeconfig("/etc/kubernetes/admin.conf", "kubernetes-admin");
         kubeconfig("/etc/kubernetes/controller-manager.conf", "system:kube-controller-manager");
         kubeconfig("/etc/kubernetes/scheduler.conf", "system:kube-scheduler");

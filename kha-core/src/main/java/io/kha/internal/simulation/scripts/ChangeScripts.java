@@ -122,7 +122,9 @@ record ChangeScripts(SimulatedHost host) {
             var name = path.replaceAll(".*/|\\.\\w+$", "");
             var init = document(script, "InitConfiguration");
             var node = new KubeadmNode(host, "init", document(script, "ClusterConfiguration"));
-            if (path.endsWith(".crt")) {
+            if (name.equals("apiserver")) {
+                setNames(script);
+            } else if (path.endsWith(".crt")) {
                 new KubeadmCertificates(host).issue(path);
             } else if (path.endsWith(".conf")) {
                 node.kubeconfig(path, name.equals("admin") ? "kubernetes-admin" : "system:kube-" + name);
@@ -138,6 +140,10 @@ record ChangeScripts(SimulatedHost host) {
         if (host.unit("kubelet.service").active().startsWith("activ")) {
             HostParts.of(host).units.restart("kubelet.service", false);
         }
+    }
+
+    void setNames(byte[] script) {
+        new KubeadmCertificates(host).issueServing(document(script, "ClusterConfiguration"));
     }
 
     void patchEtcd(byte[] script) {

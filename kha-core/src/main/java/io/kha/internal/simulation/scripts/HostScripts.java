@@ -131,7 +131,7 @@ final class HostScripts implements Program {
             case "set-kubelet" -> new ChangeScripts(host).setKubelet(input, arguments);
             case "store-kubelet" -> new ChangeScripts(host).storeKubelet(input);
             case "set-kube-proxy" -> new ChangeScripts(host).setKubeProxy(input);
-            case "set-names" -> KubeadmCertificates.renew(host, List.of("renew", "apiserver"));
+            case "set-names" -> new ChangeScripts(host).setNames(input);
             case "set-endpoint" -> new ChangeScripts(host).endpoint(arguments.get(0));
             case "reload-nginx" -> HostParts.of(host).units.reconfigured(NginxConfig.UNIT, arguments.get(0));
             case "release-endpoint" -> // the operations that follow end a container
