@@ -18,7 +18,6 @@ import io.kha.Hosts;
 import io.kha.InvalidClusterException;
 import io.kha.Kha;
 import io.kha.KhaException;
-import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.pki.LeafCheck;
@@ -52,7 +51,7 @@ class EditsImportedTest {
             .masters(MASTERS)
             .workers(HOSTS.get(4))
             .etcd(Etcd.stacked())
-            .endpoint(Endpoint.nodeProxy())
+            .endpoint(Endpoint.vip("10.0.0.80"))
             .network(Cni.flannel("10.244.0.0/16")));
 
     private final SimulatedFleet fleet = SimulatedFleet.of(HOSTS);
@@ -171,7 +170,7 @@ class EditsImportedTest {
         assertFalse(host(4).file(KEYS).exists());
 
         var replaced = cluster.with(
-                c -> c.programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))).masters(HOSTS.subList(1, 4)).leaving(HOSTS.subList(0, 1)));
+                c -> c.masters(HOSTS.subList(1, 4)).leaving(HOSTS.subList(0, 1)));
         kha.apply(kha.plan(replaced)).orThrow();
         hasTheEdits(host(3));
         var newer = replaced.with(c -> c.kubernetes("1.35.6").leaving(List.of()));
@@ -189,6 +188,7 @@ class EditsImportedTest {
     @Test
     void laterEditsComeIntoTheFile() throws IOException {
         build();
+        says(kha.plan(CLUSTER.with(c -> c.kubeadm(k -> k.certSans("vpn.example.org")))).destroys(), "the SAN " + SAN);
         editMasters();
         for (int i : List.of(0, 1, 2, 4)) {
             host(i).write(HandEdit.CONFIG, host(i).text(HandEdit.CONFIG) + "maxPods: 77\n");
@@ -196,7 +196,6 @@ class EditsImportedTest {
         }
         edit(host(1), "etcd", "--listen-metrics-urls=http://127.0.0.1:2381,http://10.0.0.12:2381");
         says(kha.verify(CLUSTER), "the SAN " + SAN, "{listen-metrics-urls: \"http://0.0.0.0:2381\"}");
-        says(kha.plan(CLUSTER.with(c -> c.kubeadm(k -> k.certSans("vpn.example.org")))).destroys(), "the SAN " + SAN);
 
         var file = Files.writeString(folder.resolve("cluster.yaml"), "# ours\n" + Definition.toYaml(CLUSTER));
         var edited = kha.adoptEdits(Definition.read(file));

@@ -47,7 +47,8 @@ public final class OwnAddresses implements Check {
         }
     }
 
-    private static String key(Component program) {
+    /** A component's key in a definition. */
+    public static String key(Component program) {
         return program.name().toLowerCase(Locale.ROOT).replace("_m", "M");
     }
 

@@ -31,7 +31,7 @@ public final class DefinitionWriter implements SecretReferences {
         this.origins = new ArrayList<>(known.origins());
     }
 
-    /** @param editor of the file; empty if it does not exist */
+    /** Edits the file with its editor, or creates it if there is none. */
     public static void write(Path file, Cluster cluster, Optional<DefinitionEditor> editor) throws IOException {
         var writer = new DefinitionWriter(file.toAbsolutePath(), Sources.in(cluster));
         var created = new ArrayList<Path>();

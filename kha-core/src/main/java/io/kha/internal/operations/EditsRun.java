@@ -44,6 +44,8 @@ public record EditsRun(Engine engine, Cluster given, Cluster resolved) {
             + "|\\bkind\"?: *[\"']?(Policy|(KubeScheduler|Admission|Auth\\w+|EgressSelector|Tracing)Configuration)\\b");
 
     /**
+     * Returns the definition with the edits.
+     *
      * @param recipe empty in an adoption
      * @throws KhaException if a host cannot be read
      */

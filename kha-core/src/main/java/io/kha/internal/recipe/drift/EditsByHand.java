@@ -97,10 +97,10 @@ final class EditsByHand implements Comparison {
                 .toList();
     }
 
-    /** All that verify reports of a node. */
-    static List<Edit> all(Seen seen, Fleet fleet) {
+    /** Those in all files of a node. */
+    static List<Edit> all(Baseline.Source source, Seen seen, Fleet fleet) {
         return Lists.concat(
-                inDocuments(Baseline.Source.ANY, seen, fleet),
+                inDocuments(source, seen, fleet),
                 new KubeletEdits(seen, fleet).flags(),
                 names(seen, fleet));
     }
@@ -132,7 +132,7 @@ final class EditsByHand implements Comparison {
         if (!areCompared(seen.host(), fleet.cluster())) {
             return List.of();
         }
-        var edits = all(seen, fleet).stream()
+        var edits = all(Baseline.Source.ANY, seen, fleet).stream()
                 .map(edit -> new Drift(
                         edit.path(),
                         Drift.Kind.EDITED,

@@ -9,6 +9,7 @@ import io.kha.Kubeadm.Component;
 import io.kha.Kubeadm.Volume;
 import io.kha.Problem;
 import io.kha.internal.adoption.Documents;
+import io.kha.internal.checks.OwnAddresses;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.settings.FixedSettings;
 import io.kha.internal.recipe.state.Roles;
@@ -27,7 +28,6 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -76,12 +76,15 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
                 .filter(seen -> seen.get(Roles.KUBELET).exists())
                 .toList();
         var masters = nodes.stream().filter(it -> fleet.cluster().masters().contains(it.host())).toList();
+        // An adopted definition is what the ConfigMap says, so the API need not answer again.
+        var source = managed.isEmpty() ? Baseline.Source.CONFIG_MAP : Baseline.Source.ANY;
         var owners = new LinkedHashMap<Edit, List<String>>();
         var warnings = new ArrayList<Diagnostic>();
         for (var seen : nodes) {
             var host = seen.host().name();
             if (EditsByHand.areCompared(seen.host(), fleet.cluster())) {
-                EditsByHand.all(seen, fleet)
+                EditsByHand.all(source, seen, fleet).stream()
+                        .distinct()
                         .forEach(edit -> owners.computeIfAbsent(edit, any -> new ArrayList<>()).add(host));
             }
             managed.stream()
@@ -170,7 +173,7 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
             cluster.images(images -> images.repository(kept.at("/images/repository").asText()));
         }
         for (var component : Component.values()) {
-            var key = component.name().toLowerCase(Locale.ROOT).replace("_m", "M");
+            var key = OwnAddresses.key(component);
             var flags = KubeadmSettings.arguments(kubeadm.path("extraArgs").path(key));
             if (!flags.isEmpty()) {
                 cluster.kubeadm(k -> k.mergeExtraArgs(component, flags));
