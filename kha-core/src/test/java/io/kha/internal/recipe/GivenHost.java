@@ -3,6 +3,7 @@ package io.kha.internal.recipe;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.Secret;
+import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.ContainerState;
@@ -227,6 +228,9 @@ final class GivenHost {
         var value = values.get(read);
         if (value != null) {
             return value == UNKNOWN ? null : value;
+        }
+        if (read.equals(Neighbours.READ)) {
+            return new CommandAnswer(0, "", "");
         }
         if (read.equals(HostFiles.READ)) {
             var texts = new HashMap<String, String>();
