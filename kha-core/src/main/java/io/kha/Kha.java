@@ -282,7 +282,7 @@ public final class Kha implements AutoCloseable {
      * nothing; {@link Definition#write} puts the result into the definition's file. Its {@link Cluster#warnings()} name the edits that
      * were left out, and those for which the next apply restarts something, such as an edit that only some masters have.
      *
-     * @throws KhaException if a node cannot be read
+     * @throws KhaException if a node or the API cannot be read
      */
     @CheckReturnValue
     public Cluster adoptEdits(Cluster cluster) {

@@ -51,7 +51,7 @@ class EditsImportedTest {
             .masters(MASTERS)
             .workers(HOSTS.get(4))
             .etcd(Etcd.stacked())
-            .endpoint(Endpoint.vip("10.0.0.80"))
+            .endpoint(Endpoint.nodeProxy())
             .network(Cni.flannel("10.244.0.0/16")));
 
     private final SimulatedFleet fleet = SimulatedFleet.of(HOSTS);
@@ -147,6 +147,7 @@ class EditsImportedTest {
             edit(host(i), "kube-scheduler", "--bind-address=0.0.0.0");
             edit(host(i), "etcd", "--heartbeat-interval=200");
         }
+        fleet.advance(Duration.ofMinutes(2));
     }
 
     @Test

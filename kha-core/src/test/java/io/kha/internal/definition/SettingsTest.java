@@ -45,6 +45,7 @@ class SettingsTest {
             "Kubeadm.mergeKubelet", // kubelet
             "Kubeadm.mergeKubeProxy", // kubeProxy
             "Kubeadm.mergePatches", // patches
+            "ConfigFile.mastersOnly", // a key of each file in a map
             "Dns.mergeLimits", // limits
             "Dns.mergeRequests", // requests
             "Pool.mergeKubelet", // kubelet

@@ -10,6 +10,7 @@ import io.kha.Kubeadm.Volume;
 import io.kha.Problem;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.checks.OwnAddresses;
+import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.settings.FixedSettings;
 import io.kha.internal.recipe.state.Roles;
@@ -44,7 +45,7 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
 
     /** @param recipe empty in an adoption, which takes only the control plane's edits that need no restart, and lists the rest itself */
     public EditsImport(Cluster given, Optional<Recipe> recipe) {
-        super("adopt/edits", cluster -> recipe.isEmpty() ? cluster.masters() : DriftCheck.checked(cluster));
+        super("adopt/edits", it -> recipe.isEmpty() ? it.masters() : Lists.with(DriftCheck.checked(it), Fleet.API));
         this.given = given;
         this.managed = recipe.map(DriftCheck::new);
     }
@@ -64,14 +65,21 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
+        if (scope.host().equals(Fleet.API)) {
+            return List.of(ApiLists.KUBEADM_CONFIG);
+        }
         return managed.map(check -> check.reads(scope))
                 .orElseGet(() -> Lists.concat(Roles.reads(), new EditsByHand().reads(scope)));
     }
 
     @Override
     public List<Symptom> symptoms(Fleet fleet) {
-        // A silent host may have other values, so it throws.
+        // A silent host may have other values, and only the ConfigMap tells etcd's edits. Both throw.
+        if (managed.isPresent()) {
+            fleet.seen(Fleet.API).get(ApiLists.KUBEADM_CONFIG);
+        }
         var nodes = hosts(fleet.cluster()).stream()
+                .filter(host -> !host.equals(Fleet.API))
                 .map(fleet::seen)
                 .filter(seen -> seen.get(Roles.KUBELET).exists())
                 .toList();
