@@ -18,6 +18,7 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.transport.Content;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -149,6 +150,12 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         }
     }
 
+    private boolean isDefinedAsSaved(String path) {
+        var defined = fleet.cluster().system().files().get(path);
+        var saved = RestoredKeys.files(restore, fleet.cluster()).get(path);
+        return defined != null && saved != null && Arrays.equals(defined.content().inline(), saved.reveal());
+    }
+
     private void keysOnMasters(RestoreReasons reasons) {
         var now = PlannedFleet.advisory(fleet);
         var ownership = new Ownership(fleet);
@@ -160,7 +167,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                             && !OutsideAuthority.outside(fleet.cluster());
             RestoredKeys.differing(restore, (rebuilds ? fleet : now).seen(master), fleet.cluster()).stream()
                     // The plan withholds the digests of these files, so those that it writes seem to differ.
-                    .filter(path -> !path.startsWith(ControlPlaneFiles.FOLDER)
+                    .filter(path -> !(path.startsWith(ControlPlaneFiles.FOLDER) || isDefinedAsSaved(path))
                             || now.seen(master).file(path).exists())
                     .forEach(path -> differing
                             .computeIfAbsent(path, any -> new ArrayList<>())
