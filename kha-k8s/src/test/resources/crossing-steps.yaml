@@ -22,6 +22,8 @@ full-etcd: [etcd/defragmented, etcd/writable]
 expired: [kubeadm/expired, kubelet/expired]
 charts: [addons/pod-security, charts/objects-moved, charts/removed, charts/rendered, charts/spared, dns/settings]
 runtime-settings: [host/proxy, nodes/marks, runtime/access-changed, runtime/settings-used]
+adoption: [adopt/kube-proxy, adopt/node]
+three-masters: [settings/endpoint, kubeadm/join-stacked]
 
 not stopped, as they only check or wait:
   [addons/before-nodes, addons/installed, etcd/data, etcd/quorum, etcd/whole, kubelet/reports, leaving/checked, maintenance/allowed,
@@ -31,7 +33,7 @@ not stopped, as they answer an event:
   [charts/failed, hardening/undone, kubelet/certificate-read, node/files, settings/address, settings/dropped-files, settings/noted,
    settings/recovered, settings/stored, rotation/joined, rotation/keys, upgrade/dead-nodes]
 not stopped on the layout of init, which lacks them:
-  [adopt/kube-proxy, adopt/node, binaries/control-plane-set, binaries/expired, binaries/flanneld-set, binaries/node-set, etcd/configured,
+  [binaries/control-plane-set, binaries/expired, binaries/flanneld-set, binaries/node-set, etcd/configured,
    etcd/identity, etcd/joined, etcd/unit, existing-etcd/files, hardening/modes-released, kubeadm/etcd-servers,
    kubeadm/etcd-servers-stored, leaving/routes, leaving/vip, runtime/docker-proxy, upgrade/runtime]
 not stopped, as no operation has their settings:

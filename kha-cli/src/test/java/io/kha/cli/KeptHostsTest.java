@@ -193,6 +193,45 @@ class KeptHostsTest {
     }
 
     @Test
+    void theTutorialOnAdoptionRunsAsItIsWritten() throws IOException {
+        var blocks = Example.in(Files.readString(Path.of("../docs/tutorial-adoption.md")));
+        for (var block : blocks) {
+            switch (block.mark()) {
+                case "console" ->
+                    Stream.of(("\n" + block.text()).split("\n\\$ ", -1))
+                            .filter(part -> part.startsWith("kha "))
+                            .forEach(part -> type(part.lines().toList()));
+                case "diff" -> {
+                    var text = Files.readString(folder.resolve("cluster.yaml"));
+                    var before = block.text().replaceAll("(?m)^\\+.*\n|^.", "");
+                    assertTrue(text.contains(before), text);
+                    define(text.replace(before, block.text().replaceAll("(?m)^-.*\n|^.", "")));
+                }
+                default -> assertEquals(Example.INLINE, block.mark());
+            }
+        }
+        try (var fleet = fleet()) {
+            assertTrue(fleet.host("ip-10-0-0-13")
+                    .text("/etc/kubernetes/manifests/kube-apiserver.yaml")
+                    .contains("--oidc-client-id=kubernetes"));
+        }
+    }
+
+    /** Runs the first line, which has to print the others in their order. {@code ...} stands for any text. */
+    private void type(List<String> lines) {
+        var command = lines.get(0).substring("kha ".length()).replaceFirst("^apply$", "apply --yes");
+        boolean degraded = lines.stream().anyMatch(line -> line.startsWith("DEGRADED"));
+        var printed = kha(degraded ? Main.DIFFERS : Main.DONE, command)
+                .replace(folder + "/", "")
+                .replaceAll("\\s+", " ");
+        int at = 0;
+        for (var part : String.join(" ", lines.subList(1, lines.size())).split("\\.{3}", -1)) {
+            at = printed.indexOf(part.strip().replaceAll("\\s+", " "), at);
+            assertTrue(at >= 0, () -> part + "\nis not in\n" + printed);
+        }
+    }
+
+    @Test
     void aHostIsSwitchedOffAndOn_alsoALeavingOne() throws IOException {
         var pool = "pools: [{name: inner, ssh: {user: ops}, hosts: [10.0.0.21%s]}]\n";
         define(ONE_MASTER + pool.formatted(", 10.0.0.22"));

@@ -49,14 +49,34 @@ enum CrossingOperation {
     EXPIRED,
     RENEW_DAMAGED,
     CHARTS,
-    RUNTIME_SETTINGS;
+    RUNTIME_SETTINGS,
+    ADOPTION,
+    THREE_MASTERS;
 
     static final Secret KEY = Secret.of("A".repeat(43) + "=");
     private static final Map<String, String> QUOTA = Map.of("quota-backend-bytes", "4294967296");
 
     /** The layout in which it meets every event. */
     Layout home() {
-        return Layout.INIT;
+        return this == ADOPTION || this == THREE_MASTERS ? Layout.STACKED : Layout.INIT;
+    }
+
+    /** The hosts before {@link #prepare}. */
+    CrossingSite site(Layout layout) {
+        return switch (this) {
+            case BUILD -> CrossingSite.bare(layout);
+            case ADOPTION, THREE_MASTERS -> CrossingSite.ofKubeadm();
+            default -> CrossingSite.running(layout);
+        };
+    }
+
+    /** Before the first apply there is no backup, and the adopted cluster has one master and no endpoint. */
+    boolean meets(CrossingEvent event) {
+        return switch (event) {
+            case RESTORE -> this != BUILD && this != ADOPTION;
+            case MASTER_DIES, MASTER_ADDED, MASTER_REPLACED, MASTER_IN_REPAIR, QUORUM_LOST, REVERTED -> this != ADOPTION;
+            default -> true;
+        };
     }
 
     CrossingCommand command() {
@@ -149,6 +169,16 @@ enum CrossingOperation {
             case RUNTIME_SETTINGS ->
                 site.edit(c -> c.mastersRunPods(true).system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128"))
                         .containerd(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")))));
+            case ADOPTION -> site.adopt();
+            case THREE_MASTERS -> {
+                ADOPTION.finish(site);
+                try (var kha = Built.kha(site.fleet)) {
+                    site.backUp(to -> kha.backup(site.definition, to));
+                }
+                site.edit(c -> c.endpoint(Endpoint.vip("10.0.0.80")));
+                site.addMaster();
+                site.addMaster();
+            }
             case BUILD, TRUST_BOTH, RESTORE, RESET_HOST, RESET_CLUSTER -> {}
         }
     }

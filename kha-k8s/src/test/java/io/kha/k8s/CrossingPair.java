@@ -34,8 +34,7 @@ record CrossingPair(Layout layout, CrossingOperation operation, CrossingEvent ev
                 Stream.of(CrossingEvent.values())
                         .filter(event -> layout == operation.home()
                                 || (ELSEWHERE.contains(operation) && (first + event.ordinal()) % 5 == 0))
-                        // Before the first build there is no backup.
-                        .filter(event -> operation != CrossingOperation.BUILD || event != CrossingEvent.RESTORE)
+                        .filter(operation::meets)
                         .forEach(event -> all.add(new CrossingPair(layout, operation, event)));
             }
         }

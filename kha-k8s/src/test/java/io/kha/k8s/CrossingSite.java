@@ -8,6 +8,7 @@ import io.kha.fixtures.Fleets;
 import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.simulation.kubeadm.PlainKubeadm;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedFleet;
@@ -92,6 +93,28 @@ final class CrossingSite {
     /** A healthy cluster with an application, a backup, and data that is newer than the backup. */
     static CrossingSite running(Layout layout) {
         return BUILT.computeIfAbsent(layout, CrossingSite::build).copy();
+    }
+
+    /** A cluster of plain kubeadm with one master and an application. Its definition only lists the hosts until {@link #adopt}. */
+    static CrossingSite ofKubeadm() {
+        var hosts = bare(Layout.STACKED).definition.with(c -> c.masters(named("m1")));
+        var fleet = Fleets.builtOnce(() -> {
+            var site = bare(Layout.STACKED);
+            PlainKubeadm.build(site.fleet, "1.35.8", host("m1"), hosts.workers(), false);
+            site.create("/apis/apps/v1/namespaces/default/deployments", WEB);
+            site.create(ORDERS, "metadata: {name: orders}");
+            return site.fleet;
+        });
+        return new CrossingSite(Layout.STACKED, fleet, hosts);
+    }
+
+    /** Takes the definition from the cluster, with the DNS names of {@link #HOSTS}. */
+    void adopt() {
+        try (var kha = Built.kha(fleet)) {
+            definition = kha.adopt(host("m1"), Wording.COMMAND);
+        }
+        edit(c -> c.workers(named(String.join(" ", names(definition.workers())))));
+        former = definition;
     }
 
     private static String address(String name) {

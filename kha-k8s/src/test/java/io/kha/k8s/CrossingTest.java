@@ -132,7 +132,7 @@ class CrossingTest {
     private static Map<CrossingPair, Stop> stops(List<CrossingPair> pairs) throws IOException {
         var operation = pairs.get(0).operation();
         var layout = pairs.get(0).layout();
-        var site = operation == CrossingOperation.BUILD ? CrossingSite.bare(layout) : CrossingSite.running(layout);
+        var site = operation.site(layout);
         operation.prepare(site);
         site.destroying = operation.command().destroys();
         var stops = new HashMap<CrossingPair, Stop>();
