@@ -1,14 +1,17 @@
 package io.kha.internal.recipe.identity;
 
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Gives a host the cluster's identity, before the host gets any key. */
@@ -48,7 +51,18 @@ public final class HostIdentity extends FixedReadsStep implements MaintenanceSte
                     .map(ownership::of)
                     .filter(identity -> identity.id().isPresent())
                     .findFirst()
+                    .or(() -> derived(fleet, ownership))
                     .orElseGet(() -> origin.next(making));
         });
+    }
+
+    /** Every run gives a running cluster the same id, because the only host that an earlier run has marked may be away. */
+    private Optional<ClusterIdentity> derived(Fleet fleet, Ownership ownership) {
+        return ownership.masters().stream()
+                .filter(master -> origin.equals(ClusterIdentity.NONE)
+                        && PlannedFleet.advisory(fleet).seen(master).get(Roles.KUBELET).exists())
+                .findFirst()
+                .map(master -> Content.of(master.address() + ownership.of(master).authorities()))
+                .map(facts -> ClusterIdentity.of(facts.sha256().substring(0, 32), Stream.empty()));
     }
 }
