@@ -219,7 +219,10 @@ class KeptHostsTest {
 
     /** Runs the first line, which has to print the others in their order. {@code ...} stands for any text. */
     private void type(List<String> lines) {
-        var command = lines.get(0).substring("kha ".length()).replaceFirst("^apply$", "apply --yes");
+        var command = lines.get(0)
+                .substring("kha ".length())
+                .replaceFirst("^apply$", "apply --yes")
+                .replaceFirst("^kubeconfig ", "$0./");
         boolean degraded = lines.stream().anyMatch(line -> line.startsWith("DEGRADED"));
         var printed = kha(degraded ? Main.DIFFERS : Main.DONE, command)
                 .replace(folder + "/", "")

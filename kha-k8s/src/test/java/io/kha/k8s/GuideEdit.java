@@ -52,7 +52,8 @@ record GuideEdit(String name, Scope scope, String excuse, Consumer<SimulatedHost
             flag("pod-gc", MANAGER, "--terminated-pod-gc-threshold=100"),
             flag("scheduler-metrics", SCHEDULER, "--bind-address=0.0.0.0"),
             flag("etcd-quota", "etcd", "--quota-backend-bytes=4294967296"),
-            flag("etcd-metrics", "etcd", "--listen-metrics-urls=http://127.0.0.1:2381,http://OWN:2381"),
+            flag("etcd-metrics", "etcd", "--listen-metrics-urls=http://127.0.0.1:2381,http://OWN:2381")
+                    .excusedBy("listen-metrics-urls"),
             file("audit", APISERVER, "--audit-policy-file", "/etc/kubernetes/audit-policy.yaml", "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}\n")
                     .and(flag("", APISERVER, "--audit-log-path=/var/log/kubernetes/audit/audit.log"))
                     .and(volume(APISERVER, "/var/log/kubernetes/audit", false)),
@@ -60,13 +61,13 @@ record GuideEdit(String name, Scope scope, String excuse, Consumer<SimulatedHost
             file("scheduler-config", SCHEDULER, "--config", "/etc/kubernetes/scheduler.yaml", "{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration}\n"),
             container("probe", APISERVER, "livenessProbe", "{livenessProbe: {failureThreshold: 24, httpGet: {path: /livez, port: 6443, scheme: HTTPS}}}", "/livenessProbe/failureThreshold"),
             container("gogc", APISERVER, "GOGC", "{env: [{name: GOGC, value: '50'}]}", "/env/0/value"),
-            container("etcd-memory", "etcd", "memory", "{resources: {limits: {memory: 3Gi}}}", "/resources/limits/memory"),
+            container("etcd-memory", "etcd", "resources", "{resources: {limits: {memory: 3Gi}}}", "/resources/limits/memory"),
             san("san-in-certificate", "public.example.org"),
             san("san-in-config", "203.0.113.7").and(stored("", "", "{apiServer: {certSANs: [203.0.113.7]}}", "203.0.113.7")),
             stored("stored-flag", "", "{apiServer: {extraArgs: [{name: event-ttl, value: 3h}]}}", "event-ttl")
                     .and(flag("", APISERVER, "--event-ttl=3h")),
             stored("feature-gates", "featureGates", "{featureGates: {RootlessControlPlane: false}}", "RootlessControlPlane"),
-            stored("dns-image", "dns", "{dns: {imageRepository: registry.example.org/dns}}", "registry.example.org/dns"),
+            stored("dns-image", "\\bdns\\b", "{dns: {imageRepository: registry.example.org/dns}}", "registry.example.org/dns"),
             stored("validity", "certificateValidityPeriod", "{certificateValidityPeriod: 8700h0m0s}", "8700h"),
             stored("extra-envs", "extraEnvs|HTTPS_PROXY", "{controllerManager: {extraEnvs: [{name: HTTPS_PROXY, value: 'http://proxy:3128'}]}}", "")
                     .and(container("", MANAGER, "", "{env: [{name: HTTPS_PROXY, value: 'http://proxy:3128'}]}", "/env/0/value")),

@@ -1,5 +1,6 @@
 package io.kha.internal.simulation.kubeadm;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ErrorCode;
@@ -62,15 +63,21 @@ public final class PlainKubeadm {
             if (cluster.kubernetes().atLeast(1, 29)) {
                 node.kubeconfig("/etc/kubernetes/super-admin.conf", "kubernetes-super-admin");
             }
-            edits.path("master").properties().forEach(it -> first.write(it.getKey(), it.getValue().asText()));
+            append(first, edits.path("master"));
             for (var host : hosts) {
                 removeTraces(host);
-                edits.path("nodes").properties().forEach(it -> host.write(it.getKey(), it.getValue().asText()));
+                append(host, edits.path("nodes"));
             }
         });
         hosts.forEach(fleet::crash); // after a boot, all that runs has read these files
         hosts.forEach(fleet::boot);
         fleet.forget();
+    }
+
+    private static void append(SimulatedHost host, JsonNode files) {
+        for (var file : files.properties()) {
+            host.write(file.getKey(), host.text(file.getKey()) + file.getValue().asText());
+        }
     }
 
     private static void removeTraces(SimulatedHost host) {

@@ -16,3 +16,6 @@ edits:
   nodes:
     /etc/default/kubelet: "KUBELET_EXTRA_ARGS=--max-pods=200\n"
     /etc/containerd/certs.d/docker.io/hosts.toml: "[host.\"https://mirror.example.org\"]\n"
+    /etc/containerd/config.toml: |
+      [plugins."io.containerd.grpc.v1.cri".registry]
+        config_path = "/etc/containerd/certs.d"
