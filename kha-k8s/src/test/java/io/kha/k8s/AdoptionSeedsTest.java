@@ -50,7 +50,7 @@ class AdoptionSeedsTest {
     void everyEditIsKept_orAPlanNamesIt(long seed) {
         var random = new SplittableRandom(seed);
         var only = System.getProperty("kha.adoption.edits", "");
-        int share = 1 + random.nextInt(4);
+        int share = seed < 0 ? 5 : 1 + random.nextInt(4); // of five
         GuideEdit.ALL.stream()
                 .filter(edit -> only.isEmpty() ? random.nextInt(5) < share : edit.name().matches(only))
                 .forEach(edits::add);
