@@ -225,7 +225,7 @@ class KeptHostsTest {
                 .replaceFirst("^kubeconfig ", "$0./");
         boolean degraded = lines.stream().anyMatch(line -> line.startsWith("DEGRADED"));
         var printed = kha(degraded ? Main.DIFFERS : Main.DONE, command)
-                .replace(folder + "/", "")
+                .replace(folder + "/./", "")
                 .replaceAll("\\s+", " ");
         int at = 0;
         for (var part : String.join(" ", lines.subList(1, lines.size())).split("\\.{3}", -1)) {

@@ -80,9 +80,8 @@ class AdoptionSeedsTest {
                 site.lose(CrossingSite.host("m1"));
                 site.forget(CrossingSite.named("m1"));
                 site.addMaster();
-                // No plan can name what only the lost host had.
+                // The new master is like the masters that are left.
                 edits.stream()
-                        .filter(edit -> edit.scope() == GuideEdit.Scope.MASTERS)
                         .filter(edit -> excused.containsAll(List.of(edit + " on m2", edit + " on m3")))
                         .forEach(edit -> excused.add(edit + " on m4"));
             }
