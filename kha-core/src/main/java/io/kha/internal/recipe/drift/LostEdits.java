@@ -83,7 +83,7 @@ public final class LostEdits {
         };
     }
 
-    /** The fields of kubeadm-config that a definition cannot have. Those of the pods show in their manifests. */
+    /** The fields of kubeadm-config that a definition cannot have. */
     private static List<Edit> stored(Fleet fleet) {
         return Baseline.document(() -> ApiLists.clusterConfiguration(fleet))
                 .filter(any -> fleet.cluster().etcd().isStacked()
@@ -91,7 +91,7 @@ public final class LostEdits {
                 .map(Losses::unsaid)
                 .orElse(List.of())
                 .stream()
-                .filter(name -> !name.matches(".*extraEnvs|dns\\.type"))
+                .filter(name -> !name.equals("dns.type"))
                 .map(name -> new Edit("the ConfigMap kubeadm-config", name, false, Optional.empty()))
                 .toList();
     }
