@@ -18,6 +18,7 @@ import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -131,6 +132,11 @@ class ProvidersTest {
         var update = kha.plan(UPDATED).summary();
         says(update, "the endpoint is unavailable");
         assertFalse(update.contains(STAYS), update);
+
+        // As with KubeKey, only the workers have the first master's address.
+        fleet.hosts().forEach(host -> host.write("/etc/hosts", host.text("/etc/hosts").replace("10.0.0.11 api", "127.0.0.1 api")));
+        var named = REPLACED.with(c -> c.system(s -> s.hosts(Map.of("api.example.org", "10.0.0.11"))));
+        says(kha.plan(named).errors(), "would be down without m1");
     }
 
     @Test
@@ -165,7 +171,8 @@ class ProvidersTest {
         tolerates(0, THREE);
         says(kha.plan(REPLACED).errors(), "lists no master that stays");
 
-        members.forEach(host -> balancer(host, "server m1 10.0.0.11:6443\nserver b m2:6443\nserver c 10.0.0.13:6443\n"));
+        members.forEach(host -> balancer(host, "server m1 10.0.0.11:6443\nserver b m2:6443\nserver c 10.9.0.13:6443\n"));
+        fleet.host("m3").addAddress("10.9.0.13");
         tolerates(1, THREE);
         var plan = kha.plan(REPLACED);
         says(plan.problems(), "stops and disables keepalived", "set up keepalived on it", "does not list the new master");

@@ -96,7 +96,9 @@ public final class ProvidersReview {
                             .detail(", ", "because no other host provides it"),
                     Help.of("keep the host until a master that stays provides the endpoint")
                             .or("or first move the cluster to another endpoint, such as ", Remedy.ANY_VIP.mention())));
-        } else if (!going.isEmpty() && !staying.isEmpty() && listed.findAny().isEmpty()) {
+        } else if (going.stream().anyMatch(host -> providers.omitting(host).isEmpty())
+                && !staying.isEmpty()
+                && listed.findAny().isEmpty()) {
             problems.add(Reported.error(
                     fleet,
                     "endpoint",

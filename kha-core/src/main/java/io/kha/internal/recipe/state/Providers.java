@@ -73,18 +73,24 @@ public final class Providers {
         return Ip.address(name).isPresent() ? List.of() : List.of(Read.passing("getent", "ahosts", name));
     }
 
-    /** None for a name that each master resolves in its own way. Debian gives a host's own name a loopback address. */
+    /** What the endpoint stands for on a host. Debian gives a host's own name a loopback address. */
+    public static Set<String> addresses(Seen seen, Cluster cluster) {
+        var name = cluster.endpoint().address();
+        var defined = cluster.system().hosts().getOrDefault(name, name);
+        var found = Ip.address(defined).isPresent()
+                ? defined
+                : seen.get(lookup(cluster).get(0)).out();
+        return found.lines()
+                .map(line -> Ip.canonical(line.replaceFirst("\\s.*", "")))
+                .filter(address -> !Ip.isLoopback(address))
+                .collect(Collectors.toSet());
+    }
+
+    /** None for a name that each master resolves in its own way. */
     private Set<String> addresses() {
         var name = cluster.endpoint().address();
-        if (lookup(cluster).isEmpty()) {
-            return Set.of(name);
-        }
         var answers = Lists.concat(cluster.masters(), cluster.leaving()).stream()
-                .map(host -> Known.orElse(() -> fleet.seen(host).get(lookup(cluster).get(0)).out(), "")
-                        .lines()
-                        .map(line -> Ip.canonical(line.replaceFirst("\\s.*", "")))
-                        .filter(address -> !Ip.isLoopback(address))
-                        .collect(Collectors.toSet()))
+                .map(host -> Known.orElse(() -> addresses(fleet.seen(host), cluster), Set.<String>of()))
                 .filter(found -> !found.isEmpty())
                 .distinct()
                 .toList();
@@ -123,10 +129,7 @@ public final class Providers {
         }
         var found = Neighbours.of(fleet.seen(host));
         var runs = found.lines("runs");
-        boolean holds = Known.orElse(
-                () -> HostAddresses.of(fleet.seen(host).get(HostAddresses.READ)).others().stream()
-                        .anyMatch(addresses::contains),
-                false);
+        boolean holds = interfaces(host).stream().anyMatch(addresses::contains);
         var backends = backends(found);
         boolean serves = backends.isEmpty()
                 ? !cluster.masters().contains(host) || Known.orElse(() -> Apiservers.runs(host, fleet), true)
@@ -140,6 +143,11 @@ public final class Providers {
             return Optional.of(new Provider(host, KEEPALIVED, runs.contains(KEEPALIVED) && serves, backends));
         }
         return holds ? Optional.of(new Provider(host, "", serves, backends)) : Optional.empty();
+    }
+
+    private List<String> interfaces(Host host) {
+        return Known.orElse(
+                () -> HostAddresses.of(fleet.seen(host).get(HostAddresses.READ)).others(), List.of());
     }
 
     private List<String> backends(Neighbours found) {
@@ -176,6 +184,8 @@ public final class Providers {
                         && it.backends().stream()
                                 .noneMatch(server -> server.equals(master.address())
                                         || server.equals(master.name())
+                                        || interfaces(master).contains(server)
+                                        || (Ip.isLoopback(server) && it.host().equals(master))
                                         || (Ip.address(server).isEmpty() && !known.contains(server))))
                 .toList();
     }
