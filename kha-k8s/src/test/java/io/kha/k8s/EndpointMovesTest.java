@@ -126,6 +126,11 @@ class EndpointMovesTest {
             Converged.to(kha, at(Endpoint.nodeProxy().port(7443)));
             Converged.stumbling(kha, fleet, kha.plan(at(VIP)), () -> {});
             Converged.check(kha, at(VIP));
+            var names = VIP.address() + " api.example.org\n";
+            fleet.hosts().forEach(host -> host.write("/etc/hosts", names + host.text("/etc/hosts")));
+            var byName = kha.plan(at(Endpoint.existing("api.example.org", VIP.port())));
+            says(byName.highlights(), "kubelet");
+            assertTrue(byName.steps().stream().noneMatch(step -> step.id().equals("settings/former-vip")));
             Converged.to(kha, at(Endpoint.existing(VIP.address(), VIP.port())));
             runsOnlyWhatItNeeds(fleet, at(VIP));
         }

@@ -2,12 +2,12 @@ package io.kha.internal.recipe.endpoint;
 
 import io.kha.Cluster;
 import io.kha.Cni;
-import io.kha.Endpoint;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.render.DigestDropIn;
 import io.kha.internal.render.Keepalived;
@@ -15,6 +15,7 @@ import io.kha.internal.render.NginxConfig;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -48,7 +49,7 @@ public final class FormerReleased extends NamedStep implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var ops = Lists.concat(unused(seen, cluster), formerVips(seen, fleet), formerListeners(seen, fleet));
+        var ops = Lists.concat(unused(seen, fleet), formerVips(seen, fleet), formerListeners(seen, fleet));
         if (ops.isEmpty()) {
             return Decision.satisfied();
         }
@@ -84,12 +85,14 @@ public final class FormerReleased extends NamedStep implements MaintenanceStep {
     }
 
     /** Stops and removes the services that the definition's endpoint does not have on this host. */
-    private static List<Op> unused(Seen seen, Cluster cluster) {
-        var endpoint = cluster.endpoint();
+    private static List<Op> unused(Seen seen, Fleet fleet) {
+        var cluster = fleet.cluster();
         var vips = cluster.masters().contains(seen.host()) ? seen.text(Keepalived.CONFIG) : "";
         var nginx = Balancer.on(seen.host(), cluster).isEmpty() ? seen.text(NginxConfig.PATH) : "";
-        var keepalived = endpoint.vip().isEmpty() && !vips.isEmpty();
-        if ((!keepalived && nginx.isEmpty()) || isNamed(endpoint, vips, nginx) || NginxRuns.PACKAGES.usedByKha(seen)) {
+        var keepalived = cluster.endpoint().vip().isEmpty() && !vips.isEmpty();
+        if ((!keepalived && nginx.isEmpty())
+                || isNamed(PlannedFleet.advisory(fleet).seen(seen.host()), cluster, keepalived ? vips : "", nginx)
+                || NginxRuns.PACKAGES.usedByKha(seen)) {
             return List.of();
         }
         var units = new ArrayList<String>();
@@ -118,11 +121,14 @@ public final class FormerReleased extends NamedStep implements MaintenanceStep {
         return ops;
     }
 
-    /** Whether the definition calls kha's VIP or proxy an existing endpoint. */
-    private static boolean isNamed(Endpoint endpoint, String keepalived, String nginx) {
-        return (endpoint.vip().isEmpty() && Keepalived.holds(keepalived, endpoint.address()))
-                || (endpoint.isLocal()
-                        && NginxConfig.proxyPort(nginx).equals(Optional.of(endpoint.port())));
+    /** Whether an existing endpoint is kha's VIP, a DNS name for it, or kha's proxy. */
+    private static boolean isNamed(Seen seen, Cluster cluster, String keepalived, String nginx) {
+        var endpoint = cluster.endpoint();
+        return endpoint.isLocal()
+                ? NginxConfig.proxyPort(nginx).equals(Optional.of(endpoint.port()))
+                : !keepalived.isEmpty()
+                        && Providers.addresses(seen, cluster).stream()
+                                .anyMatch(address -> Keepalived.holds(keepalived, address));
     }
 
     private static List<Op> stopped(Seen seen, Cluster cluster, List<String> units, boolean container) {
