@@ -2,6 +2,7 @@ package io.kha.internal.recipe.state;
 
 import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -16,14 +17,15 @@ public record MountedKubeconfigs(Seen seen, Fleet fleet) {
         return Neighbours.of(PlannedFleet.advisory(fleet).seen(seen.host()));
     }
 
+    /** True also if the host does not tell, which must not block its repair. */
     public boolean keepsSuperAdmin() {
-        return !neighbours().withSuperAdmin().isEmpty();
+        return Known.asked(() -> !neighbours().withSuperAdmin().isEmpty()).orElse(true);
     }
 
     /** Only {@code kubeadm init} writes super-admin.conf, and only until then does admin.conf lack its rights. */
     public List<Op> provided() {
-        return neighbours().mounting(Neighbours.SUPER_ADMIN).isEmpty()
-                        || seen.get(Roles.SUPER_ADMIN).isFile()
+        var pods = Known.asked(() -> neighbours().mounting(Neighbours.SUPER_ADMIN));
+        return pods.orElse(List.of()).isEmpty() || seen.get(Roles.SUPER_ADMIN).isFile()
                 ? List.of()
                 : List.of(HostScript.of("super-admin", Neighbours.SUPER_ADMIN)
                         .attached(Duration.ofMinutes(1), Map.of(Roles.SUPER_ADMIN, Roles.WRITTEN)));
