@@ -263,7 +263,15 @@ class OtherInstallersTest {
         host(0).write("/etc/hosts", "127.0.0.1 " + name + "\n::1 " + name + "\n");
         host(2).write("/etc/hosts", "10.0.0.1 " + name + "\n");
         kha = Built.kha(fleet);
-        Converged.to(kha, upgraded(adoptedWithOneMoreWorker()));
+        var more = adoptedWithOneMoreWorker();
+        // Without flags of its own, a kubelet takes new settings as it is.
+        var dropIn = UNIT + ".d/10-kubeadm.conf";
+        host(2).write(dropIn, host(2).text(dropIn).replaceFirst(".*KUBELET_EXTRA_ARGS=.*", ""));
+        var converted = kha.plan(more.with(c -> c.kubeadm(k -> k.kubelet(Map.of("cpuCFSQuota", false))))).steps().stream()
+                .filter(step -> step.id().equals("adopt/node"))
+                .map(PlannedStep::host);
+        assertEquals(List.of(HOSTS.get(0).name()), converted.toList());
+        Converged.to(kha, upgraded(more));
         says(kubelet(0), "/usr/bin/kubelet", "--node-ip=10.0.0.1", "--hostname-override=node1.example.org");
         says(host(0).text("/usr/bin/kubelet"), "v1.36.3");
         assertEquals(List.of("10.0.0.1"), HostsFile.resolve(host(3).text("/etc/hosts"), name));

@@ -77,6 +77,11 @@ public record ForeignKubelet(Seen seen) {
                 && words().stream().noneMatch(word -> word.matches(".*[\"'\\\\$].*"));
     }
 
+    /** Whether the kubelet has nothing but kubeadm's flags and fields, so that new ones reach it as it is. */
+    public boolean followsKubeadm() {
+        return flags().isEmpty() && !hasOwnConfig() && !new NodeFiles(seen).ignoresKubeadm();
+    }
+
     /** Whether another drop-in sets a variable of the command that kha's command lacks. */
     private boolean isSetElsewhere(String variable) {
         return command(unit()).contains("$" + variable) && !unit().contains(variable + "=");

@@ -82,7 +82,7 @@ final class KubeletConversion {
                     "the definition asks for packages, but the node's kubelet is in " + ForeignKubelet.FOLDER,
                     Help.of("let kha send the binaries: ", Remedy.PROGRAMS_FOLDER));
         }
-        if (!replaced && !hasOtherSettings(now, fleet)) {
+        if (!replaced && (!hasOtherSettings(now, fleet) || new ForeignKubelet(now).followsKubeadm())) {
             return Decision.of("kubeadm's files lack the flags or fields of the installer's kubelet", ops);
         }
         if (!new ForeignKubelet(now).isConvertible()) {
