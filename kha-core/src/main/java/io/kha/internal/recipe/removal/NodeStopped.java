@@ -88,20 +88,19 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
         if (stepId == StepId.RESET_DRAINED && !fleet.answers(Fleet.API)) {
             return Decision.satisfied(); // nothing can be drained, and the reset stops the kubelet itself
         }
-        var ops = new ArrayList<>(NeededOps.off(seen, Names.KUBELET));
-        if (evicts(host, fleet)) {
-            ops.addAll(0, StackedEtcd.leave(host, fleet));
-        }
-        if (!ops.isEmpty()) { // the VIP moves while the host's apiserver still serves
+        var leave = evicts(host, fleet) ? StackedEtcd.leave(host, fleet) : List.<Op>of();
+        var ops = new ArrayList<Op>(Lists.concat(leave, NeededOps.off(seen, Names.KUBELET)));
+        if (!ops.isEmpty()) {
+            // The VIP moves once etcd can spare the member, and while the host's apiserver still serves.
             var providers = Providers.of(fleet);
-            ops.addAll(0, Lists.concat(providers.serviceStopped(seen), providers.podStopped(host)));
+            ops.addAll(
+                    Math.max(0, leave.size() - 1),
+                    Lists.concat(providers.serviceStopped(seen), providers.podStopped(host)));
         }
-        if (evicts(host, fleet)) {
-            if (!KubeletExpired.hasExpired(seen, fleet)
-                    && !isCutOff(seen, fleet)) { // a node drains itself, which the API would refuse
-                ops.add(0, DrainingStep.drain(host, cluster));
-                ops.addAll(0, DrainGates.before(cluster));
-            }
+        // A node drains itself, which the API would refuse.
+        if (evicts(host, fleet) && !KubeletExpired.hasExpired(seen, fleet) && !isCutOff(seen, fleet)) {
+            ops.add(0, DrainingStep.drain(host, cluster));
+            ops.addAll(0, DrainGates.before(cluster));
         }
         return DrainGates.decision("the kubelet is on", ops, cluster);
     }
