@@ -94,6 +94,7 @@ class NodeSettingsImportedTest {
             append(host, CONTAINERD, "[plugins.\"io.containerd.grpc.v1.cri\".x]\nmax_concurrent_downloads = 9\n");
             append(host, "/etc/hosts", "10.0.0.5 registry.lan other\n");
             host.write(MIRRORS, "[host.\"https://registry.lan\"]\n  skip_verify = true\n");
+            append(host, MIRRORS, "[host.\"https://me:hunter2@private.lan\"]\n");
         }
         worker.write(EXTRA, worker.text(EXTRA).replace("--v=2", "--v=4 --resolv-conf=/etc/mine"));
         var found = kha.adopt(M1);
@@ -101,7 +102,8 @@ class NodeSettingsImportedTest {
         assertEquals(Map.of("max-pods", "200", "v", "4"), found.node(W1).kubeletArgs());
         assertEquals(found, Definition.parse(Definition.toYaml(found)));
         says(found.warnings(), "max_concurrent_downloads", "skip_verify", "--resolv-conf", "config_path");
-        omits(found.warnings(), "podPidsLimit", "max-pods", "node-ip", "/etc/hosts");
+        says(found.warnings(), "a mirror with credentials in " + MIRRORS);
+        omits(found.warnings(), "hunter2", "podPidsLimit", "max-pods", "node-ip", "/etc/hosts");
 
         var extra = worker.text(EXTRA);
         assertEquals(ADOPTION, ids(apply(found)));
@@ -112,7 +114,8 @@ class NodeSettingsImportedTest {
         var more = found.with(c -> c.programs(built.programs()).workers(W1, W2));
         var lacks = apply(more).problems();
         says(lacks, "w2 will lack settings of w1", "max_concurrent_downloads", "--resolv-conf", "the pool pool-1");
-        omits(lacks, "max-pods", "podPidsLimit");
+        says(lacks, "a mirror with credentials");
+        omits(lacks, "max-pods", "podPidsLimit", "hunter2");
         var added = fleet.host("w2");
         says(added.text(FLAGS), "--max-pods=200", "--node-ip=10.0.0.22");
         says(added.text(FIELDS), "podPidsLimit: 900");

@@ -28,9 +28,13 @@ public record HostSettings(Seen seen) {
     private static final Read.File HOSTS = Read.text("/etc/hosts");
     static final List<Read<?>> READS = Lists.with(ExtraArgs.READS, REGISTRIES, HOSTS, Read.text(ContainerdConfig.PATH));
 
-    /** Prints tables and keys, but no values: headers may have passwords. */
+    /** Prints tables and keys, but no values: headers may have passwords. A table with credentials is only {@code [}. */
     private static final Read.Command REGISTRY_KEYS = Read.passing(
-            "grep", "-RHoE", "--include=hosts.toml", "^\\s*(\\[[^@#]*]|[A-Za-z_-]+\\s*=)", ContainerdRegistries.FOLDER);
+            "grep",
+            "-RHoE",
+            "--include=hosts.toml",
+            "^\\s*(\\[([^@#]*])?|[A-Za-z_-]+\\s*=)",
+            ContainerdRegistries.FOLDER);
 
     private static final Read.Command DEFAULTS = Read.command("containerd", "config", "default");
 
@@ -128,10 +132,13 @@ public record HostSettings(Seen seen) {
             });
             registries().forEach((registry, lines) -> {
                 var path = RegistryHosts.path(REGISTRIES.path(), registry);
+                var mirrors = RegistryHosts.mirrors(lines);
                 lines.stream()
-                        .filter(key -> !key.matches("\\[.*|server|capabilities") && !files.contains(path))
+                        .filter(key -> !key.matches("\\[.+|capabilities") && !files.contains(path))
+                        .filter(key -> !key.equals("server") || mirrors.isEmpty())
                         .filter(key -> !key.equals("override_path")
-                                || !RegistryHosts.mirrors(lines).stream().allMatch(RegistryHosts::overridesPath))
+                                || !mirrors.stream().allMatch(RegistryHosts::overridesPath))
+                        .map(key -> key.equals("[") ? "a mirror with credentials" : key)
                         .forEach(key -> all.put(key + " in " + path, ""));
             });
             edits().forEach((key, value) -> all.put(key + " in " + ContainerdConfig.PATH, value));
