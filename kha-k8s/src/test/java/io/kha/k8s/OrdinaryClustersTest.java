@@ -93,6 +93,7 @@ class OrdinaryClustersTest {
         assertEquals(List.of(), kha.plan(found.with(c -> c.programs(Programs.present()))).errors());
         var first = converge(found);
         assertFalse(first.diff().matches("(?s).*(drain|restart kube|/usr/bin/).*"), first::diff);
+        says(first.summary(), "all components keep running");
         assertTrue(host(1).installed("kubelet").held());
         assertFalse(kha.status(found).health().differs());
         assertEquals(List.of(), kha.status(found).unfinished());

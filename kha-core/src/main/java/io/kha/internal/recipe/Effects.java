@@ -88,7 +88,10 @@ final class Effects {
         var effects = new Effects(plan, hosts);
         var placements = plan.recipe().placements().stream()
                 .collect(Collectors.toMap(placement -> placement.step().id(), placement -> placement));
-        Lists.grouped(plan.steps(), PlannedStep::id).forEach((id, steps) -> effects.add(placements.get(id), steps));
+        var felt = plan.steps().stream()
+                .filter(step -> !StepId.ADOPT_KUBE_PROXY.is(step)) // its annotation is outside the pods' template
+                .toList();
+        Lists.grouped(felt, PlannedStep::id).forEach((id, steps) -> effects.add(placements.get(id), steps));
         return effects.highlights();
     }
 
