@@ -12,6 +12,7 @@ import io.kha.Definition;
 import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Hosts;
+import io.kha.HttpProxy;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Kubeadm;
@@ -141,6 +142,8 @@ class OrdinaryClustersTest {
         assertEquals(found, Definition.parse(Definition.toYaml(found)));
         converge(found);
         says(kha.plan(found.with(c -> c.network(Cni.none("10.244.0.0/16")))).errors(), "10.244.0.0/16");
+        var proxied = found.with(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128"))));
+        says(kha.plan(proxied).problems(), "requests to pods may go to the HTTP proxy");
 
         Cluster changed = found.with(c -> c.workers(hosts.subList(1, 3))
                 .kubeadm(k -> k.extraArgs(Kubeadm.Component.CONTROLLER_MANAGER, Map.of("v", "2"))));

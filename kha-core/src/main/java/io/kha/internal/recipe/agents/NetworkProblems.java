@@ -50,7 +50,13 @@ public final class NetworkProblems {
 
     public static List<Problem> of(Reviewer.Draft plan) {
         var it = new NetworkProblems(plan);
-        return Stream.of(it.hostInPool(), it.afterKubernetes(), it.absentHost(), it.secondNetwork(), it.formerVip())
+        return Stream.of(
+                        it.hostInPool(),
+                        it.afterKubernetes(),
+                        it.absentHost(),
+                        it.secondNetwork(),
+                        it.formerVip(),
+                        it.unknownPods())
                 .flatMap(some -> some)
                 .toList();
     }
@@ -116,6 +122,21 @@ public final class NetworkProblems {
                                 || addons.stream().anyMatch(this::isApplied)),
                 "while a host is absent, the CNI plugin's pods are neither restarted for a changed ConfigMap nor waited for",
                 Remedy.APPLY.as("apply again when the host is back"));
+    }
+
+    private Stream<Problem> unknownPods() {
+        var system = fleet.cluster().system();
+        var unknown = fleet.cluster().network().podSubnet().isEmpty();
+        var proxied = system.proxy().filter(proxy -> proxy.noProxy().stream().noneMatch(it -> it.contains("/")));
+        return Stream.concat(
+                warning(
+                        unknown && !system.isFirewallOff() && steps.contains(StepId.HOST_FIREWALL.id()),
+                        "the cluster has no pod CIDR, so kha cannot let the pods' traffic through firewalld",
+                        "add the CNI plugin's address pools to firewalld's zone `trusted` on each node that lacks them"),
+                warning(
+                        unknown && proxied.isPresent() && steps.contains(StepId.HOST_PROXY.id()),
+                        "the cluster has no pod CIDR, so requests to pods may go to the HTTP proxy",
+                        "add the CNI plugin's address pools to the proxy's `noProxy`"));
     }
 
     private Stream<Problem> secondNetwork() {
