@@ -85,6 +85,7 @@ class OrdinaryClustersTest {
         install(host(1), "1.30.2");
         says(assertThrows(KhaException.class, () -> kha.adopt(hosts.get(0))), "skew policy");
         install(host(0), "1.33.4");
+        host(0).install("kubeadm", "1.34.3-1.1");
         install(host(1), "1.31.2");
         assertFalse(host(1).installed("kubelet").held());
         var kubelet = host(1).file("/usr/bin/kubelet");
@@ -110,6 +111,16 @@ class OrdinaryClustersTest {
         converge(newer);
         kha.status(newer).hosts().forEach(it -> assertEquals("v1.35.6", it.kubelet().orElseThrow()));
         assertTrue(host(0).installed("kubernetes-cni").held());
+    }
+
+    @Test
+    void aKubeadmThatCannotReadTheClustersDocumentsIsReplaced() {
+        install(host(1), "1.31.2");
+        host(1).install("kubeadm", "1.30.2-1.1");
+        var found = kha.adopt(hosts.get(0));
+        says(converge(found).diff(), "/usr/bin/kubeadm");
+        converge(found.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 50)))));
+        assertTrue(kha.status(found).hosts().get(1).kubelet().orElseThrow().endsWith("1.31.2"));
     }
 
     @Test

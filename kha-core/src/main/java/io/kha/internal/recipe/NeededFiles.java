@@ -72,6 +72,8 @@ public final class NeededFiles {
                 && artifact != Artifact.HELM
                 && Known.orElse(
                         () -> KeptPrograms.on(fleet.seen(host), fleet.cluster())
+                                && !(artifact == Artifact.KUBEADM
+                                        && KeptPrograms.lacksKubeadm(fleet.seen(host), fleet.cluster()))
                                 && !(artifact == Artifact.KUBECTL && KeptPrograms.lacksKubectl(fleet.seen(host))),
                         false);
     }

@@ -88,7 +88,7 @@ public final class KubernetesFiles extends NamedStep {
         }
         var reads = new ArrayList<Read<?>>(
                 List.of(Read.text(UNIT), Read.text(UnitFiles.KUBEADM_DROP_IN), new Read.Unit("kubelet.service")));
-        reads.addAll(Lists.concat(KeptPrograms.READS, KeptPrograms.KUBECTL));
+        reads.addAll(Lists.concat(KeptPrograms.READS, KeptPrograms.KUBECTL, List.of(KeptPrograms.KUBEADM)));
         reads.addAll(Machine.reads(scope.inventory()));
         if (wantsCrictl(scope.cluster(), scope.inventory())) {
             reads.add(CRICTL);
@@ -113,9 +113,11 @@ public final class KubernetesFiles extends NamedStep {
         }
         if (KeptPrograms.on(seen, fleet.cluster())) {
             var kubectl = KeptPrograms.lacksKubectl(seen) ? programs.get("kubectl") : null;
-            var sent = kubectl == null ? List.<Op>of() : NeededOps.file(seen, "/usr/bin/kubectl", "0755", kubectl);
+            var sent = Lists.concat(
+                    kubeadm(seen, fleet),
+                    kubectl == null ? List.<Op>of() : NeededOps.file(seen, "/usr/bin/kubectl", "0755", kubectl));
             return Decision.of(
-                    sent.isEmpty() ? "the kubelet would not start at boot" : "the node has no kubectl",
+                    sent.isEmpty() ? "the kubelet would not start at boot" : "kubectl is missing, or kubeadm is too old",
                     Lists.concat(sent, NeededOps.enabled(seen, "kubelet.service")));
         }
         var upgrade = Roles.isNode(seen) && !kubelet(seen, fleet).isEmpty();
@@ -177,7 +179,8 @@ public final class KubernetesFiles extends NamedStep {
     /** Replaces the host's kubeadm if kha sends another. */
     public static List<Op> kubeadm(Seen seen, Fleet fleet) {
         var ours = Machine.files(seen, fleet.inventory()).programs().get("kubeadm");
-        return ours == null || KeptPrograms.on(seen, fleet.cluster())
+        var cluster = fleet.cluster();
+        return ours == null || (KeptPrograms.on(seen, cluster) && !KeptPrograms.lacksKubeadm(seen, cluster))
                 ? List.of()
                 : NeededOps.file(seen, "/usr/bin/kubeadm", "0755", ours);
     }

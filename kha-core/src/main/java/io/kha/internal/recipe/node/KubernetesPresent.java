@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * kubelet's unit: otherwise the node would not come back after a reboot, and kubeadm only warns of that.
  */
 public final class KubernetesPresent extends NamedStep {
-    private static final Read.Command KUBEADM = Read.command("kubeadm", "version", "-o", "short");
+    private static final Read.Command KUBEADM = KeptPrograms.KUBEADM;
     public static final Read.Command KUBELET = KeptPrograms.KUBELET;
     private static final Pattern MINOR = Pattern.compile("1\\.([0-9]{1,4})\\.");
     private static final Read.Unit UNIT = new Read.Unit(Names.KUBELET);

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.ExtraArgs;
+import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.HostScript;
@@ -12,15 +13,20 @@ import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.network.SharedResolver;
+import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
+import io.kha.internal.recipe.state.KeptPrograms;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.KubeletState;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -86,6 +92,16 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
                     "the kubelet's fields change before the node has the runtime for Kubernetes "
                             + fleet.cluster().kubernetes(),
                     "finish the upgrade with the kubelet's fields as they were, and change them afterwards"));
+        }
+        if (due.contains(SettingGroup.KUBELET)
+                && !KubernetesFiles.sent(fleet.cluster())
+                && KubeletSkew.isKept(seen, fleet.cluster())
+                && KeptPrograms.lacksKubeadm(seen, fleet.cluster())) {
+            return Optional.of(Reported.refused(
+                    fleet,
+                    seen.host().name(),
+                    "the node's kubeadm is too old to change the kubelet's fields in this cluster",
+                    Help.of("let kha send the binaries: ", Remedy.PROGRAMS_FOLDER)));
         }
         return SettingNotes.inForce(SettingGroup.KUBELET_FLAGS, now.seen(seen.host()), now)
                 .flatMap(flags -> KubeletState.moved(seen.host(), fleet.cluster(), name -> flags.stream()

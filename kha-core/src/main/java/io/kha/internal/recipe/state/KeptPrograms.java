@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.releases.Release;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
@@ -13,6 +14,7 @@ import java.util.List;
 /** An adopted node keeps the Kubernetes binaries that it has, until the definition has another version. */
 public final class KeptPrograms {
     public static final Read.Command KUBELET = Read.command("kubelet", "--version");
+    public static final Read.Command KUBEADM = Read.command("kubeadm", "version", "-o", "short");
     public static final List<Read<?>> READS =
             Lists.with(Roles.reads(), KubeletSkew.ADOPTED, Read.text(Notes.CLUSTER), new Read.Unit(Names.KUBELET));
     public static final List<Read.File> KUBECTL =
@@ -22,7 +24,7 @@ public final class KeptPrograms {
 
     /** The reads for all methods, for a caller that cannot ask twice. */
     public static List<Read<?>> allReads() {
-        return Lists.concat(READS, KUBECTL, List.of(KUBELET));
+        return Lists.concat(READS, KUBECTL, List.of(KUBELET, KUBEADM));
     }
 
     /** Also before the adoption, which so needs no download. A node that has lost its kubelet gets kha's binaries. */
@@ -39,6 +41,15 @@ public final class KeptPrograms {
     /** Ends the keeping. */
     public static List<Op> forget(Seen seen) {
         return seen.get(KubeletSkew.ADOPTED).exists() ? List.of(new Op.Remove(KubeletSkew.ADOPTED.path())) : List.of();
+    }
+
+    /** A worker's kubeadm has to read the cluster's documents. A master's writes manifests, with its own version of etcd. */
+    public static boolean lacksKubeadm(Seen seen, Cluster cluster) {
+        return KubeletSkew.version(seen.get(KUBEADM).out().strip())
+                .filter(has -> has.minor() < cluster.kubernetes().minor())
+                .filter(has -> cluster.masters().contains(seen.host())
+                        || !new Release(has).documents().equals(Release.of(cluster).documents()))
+                .isPresent();
     }
 
     /** Workers often do, and kha's scripts need it. */
