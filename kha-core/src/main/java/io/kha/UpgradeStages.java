@@ -23,6 +23,7 @@ final class UpgradeStages {
     private final Cluster target;
     private final List<Version> masters;
     private final List<Host> joining;
+    private final boolean kept;
 
     /** As the stages so far leave them. */
     private final Map<Host, Version> workers = new LinkedHashMap<>();
@@ -31,6 +32,7 @@ final class UpgradeStages {
     private UpgradeStages(Cluster target, RunningVersions running) {
         this.target = target;
         this.masters = running.masters();
+        this.kept = running.kept();
         this.joining =
                 running.joining().stream().map(Host::name).map(target::host).toList();
         var byName = new HashMap<String, Version>();
@@ -122,9 +124,13 @@ final class UpgradeStages {
                     return !runs || pool.holdVersion().orElse(usual) == hold ? pool : pool.holdVersion(hold);
                 })
                 .toList();
+        // Otherwise adopted nodes would keep their kubelets in a stage with the running version.
+        var through = kept && masters.contains(version)
+                ? List.of(version.toString())
+                : target.maintenance().upgradeThrough();
         try {
             var stage = target.with(c -> c.kubernetes(version.toString())
-                    .maintenance(m -> m.holdWorkers(usual))
+                    .maintenance(m -> m.holdWorkers(usual).upgradeThrough(through))
                     .pools(pools));
             return new Cluster(stage.draft, stage.warnings(), Map.of(), stage.wording(), target.sources);
         } catch (InvalidClusterException e) {

@@ -105,10 +105,8 @@ class OrdinaryClustersTest {
         assertEquals(kubelet, host(1).file("/usr/bin/kubelet"));
 
         var newer = grown.with(c -> c.kubernetes("1.35.6"));
-        says(kha.plan(newer).errors(), "rm /var/lib/kha/adopted");
-        host(1).delete("/var/lib/kha/adopted");
-        converge(grown);
-        converge(newer);
+        says(kha.plan(newer).errors(), "upgradeThrough");
+        kha.stages(newer).forEach(this::converge);
         kha.status(newer).hosts().forEach(it -> assertEquals("v1.35.6", it.kubelet().orElseThrow()));
         assertTrue(host(0).installed("kubernetes-cni").held());
     }

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Version;
 import io.kha.internal.engine.Engine;
+import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.node.VersionsCheck;
 import io.kha.internal.recipe.state.Pending;
@@ -21,13 +22,15 @@ import java.util.Map;
  * @param masters those of the masters' control planes and kubelets, which differ while an upgrade has not ended
  * @param workers those of the workers' kubelets
  * @param joining the workers that are no nodes yet
+ * @param kept whether a node has the binaries with which it was adopted
  */
-public record RunningVersions(List<Version> masters, Map<Host, Version> workers, List<Host> joining) {
+public record RunningVersions(List<Version> masters, Map<Host, Version> workers, List<Host> joining, boolean kept) {
 
     /** Executes once on each of these nodes. */
     public static RunningVersions of(Engine engine, Cluster cluster, List<Host> nodes) throws InterruptedException {
         var kubelet = VersionsCheck.kubeletRead(cluster);
-        var fleet = engine.read(cluster, nodes, host -> Lists.with(Pending.versionReads(), kubelet));
+        var fleet =
+                engine.read(cluster, nodes, host -> Lists.with(Pending.versionReads(), kubelet, KubeletSkew.ADOPTED));
         var masters = new ArrayList<Version>();
         var workers = new HashMap<Host, Version>();
         var joining = new ArrayList<Host>();
@@ -48,6 +51,8 @@ public record RunningVersions(List<Version> masters, Map<Host, Version> workers,
         if (masters.isEmpty()) {
             ErrorCodes.requireAnswers(fleet, cluster.masters(), "no master that answers tells the running version");
         }
-        return new RunningVersions(masters, workers, joining);
+        var kept = fleet.answering(nodes).stream()
+                .anyMatch(node -> Known.orElse(() -> fleet.seen(node).get(KubeletSkew.ADOPTED).exists(), false));
+        return new RunningVersions(masters, workers, joining, kept);
     }
 }

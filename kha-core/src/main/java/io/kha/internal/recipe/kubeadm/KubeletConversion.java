@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.state.KeptPrograms;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Help;
@@ -74,7 +75,8 @@ final class KubeletConversion {
                             : now.unit(Names.KUBELET).needsReload() ? List.of(reload) : List.of());
         }
         var ops = new ArrayList<>(Lists.concat(fields(seen), new NodeFiles(seen).withInstallersFlags()));
-        var replaced = Pending.isUpgradable(cluster) && !KubeletSkew.isKept(now, cluster);
+        var replaced = Pending.isUpgradable(cluster)
+                && (!KubeletSkew.isKept(now, cluster) || KeptPrograms.isReleased(now, cluster));
         if (replaced && Artifacts.packages(cluster).isPresent()) {
             return Reported.refused(
                     fleet,

@@ -73,7 +73,7 @@ public final class KubernetesPresent extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         if (!(fleet.cluster().programs() instanceof Programs.Present)) {
-            return KubeletSkew.isKept(seen, fleet.cluster())
+            return KubeletSkew.isKept(seen, fleet.cluster()) && !KeptPrograms.isReleased(seen, fleet.cluster())
                     ? Decision.satisfied()
                     : Decision.of("the node gets other binaries than it was adopted with", KeptPrograms.forget(seen));
         }

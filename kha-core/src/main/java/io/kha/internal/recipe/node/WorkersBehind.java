@@ -9,6 +9,7 @@ import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
@@ -75,10 +76,14 @@ public final class WorkersBehind {
         var running = VersionSkew.running(fleet).orElse(has);
         if (has.minor() >= KubeletSkew.oldest(running)
                 && has.minor() < Math.min(running.minor(), KubeletSkew.oldest(cluster.kubernetes()))
+                && !cluster.holdsVersion(host)
                 && Known.orElse(() -> fleet.seen(host).get(KubeletSkew.ADOPTED).exists(), false)) {
-            return Optional.of(Help.of("the node keeps the kubelet that it was adopted with. To upgrade it, run ")
-                    .and(Help.command(host, "rm " + KubeletSkew.ADOPTED.path()))
-                    .and(Remedy.SET_VERSION.of(running).as(", and apply the definition with " + running + " first")));
+            return Optional.of(Help.of("the node keeps the kubelet that it was adopted with. To upgrade it, ")
+                    .and(Remedy.SET_VERSION
+                            .of(running)
+                            .as("first apply the definition with " + running
+                                    + " as its version and in `upgradeThrough`"))
+                    .orAfter(", ", Help.of("or ", Remedy.STAGES).when(Artifacts.followVersion(cluster, has))));
         }
         if (!cluster.workers().contains(host)) {
             return Optional.empty();

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.state;
 
 import io.kha.Cluster;
+import io.kha.Version;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
@@ -35,7 +36,16 @@ public final class KeptPrograms {
                         && !seen.get(Read.text(Notes.CLUSTER)).exists());
         return adopted
                 && cluster.binaries().isEmpty()
+                && !isReleased(seen, cluster)
                 && (seen.unit(Names.KUBELET).isActive() || seen.get(KUBELET).ok());
+    }
+
+    /** An upgrade through the cluster's own version gives that version to the kubelets that have another. */
+    public static boolean isReleased(Seen seen, Cluster cluster) {
+        return cluster.maintenance().upgradeThrough().stream()
+                        .map(Version::parse)
+                        .anyMatch(cluster.kubernetes()::equals)
+                && !seen.get(KUBELET).out().strip().endsWith("v" + cluster.kubernetes());
     }
 
     /** Ends the keeping. */
