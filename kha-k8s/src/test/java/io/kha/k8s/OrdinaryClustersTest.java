@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class OrdinaryClustersTest {
     private static final String MAPS = "/api/v1/namespaces/kube-system/configmaps/";
     private static final String MANAGER = "/etc/kubernetes/manifests/kube-controller-manager.yaml";
+    private static final String DROP_INS = "/systemd/system/kubelet.service.d/";
     private static final List<String> PACKAGES = List.of("kubeadm", "kubectl", "kubelet");
 
     private final List<Host> hosts = Hosts.range("10.0.0.1", 4);
@@ -89,6 +90,8 @@ class OrdinaryClustersTest {
         install(host(1), "1.31.2");
         assertFalse(host(1).installed("kubelet").held());
         var kubelet = host(1).file("/usr/bin/kubelet");
+        var sysconfig = "EnvironmentFile=-/etc/sysconfig/kubelet\n";
+        host(1).write("/usr/lib" + DROP_INS + "10-kubeadm.conf", "[Service]\n" + sysconfig);
 
         var found = kha.adopt(hosts.get(0));
         says(found.warnings(), "(1.31.2)");
@@ -109,6 +112,7 @@ class OrdinaryClustersTest {
         kha.stages(newer).forEach(this::converge);
         kha.status(newer).hosts().forEach(it -> assertEquals("v1.35.6", it.kubelet().orElseThrow()));
         assertTrue(host(0).installed("kubernetes-cni").held());
+        says(host(1).text("/etc" + DROP_INS + "05-installer.conf"), sysconfig);
     }
 
     @Test

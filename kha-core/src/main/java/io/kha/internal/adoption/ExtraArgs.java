@@ -32,7 +32,8 @@ public record ExtraArgs(Seen seen) {
     private static final Set<String> OF_HOST =
             Set.of("bootstrap-kubeconfig", "cgroup-driver", "config", "kubeconfig", "node-ip");
 
-    static String joined(String text) {
+    /** A unit or a file of variables, without continuation lines. */
+    public static String joined(String text) {
         return text.replaceAll("\\\\\\R", " ");
     }
 

@@ -2,7 +2,10 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
 import io.kha.Programs;
+import io.kha.internal.adoption.ExtraArgs;
 import io.kha.internal.model.Charts;
+import io.kha.internal.nodes.KubeletSkew;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.KeptPrograms;
 import io.kha.internal.recipe.state.Machine;
@@ -35,6 +38,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sends kubeadm, kubelet, kubectl, the CNI plugins and the kubelet's unit from the controller if they are missing or differ. */
 public final class KubernetesFiles extends NamedStep {
@@ -154,6 +159,7 @@ public final class KubernetesFiles extends NamedStep {
         var mode = HardenedFiles.mode(fleet.cluster());
         ops.addAll(NeededOps.file(seen, UNIT, mode, Content.of(KubeletUnit.unit())));
         if (Release.of(fleet.cluster()).joins()) {
+            ops.addAll(extraArgsKept(seen));
             ops.addAll(NeededOps.file(seen, UnitFiles.KUBEADM_DROP_IN, mode, Content.of(KubeletUnit.dropIn())));
         }
         if (ops.size() > before || seen.unit("kubelet.service").needsReload()) {
@@ -161,6 +167,23 @@ public final class KubernetesFiles extends NamedStep {
         }
         ops.addAll(NeededOps.enabled(seen, "kubelet.service"));
         return Decision.of("binaries are missing or not at the defined version", ops);
+    }
+
+    /** kha's drop-in replaces an adopted node's, which may set flags, or read /etc/sysconfig/kubelet as the RPMs' does. */
+    private static List<Op> extraArgsKept(Seen seen) {
+        if (!seen.get(KubeletSkew.ADOPTED).exists() || seen.get(Read.text(Names.INSTALLERS_DROP_IN)).exists()) {
+            return List.of();
+        }
+        var lines = Stream.of("/etc/", "/usr/lib/", "/lib/")
+                .map(folder -> seen.text(UnitFiles.KUBEADM_DROP_IN.replace("/etc/", folder)))
+                .filter(text -> !text.isEmpty())
+                .limit(1)
+                .flatMap(text -> ExtraArgs.joined(text).lines())
+                .map(String::strip)
+                .filter(line -> line.startsWith("Environment") && !KubeletUnit.dropIn().contains(line))
+                .map(line -> line + "\n")
+                .collect(Collectors.joining());
+        return lines.isEmpty() ? List.of() : NeededOps.text(seen, Names.INSTALLERS_DROP_IN, "[Service]\n" + lines);
     }
 
     /** Refuses a folder or an archive without a program that the cluster needs. */
