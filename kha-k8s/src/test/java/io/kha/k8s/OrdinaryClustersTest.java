@@ -97,7 +97,7 @@ class OrdinaryClustersTest {
         says(found.warnings(), "(1.31.2)");
         assertEquals(List.of(), kha.plan(found.with(c -> c.programs(Programs.present()))).errors());
         var first = converge(found);
-        assertFalse(first.diff().matches("(?s).*(drain|restart kube|/usr/bin/).*"), first::diff);
+        assertFalse(first.diff().matches("(?s).*((?<!no )drain|restart kube|/usr/bin/).*"), first::diff);
         says(first.summary(), "all components keep running");
         assertTrue(host(1).installed("kubelet").held());
         assertFalse(kha.status(found).health().differs());
