@@ -132,7 +132,7 @@ public final class NetworkProblems {
                 warning(
                         unknown && !system.isFirewallOff() && steps.contains(StepId.HOST_FIREWALL.id()),
                         "the cluster has no pod CIDR, so kha cannot let the pods' traffic through firewalld",
-                        "add the CNI plugin's address pools to firewalld's zone `trusted` on each node that lacks them"),
+                        "add the CNI plugin's address pools to firewalld's zone `trusted` on each node"),
                 warning(
                         unknown && proxied.isPresent() && steps.contains(StepId.HOST_PROXY.id()),
                         "the cluster has no pod CIDR, so requests to pods may go to the HTTP proxy",

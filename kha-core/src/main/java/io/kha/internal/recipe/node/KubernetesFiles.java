@@ -122,7 +122,7 @@ public final class KubernetesFiles extends NamedStep {
                     kubeadm(seen, fleet),
                     kubectl == null ? List.<Op>of() : NeededOps.file(seen, "/usr/bin/kubectl", "0755", kubectl));
             return Decision.of(
-                    sent.isEmpty() ? "the kubelet would not start at boot" : "kubectl is missing, or kubeadm is too old",
+                    sent.isEmpty() ? "the kubelet would not start at boot" : "kubectl is missing or kubeadm too old",
                     Lists.concat(sent, NeededOps.enabled(seen, "kubelet.service")));
         }
         var upgrade = Roles.isNode(seen) && !kubelet(seen, fleet).isEmpty();
