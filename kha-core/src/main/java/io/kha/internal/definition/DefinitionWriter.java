@@ -62,7 +62,12 @@ public final class DefinitionWriter implements SecretReferences {
             return reference;
         }
         var name = where.replaceAll("[/:\\\\]", "_");
-        secrets.put(file.resolveSibling(name), content);
+        var other = secrets.put(file.resolveSibling(name), content);
+        if (other != null && !Arrays.equals(other.reveal(), content.reveal())) {
+            throw ErrorCode.LOCAL_IO.exception(
+                    "two secrets would both go into the file " + name,
+                    "rename one of the two files on the hosts, whose paths differ only in _ and /");
+        }
         origins.add(new Sources.Origin(where, secret, Map.of("file", file.resolveSibling(name).toString())));
         return Map.of("file", name);
     }
