@@ -155,6 +155,7 @@ public final class Etcd {
     /**
      * Sets further flags of etcd, with names without dashes. Building the cluster fails for flags that kha sets itself, and for flags that
      * would undo them ({@code config-file}, {@code wal-dir}, {@code force-new-cluster}).
+     * With a stacked etcd, a URL after the first may have {@code {address}} for each master's own address.
      * Replaces what an earlier call has set; {@link #mergeExtraArgs} keeps it.
      */
     public Etcd extraArgs(Map<String, String> extraArgs) {

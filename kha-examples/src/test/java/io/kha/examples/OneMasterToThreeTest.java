@@ -48,14 +48,8 @@ class OneMasterToThreeTest extends MadeByTheGuides {
             has 'the certificate' DNS:public.example.org names
             has scheduler --bind-address=0.0.0.0 flags kube-scheduler
             has controller-manager --bind-address=0.0.0.0 flags kube-controller-manager
-            """;
-
-    private static final String OF_THE_OLD_MASTER = """
             has "etcd at $own:2381" '"health":"true"' curl -sm 5 "http://$own:2381/health"
             """;
-
-    /** A definition cannot say these. */
-    private static final List<String> LEFT_ON_OLD_HOSTS = List.of("max_concurrent_downloads", "listen-metrics-urls");
 
     private static final String WATCH = """
             systemctl -q stop processes 2>/dev/null
@@ -117,9 +111,8 @@ class OneMasterToThreeTest extends MadeByTheGuides {
                     outages.stream().mapToDouble(Load.Outage::seconds).sum(), outages.size());
             System.out.println("    the application: " + web);
             expectEqual(List.of(), web.outages(), "the application answered all along");
-            for (var setting : LEFT_ON_OLD_HOSTS) {
-                expect(warns(said, "master-2", setting), "the plan warns that new masters will lack " + setting);
-            }
+            var unsaid = "max_concurrent_downloads"; // a definition cannot say it
+            expect(warns(said, "master-2", unsaid), "the plan warns that new masters will lack " + unsaid);
         }
     }
 
@@ -211,7 +204,6 @@ class OneMasterToThreeTest extends MadeByTheGuides {
                 host.name(),
                 "own=" + host.address() + "\n" + HAS + OF_A_NODE
                         + (isWorker || isFirst ? OF_AN_OLD_NODE : "")
-                        + (isFirst ? OF_THE_OLD_MASTER : "")
                         + (isWorker ? "" : OF_A_MASTER));
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Backup;
 import io.kha.Cluster;
@@ -18,12 +19,14 @@ import io.kha.Hosts;
 import io.kha.InvalidClusterException;
 import io.kha.Kha;
 import io.kha.KhaException;
+import io.kha.Kubeadm.Component;
 import io.kha.Secret;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.util.JsonTrees;
+import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import java.io.IOException;
@@ -125,10 +128,25 @@ class EditsImportedTest {
         assertTrue(kha.plan(cluster).isUpToDate());
     }
 
+    private static String metrics(SimulatedHost master) {
+        return "--listen-metrics-urls=http://127.0.0.1:2381,http://" + master.address() + ":2381";
+    }
+
+    /** The last of etcd's arguments that begins like this, which is the one that counts. */
+    private static String running(SimulatedHost master, String flag) {
+        var container = Documents.first(master.text(manifest("etcd"))).at("/spec/containers/0");
+        return Stream.of("command", "args")
+                .flatMap(field -> Lists.stream(container.path(field)))
+                .map(JsonNode::asText)
+                .filter(word -> word.startsWith(flag))
+                .reduce("", (earlier, last) -> last);
+    }
+
     private void hasTheEdits(SimulatedHost master) {
         says(master.text(manifest("kube-apiserver")), "https://10.0.0.11:9443", KEYS, "/etc/kubernetes/enc");
         says(master.text(manifest("kube-scheduler")), "--bind-address=0.0.0.0");
         says(master.text(manifest("etcd")), "--heartbeat-interval=200");
+        assertEquals(metrics(master), running(master, "--listen-metrics-urls="));
         says(master.text(KEYS), KEY);
         says(master.text(CA), "BEGIN CERTIFICATE");
         says(LeafCheck.names(master.text("/etc/kubernetes/pki/apiserver.crt")), SAN);
@@ -145,7 +163,7 @@ class EditsImportedTest {
                     "--oidc-ca-file=" + CA,
                     "--encryption-provider-config=" + KEYS);
             edit(host(i), "kube-scheduler", "--bind-address=0.0.0.0");
-            edit(host(i), "etcd", "--heartbeat-interval=200");
+            edit(host(i), "etcd", "--heartbeat-interval=200", metrics(host(i)));
         }
         fleet.advance(Duration.ofMinutes(2));
     }
@@ -159,7 +177,7 @@ class EditsImportedTest {
         edit(host(1), "kube-scheduler", "--v=4");
         var found = kha.adopt(HOSTS.get(0));
         says(found.warnings(), "kube-scheduler", "--v");
-        assertFalse(found.warnings().toString().matches(".*(oidc|/enc|" + SAN + ").*"), found.warnings()::toString);
+        assertFalse(found.warnings().toString().matches(".*(oidc|/enc|metrics|" + SAN + ").*"), found.warnings()::toString);
 
         var file = folder.resolve("cluster.yaml");
         assertFalse((Definition.write(file, found) + Files.readString(file)).contains(KEY));
@@ -195,18 +213,18 @@ class EditsImportedTest {
             host(i).write(HandEdit.CONFIG, host(i).text(HandEdit.CONFIG) + "maxPods: 77\n");
             host(i).write(HandEdit.FLAGS, host(i).text(HandEdit.FLAGS).replace("ARGS=\"", "ARGS=\"--v=3 "));
         }
-        edit(host(1), "etcd", "--listen-metrics-urls=http://127.0.0.1:2381,http://10.0.0.12:2381");
-        says(kha.verify(CLUSTER), "the SAN " + SAN, "{listen-metrics-urls: \"http://0.0.0.0:2381\"}");
+        edit(host(1), "kube-controller-manager", "--bind-address=10.0.0.12");
+        says(kha.verify(CLUSTER), "the SAN " + SAN, "http://{address}:2381", "{bind-address: \"0.0.0.0\"}");
 
         var file = Files.writeString(folder.resolve("cluster.yaml"), "# ours\n" + Definition.toYaml(CLUSTER));
         var edited = kha.adoptEdits(Definition.read(file));
         assertEquals(1, edited.warnings().size(), edited.warnings()::toString);
-        says(edited.warnings(), "not imported: --listen-metrics-urls");
+        says(edited.warnings(), "not imported: --bind-address");
         says(Definition.write(file, edited), "+", "oidc-client-id", "keys.yaml.secret");
         says(Files.readString(file), "# ours\n");
         assertFalse(Files.readString(file).contains(KEY));
 
-        edit(host(1), "etcd", "--listen-metrics-urls=http://127.0.0.1:2381");
+        edit(host(1), "kube-controller-manager", "--bind-address=127.0.0.1");
         var cluster = Definition.read(file);
         assertFalse(kha.verify(cluster).toString().contains("by hand"));
         applyWithoutRestarts(cluster);
@@ -215,8 +233,14 @@ class EditsImportedTest {
         hasTheEdits(host(3));
         says(host(3).text(HandEdit.CONFIG), "maxPods: 77");
 
+        var four = cluster.with(c -> c.masters(HOSTS.subList(0, 4)).etcd(Etcd.stacked()));
+        Converged.to(kha, four);
+        for (int i : List.of(0, 3)) {
+            assertEquals("", running(host(i), "--heartbeat-interval="));
+            assertFalse(host(i).text(manifest("etcd")).contains(host(i).address() + ":2381"));
+        }
+
         edit(host(1), "kube-scheduler", "--v=4");
-        var four = cluster.with(c -> c.masters(HOSTS.subList(0, 4)));
         says(kha.adoptEdits(four).warnings(), "gives all masters --v", "with a restart");
         fleet.crash(host(1));
         says(assertThrows(KhaException.class, () -> kha.adoptEdits(four)).getMessage(), HOSTS.get(1).name());
@@ -230,6 +254,17 @@ class EditsImportedTest {
                 assertThrows(InvalidClusterException.class, () -> alone.with(c -> c.masters(MASTERS))),
                 "etcd.extraArgs.listen-metrics-urls",
                 "use http://0.0.0.0:2381");
+        var first = Etcd.stacked().extraArgs(Map.of("listen-metrics-urls", "http://{address}:2381"));
+        says(assertThrows(InvalidClusterException.class, () -> alone.with(c -> c.etcd(first))), "not of the first");
+    }
+
+    @Test
+    void flagsForOneMasterAreWarnedOfWithSeveral() {
+        var several = CLUSTER.with(c -> c.kubeadm(k -> k.extraArgs(Component.SCHEDULER, Map.of("leader-elect", "false"))
+                .extraArgs(Component.APISERVER, Map.of("etcd-servers", "https://10.0.0.11:2379"))));
+        says(several.warnings(), "without leader election", "only the etcd member on");
+        var alone = several.with(c -> c.masters(HOSTS.get(0))).warnings().toString();
+        assertFalse(alone.contains("leader") || alone.contains("etcd-servers"), alone);
     }
 
     @Test
@@ -238,6 +273,9 @@ class EditsImportedTest {
         var cluster = CLUSTER.with(c -> c.system(s -> s.file("/etc/token", ConfigFile.secret(Secret.of("new")))));
         var file = folder.resolve("cluster.yaml");
         says(assertThrows(KhaException.class, () -> Definition.write(file, cluster)), "has another secret");
+        var alike = CLUSTER.with(c -> c.system(s -> s.file("/etc/a/b", ConfigFile.secret(Secret.of("one")))
+                .file("/etc/a_b", ConfigFile.secret(Secret.of("two")))));
+        says(assertThrows(KhaException.class, () -> Definition.write(file, alike)), "two secrets");
         assertEquals("old", Files.readString(other));
         assertFalse(Files.exists(file));
     }

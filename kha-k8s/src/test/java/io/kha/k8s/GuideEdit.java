@@ -52,8 +52,7 @@ record GuideEdit(String name, Scope scope, String excuse, Consumer<SimulatedHost
             flag("pod-gc", MANAGER, "--terminated-pod-gc-threshold=100"),
             flag("scheduler-metrics", SCHEDULER, "--bind-address=0.0.0.0"),
             flag("etcd-quota", "etcd", "--quota-backend-bytes=4294967296"),
-            flag("etcd-metrics", "etcd", "--listen-metrics-urls=http://127.0.0.1:2381,http://OWN:2381")
-                    .excusedBy("listen-metrics-urls"),
+            flag("etcd-metrics", "etcd", "--listen-metrics-urls=http://127.0.0.1:2381,http://OWN:2381"),
             file("audit", APISERVER, "--audit-policy-file", "/etc/kubernetes/audit-policy.yaml", "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}\n")
                     .and(flag("", APISERVER, "--audit-log-path=/var/log/kubernetes/audit/audit.log"))
                     .and(volume(APISERVER, "/var/log/kubernetes/audit", false)),

@@ -10,6 +10,7 @@ import io.kha.Pool;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.render.CloudFlags;
+import io.kha.internal.render.OwnUrls;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.util.Given;
 import io.kha.step.Seen;
@@ -160,7 +161,7 @@ public final class Disagreements {
         var kubeadm = cluster.kubeadm();
         var all = new TreeMap<String, Object>(Map.of(
                 "etcd.extraArgs",
-                cluster.etcd().extraArgs(),
+                OwnUrls.common(cluster),
                 "kubeadm.certificatesDir",
                 kubeadm.certificatesDir(),
                 "kubeadm.kubelet",

@@ -9,6 +9,7 @@ import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.render.ApiNames;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.render.OwnUrls;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.JsonTrees;
 import io.kha.step.Seen;
@@ -38,8 +39,12 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
         var component = COMPONENTS.get(program);
         var flags = new TreeMap<>(
                 component == null ? cluster.etcd().extraArgs() : cluster.kubeadm().extraArgs(component));
-        nodes.forEach(node -> flags.entrySet()
-                .removeIf(it -> !StaticPod.of(node, program).values(it.getKey()).equals(List.of(it.getValue()))));
+        for (var node : nodes) {
+            flags.entrySet().removeIf(it -> !StaticPod.of(node, program)
+                    .values(it.getKey())
+                    .equals(List.of(component == null ? OwnUrls.on(node.host(), it.getValue()) : it.getValue())));
+        }
+        flags.replaceAll((flag, value) -> component == null ? OwnUrls.common(value) : value);
         return flags;
     }
 

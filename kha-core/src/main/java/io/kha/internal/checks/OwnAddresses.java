@@ -3,7 +3,10 @@ package io.kha.internal.checks;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.Draft;
+import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Help;
+import io.kha.internal.render.OwnUrls;
+import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.util.List;
@@ -37,6 +40,7 @@ public final class OwnAddresses implements Check {
     public void check(Draft draft, Findings findings) {
         var nodes = Lists.concat(draft.masters(), draft.workers());
         check("etcd.extraArgs", draft.etcd().extraArgs(), draft.etcdMembers(), findings);
+        draft.etcd().extraArgs().forEach((name, value) -> ownUrls(name, value, draft, findings));
         check("kubeadm.kubelet", draft.kubeadm().kubelet(), nodes, findings);
         for (var program : Component.values()) {
             check(
@@ -44,6 +48,52 @@ public final class OwnAddresses implements Check {
                     draft.kubeadm().extraArgs(program),
                     program == Component.KUBELET ? nodes : draft.masters(),
                     findings);
+        }
+        if (draft.masters().size() > 1 && draft.binaries() == null) {
+            forOneMaster(draft, findings);
+        }
+    }
+
+    /** Flags that suit a single master, and that an adoption may have imported from it. */
+    private static void forOneMaster(Draft draft, Findings findings) {
+        for (var program : List.of(Component.CONTROLLER_MANAGER, Component.SCHEDULER)) {
+            if ("false".equals(draft.kubeadm().extraArgs(program).get("leader-elect"))) {
+                findings.warning(
+                        "kubeadm.extraArgs." + key(program) + ".leader-elect",
+                        "without leader election, the instances on several masters work against each other",
+                        "remove the flag, and apply that before you add masters");
+            }
+        }
+        var servers = draft.kubeadm().extraArgs(Component.APISERVER).getOrDefault("etcd-servers", "");
+        var named = draft.masters().stream()
+                .filter(master -> servers.contains("//" + Ip.bracketed(master.address()) + ":"))
+                .toList();
+        if (draft.etcd().isStacked() && named.size() == 1 && !servers.contains(",")) {
+            findings.warning(
+                    "kubeadm.extraArgs.apiserver.etcd-servers",
+                    "all API servers use only the etcd member on " + named.get(0) + ", and fail with that host",
+                    "remove the flag, so that each uses the member on its own master");
+        }
+    }
+
+    private static void ownUrls(String name, String value, Draft draft, Findings findings) {
+        if (!value.contains(OwnUrls.ADDRESS)) {
+            return;
+        }
+        var where = "etcd.extraArgs." + Shown.plain(name);
+        if (!draft.etcd().isStacked() || VersionCheck.lacks(draft, Release::takesPatches)) {
+            findings.error(where, "{address} needs a stacked etcd, and Kubernetes 1.22 or later", "listen on 0.0.0.0");
+        } else if (OwnUrls.common(value).contains(OwnUrls.ADDRESS)) {
+            findings.error(
+                    where,
+                    "{address} can only be the host of a URL with a port, and not of the first one",
+                    "use a list such as http://127.0.0.1:2381,http://{address}:2381");
+        } else if (draft.kubeadm().patches().entrySet().stream()
+                .anyMatch(patch -> patch.getKey().startsWith("etcd") && patch.getValue().contains("args"))) {
+            findings.error(
+                    where,
+                    "kha sets this flag in the args of etcd's pod, and so does one of kubeadm.patches",
+                    "move the patch's flags to etcd.extraArgs");
         }
     }
 

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
+import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Secret;
@@ -46,6 +47,15 @@ public final class ControlPlaneFiles {
             folder(cluster, program).ifPresent(folder -> named(cluster, program)
                     .forEach((name, file) -> all.put(folder + "/" + name, resolved(file, cluster, program))));
         }
+        return all;
+    }
+
+    /** The same files with the content that one master gets. */
+    public static Map<String, ConfigFile> on(Host master, Cluster cluster) {
+        var all = all(cluster);
+        Patches.folder(cluster).ifPresent(folder -> OwnUrls.patch(cluster)
+                .map(text -> ConfigFile.text(OwnUrls.on(master, text)).mode("0600"))
+                .ifPresent(file -> all.put(folder + "/" + OwnUrls.PATCH, file)));
         return all;
     }
 

@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -68,7 +67,7 @@ public record EtcdArguments(List<String> lasting, String members, String state, 
         if (Flanneld.readsV2(cluster)) {
             flags.put("enable-v2", "true");
         }
-        flags.putAll(new TreeMap<>(cluster.etcd().extraArgs()));
+        flags.putAll(OwnUrls.common(cluster));
         return flags;
     }
 

@@ -11,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** The documents for kubeadm's {@code --config}. They contain no secrets. */
@@ -178,7 +177,7 @@ public final class KubeadmDocuments {
                         "local",
                         new Tree()
                                 .set("dataDir", etcd.dataDir())
-                                .setFilled("extraArgs", api.extraArgs(new TreeMap<>(etcd.extraArgs()))));
+                                .setFilled("extraArgs", api.extraArgs(OwnUrls.common(cluster))));
     }
 
     private static Tree etcd(Cluster cluster) {

@@ -75,6 +75,9 @@ public final class Patches {
                         ConfigFile.text(Yaml.write(Map.of("metadata", note))).mode("0600"));
             }
         }
+        // Not in the annotation: the flags themselves tell whether a manifest has them.
+        OwnUrls.patch(cluster)
+                .ifPresent(text -> all.put(OwnUrls.PATCH, ConfigFile.text(text).mode("0600")));
         return all;
     }
 
@@ -89,7 +92,8 @@ public final class Patches {
     public static Cluster without(Cluster cluster) {
         return folder(cluster).isEmpty()
                 ? cluster
-                : cluster.with(c -> c.kubeadm(k -> k.patches(Map.of()).apiserverProxy(false)));
+                : cluster.with(c -> c.kubeadm(k -> k.patches(Map.of()).apiserverProxy(false))
+                        .etcd(cluster.etcd().extraArgs(OwnUrls.common(cluster))));
     }
 
     static Map<String, ConfigFile> files(Cluster cluster) {

@@ -135,6 +135,8 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
         if (edit.keptBy().filter(kept -> !kept.toString().contains(SecretRule.MASK)).isEmpty()
                 || edit.ownAddress(fleet).isPresent()
                 || edit.name().equals("providerID")
+                // A list of today's members would outlive them.
+                || (edit.name().equals("--etcd-servers") && given.etcd().isStacked())
                 || FixedSettings.differsBetweenNodes(edit.name(), edit.path(), fleet)) {
             return false;
         }

@@ -11,7 +11,9 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.state.Apiservers;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.render.OwnUrls;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.SettingGroup;
@@ -196,7 +198,11 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
     /** The flags that steps compare and set in the manifest itself. */
     private boolean isKhas(String name) {
         if (group().isEmpty()) {
-            return name.startsWith("--") && StackedFlags.mayHaveSet(name.substring(2), seen, fleet);
+            var flag = name.replaceFirst("^--", "");
+            var defined = fleet.cluster().etcd().extraArgs().getOrDefault(flag, "");
+            var hasOwnUrls = defined.contains(OwnUrls.ADDRESS)
+                    && OwnUrls.on(seen.host(), defined).equals(pod.flags().get(flag));
+            return hasOwnUrls || (name.startsWith("--") && StackedFlags.mayHaveSet(flag, seen, fleet));
         }
         return (name.equals("--etcd-servers") && !fleet.cluster().etcd().isStacked())
                 || (name.equals("--" + KubeletServing.FLAG)
@@ -236,7 +242,9 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         var key = group().map(group -> group.toString().replace("-m", "M"));
         if (name.startsWith("--")) {
             var values = pod.values(name.substring(2));
-            var flag = SecretRule.maskedTree(Edit.below(values.get(0), name.substring(2)));
+            var portable = key.isEmpty() && Release.of(fleet.cluster()).takesPatches();
+            var value = portable ? OwnUrls.portable(values.get(0), seen.host()) : values.get(0);
+            var flag = SecretRule.maskedTree(Edit.below(value, name.substring(2)));
             return Optional.of(key.map(it -> Edit.below(flag, "kubeadm", "extraArgs", it))
                             .orElse(Edit.below(flag, "etcd", "extraArgs")))
                     .filter(any -> values.size() == 1 && !hasOtherAddress(name));

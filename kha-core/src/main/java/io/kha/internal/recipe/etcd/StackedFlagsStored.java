@@ -9,6 +9,7 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.render.OwnUrls;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
@@ -37,7 +38,7 @@ public final class StackedFlagsStored extends FixedReadsStep implements Maintena
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var wanted = fleet.cluster().etcd().extraArgs();
+        var wanted = OwnUrls.common(fleet.cluster());
         var dropped = StackedFlags.dropped(fleet);
         if ((wanted.isEmpty() && dropped.isEmpty()) || FullEtcd.members(fleet).isEmpty()) {
             return Decision.satisfied();

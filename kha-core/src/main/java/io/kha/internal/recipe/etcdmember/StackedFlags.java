@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.render.OwnUrls;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.YamlTrees;
@@ -36,6 +37,13 @@ public final class StackedFlags {
 
     /** The flags that an earlier definition had, and this one has not. */
     public static SortedSet<String> dropped(Fleet fleet) {
+        var names = named(fleet);
+        names.removeAll(fleet.cluster().etcd().extraArgs().keySet());
+        return names;
+    }
+
+    /** The flags that the masters know to come from a definition. */
+    public static SortedSet<String> named(Fleet fleet) {
         var names = new TreeSet<String>();
         var documents = new HashSet<String>();
         for (var master : fleet.answering(fleet.cluster().masters())) {
@@ -49,7 +57,6 @@ public final class StackedFlags {
                     .forEach(made -> names.addAll(KubeadmSettings.arguments(made.at("/etcd/local/extraArgs"))
                             .keySet()));
         }
-        names.removeAll(fleet.cluster().etcd().extraArgs().keySet());
         return names;
     }
 
@@ -67,7 +74,8 @@ public final class StackedFlags {
                 .filter(has::containsKey)
                 .forEach(flag -> changes.put(
                         flag, Optional.ofNullable(kubeadms(seen.host()).get(flag))));
-        fleet.cluster().etcd().extraArgs().forEach((flag, value) -> changes.put(flag, Optional.of(value)));
+        var defined = fleet.cluster().etcd().extraArgs();
+        defined.forEach((flag, value) -> changes.put(flag, Optional.of(OwnUrls.on(seen.host(), value))));
         changes.entrySet()
                 .removeIf(flag -> has.isEmpty() || flag.getValue().equals(Optional.ofNullable(has.get(flag.getKey()))));
         return changes;

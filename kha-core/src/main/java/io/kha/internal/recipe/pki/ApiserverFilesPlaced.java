@@ -35,7 +35,7 @@ public final class ApiserverFilesPlaced extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var ops = new ArrayList<Op>(DefinedFiles.placed(seen, fleet, ControlPlaneFiles.all(cluster)));
+        var ops = new ArrayList<Op>(DefinedFiles.placed(seen, fleet, ControlPlaneFiles.on(seen.host(), cluster)));
         if (cluster.kubeadm().encryptionKeys().isEmpty()) {
             if (seen.get(EncryptionFile.READ).exists()) {
                 return Reported.refused(

@@ -13,7 +13,9 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.kubeadm.InitDocument;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
@@ -187,7 +189,21 @@ public final class SettingsStored extends NamedStep implements MaintenanceStep {
                 ops.addAll(SettingNotes.write(group, wanted, seen));
             }
         }
+        if (hasUnnotedEtcdFlag(node, now)) {
+            ops.addAll(StackedFlags.note(seen, now));
+        }
         return ops;
+    }
+
+    /** A flag that no master has noted would stay when the definition drops it. */
+    private static boolean hasUnnotedEtcdFlag(Seen node, Fleet now) {
+        var cluster = now.cluster();
+        return cluster.etcd().isStacked()
+                && cluster.masters().contains(node.host())
+                && new InForce(cluster, List.of(node))
+                        .settings("etcd").stream()
+                                .anyMatch(flag -> !StackedFlags.named(now).contains(flag.substring(2)))
+                && !InitDocument.text(now).isEmpty();
     }
 
     private static boolean has(SettingGroup group, String name, Seen node, Fleet now) {

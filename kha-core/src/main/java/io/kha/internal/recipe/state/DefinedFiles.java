@@ -43,7 +43,7 @@ public final class DefinedFiles {
     public static Map<String, ConfigFile> of(Host host, Cluster cluster) {
         var files = ofSystem(host, cluster);
         if (cluster.masters().contains(host)) {
-            files.putAll(ControlPlaneFiles.all(cluster));
+            files.putAll(ControlPlaneFiles.on(host, cluster));
         }
         return files;
     }

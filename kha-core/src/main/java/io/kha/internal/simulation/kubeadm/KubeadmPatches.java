@@ -6,13 +6,15 @@ import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.StaticPods;
 import io.kha.internal.simulation.objects.Merges;
+import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedHost;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 
 /**
- * kubeadm's patches of manifests that it has just written. Of their content only annotations, and the program's variables and resources, are modelled.
+ * kubeadm's patches of manifests that it has just written. Of their content only annotations, and the program's arguments, variables and resources, are modelled.
  *
  * @param folder empty if kubeadm is given none; then it knows nothing of earlier patches
  */
@@ -57,6 +59,12 @@ public record KubeadmPatches(SimulatedHost host, String folder) {
         }
         for (var container : merged.at("/spec/containers")) {
             var name = "\n    - name: " + container.path("name").asText() + "\n";
+            var args = Lists.stream(container.path("args"))
+                    .map(word -> "        - " + word.asText() + "\n")
+                    .collect(Collectors.joining());
+            if (!args.isEmpty() && !text.contains("\n      args:")) { // in lines, because kha edits these
+                text = text.replace(name, name + "      args:\n" + args);
+            }
             for (var field : List.of("env", "resources")) {
                 if (container.has(field)) {
                     text = text.replace(name, name + "      " + field + ": " + container.get(field) + PATCHED);
