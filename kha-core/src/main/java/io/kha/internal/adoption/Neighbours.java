@@ -26,7 +26,7 @@ public final class Neighbours {
         lines = Lists.grouped(split.toList(), parts -> parts[0]);
     }
 
-    /** @throws UnknownRead if the host has not told */
+    /** Throws {@link UnknownRead} if the host has not answered. */
     public static Neighbours of(Seen seen) {
         var answer = seen.get(READ);
         if (!answer.ok()) {

@@ -37,7 +37,7 @@ public final class DefinitionWriter implements SecretReferences {
         var created = new ArrayList<Path>();
         try {
             if (editor.isEmpty()) {
-                var text = DefinitionText.yaml(Draft.of(cluster), writer::of);
+                var text = DefinitionText.yaml(Draft.of(cluster), writer);
                 writer.writeSecrets(created);
                 Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
                 created.clear();

@@ -25,7 +25,7 @@ class WaitedForTest {
             .programs(Programs.present()));
 
     private Suspects ofRenewal(boolean expired) {
-        var script = new StaticPods(cluster).renew(cluster.masters().get(0), Release.of(cluster), expired);
+        var script = new StaticPods(cluster).renew(cluster.masters().get(0), Release.of(cluster), expired, false);
         return WaitedFor.by(script.detached(Duration.ofMinutes(1), Map.of()), cluster);
     }
 

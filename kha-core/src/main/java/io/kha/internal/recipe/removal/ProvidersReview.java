@@ -8,7 +8,6 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Providers;
-import io.kha.internal.recipe.state.Providers.Provider;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
@@ -121,7 +120,7 @@ public final class ProvidersReview {
     /** kha does not connect to a host that is out for repair, so the API has to tell. */
     private boolean provides(Host host, Providers providers) {
         if (fleet.answers(host)) {
-            return providers.at(host).filter(Provider::works).isPresent();
+            return providers.at(host).filter(Providers.Provider::works).isPresent();
         }
         return providers.at(host).isPresent()
                 || Known.asked(() -> ApiLists.items(fleet, PODS)).orElse(List.of()).stream()
@@ -135,7 +134,7 @@ public final class ProvidersReview {
             var program = first.get().program();
             var daemonSet = program.equals(Providers.KUBE_VIP)
                     && Neighbours.of(fleet.seen(first.get().host())).pods().stream().noneMatch(providers::isKubeVip);
-            var hosts = names(providers.all().stream().map(Provider::host).toList());
+            var hosts = names(providers.all().stream().map(Providers.Provider::host).toList());
             warn(
                     master.name(),
                     daemonSet
@@ -147,7 +146,7 @@ public final class ProvidersReview {
                                     ? "move the cluster to an endpoint that survives the loss of a master"
                                     : "set up " + program + " on it as on " + first.get().host().name());
         }
-        var omitting = providers.omitting(master).stream().map(Provider::host).toList();
+        var omitting = providers.omitting(master).stream().map(Providers.Provider::host).toList();
         if (!omitting.isEmpty()) {
             warn(master.name(), "HAProxy on " + names(omitting) + " does not list the new master",
                     "add " + master.address() + " to its servers, and reload it");

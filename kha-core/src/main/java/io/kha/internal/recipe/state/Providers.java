@@ -35,6 +35,8 @@ public final class Providers {
     private static final Pattern SERVER = Pattern.compile("(?m)^\\s*server\\s+\\S+\\s+(\\S+)");
 
     /**
+     * A host that has the endpoint's address, or can take it over.
+     *
      * @param program what moves the address between hosts; empty if the host just has it
      * @param backends the apiservers of the HAProxy on the endpoint's port; none if there is no such list
      */
