@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Addons;
 import io.kha.Backup;
+import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Definition;
@@ -155,6 +157,9 @@ class OrdinaryClustersTest {
         assertEquals(found, Definition.parse(Definition.toYaml(found)));
         converge(found);
         says(kha.plan(found.with(c -> c.network(Cni.none("10.244.0.0/16")))).errors(), "10.244.0.0/16");
+        var chart = Chart.of("shop", "https://charts.example.org", "shop", "1.0.0").values("pods: '{podSubnet}'");
+        var refused = assertThrows(KhaException.class, () -> found.with(c -> c.addons(Addons.of(chart))));
+        assertTrue(refused.getMessage().contains("cannot fill in {podSubnet}"), refused::getMessage);
         var proxied = found.with(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128"))));
         says(kha.plan(proxied).problems(), "requests to pods may go to the HTTP proxy");
 

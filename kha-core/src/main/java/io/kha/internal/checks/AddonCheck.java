@@ -6,6 +6,7 @@ import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.Manifests;
 import io.kha.internal.model.Charts;
+import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.releases.Architecture;
@@ -45,6 +46,13 @@ final class AddonCheck implements Check {
                         && NetworkChart.named(network).isPresent()
                         && network.addons().contains(chart);
                 ChartCheck.check(where, chart, named, findings);
+                if (Cni.existing().equals(network)
+                        && ChartValues.json(chart.values()).contains("{podSubnet}")) {
+                    findings.error(
+                            where + ".values",
+                            "kha cannot fill in {podSubnet}, because it does not know the pod CIDR of an existing network",
+                            "write the pod CIDR in its place");
+                }
             } else if (addon instanceof Manifests manifests) {
                 manifests(where, manifests, draft, findings);
             }
