@@ -2,4 +2,4 @@ done: [m1]
 but: {m1: {files: {/etc/kha/nginx.conf: {mode: "0600"}}}}
 expect:
   change: the load balancer is missing or runs with another configuration
-  ops: [write /etc/kha/apiservers/ready.conf 0644, write /etc/kha/nginx.conf 0644]
+  ops: [write /etc/kha/nginx.conf 0644]

@@ -182,6 +182,7 @@ class EndpointMovesTest {
             var three = found.with(c -> c.masters(HOSTS.subList(0, 3)).endpoint(endpoint).programs(THREE.programs()));
             var plan = Converged.to(kha, three);
             says(plan.problems(), "the API is unavailable while the only apiserver restarts");
+            says(plan.problems(), "keep using one master's address");
             assertFalse(plan.highlights().toString().contains("drains"), plan::summary);
             runsOnlyWhatItNeeds(fleet, three);
             assertEquals(endpoint.hostPort(), server(object(fleet, "kube-system", "kube-proxy")));
@@ -193,7 +194,11 @@ class EndpointMovesTest {
                     .at(fleet.host(WORKER.name()), endpoint.hostPort())
                     .isPresent());
             var replaced = three.with(c -> c.masters(HOSTS.get(1), HOSTS.get(2), HOSTS.get(4)));
-            kha.apply(kha.plan(replaced.with(c -> c.leaving(List.of(FIRST))))).orThrow();
+            var replacement = kha.plan(replaced.with(c -> c.leaving(List.of(FIRST))));
+            if (endpoint.equals(VIP)) {
+                says(replacement.summary(), "restarts keepalived on 2 hosts, one at a time");
+            }
+            kha.apply(replacement).orThrow();
             Converged.check(kha, replaced);
         }
     }

@@ -84,6 +84,8 @@ record GuideEdit(String name, Scope scope, String excuse, Consumer<SimulatedHost
             registry("insecure-registry", "registry.example.org:5000", "[host.\"https://registry.example.org:5000\"]\n  skip_verify = true\n", "skip_verify = true").excusedBy("skip_verify|registry.example.org:5000"),
             containerd("downloads", "max_concurrent_downloads", "\\Q" + CRI + "]\\E\n", "$0  max_concurrent_downloads = 9\n", "max_concurrent_downloads = 9"),
             containerd("gvisor", "runsc", "\\z", CRI + ".containerd.runtimes.runsc]\n  runtime_type = \"io.containerd.runsc.v1\"\n", "io.containerd.runsc.v1"),
+            new GuideEdit("hosts", Scope.NODES, "", host -> replace(host, "/etc/hosts", "\\z", "10.0.0.98 nfs.example.org\n"), host -> host.text("/etc/hosts").contains("10.0.0.98 nfs.example.org"))
+                    .excusedBy("nfs.example.org"),
             new GuideEdit("mirror-in-etc-hosts", Scope.NODES, "", host -> replace(host, "/etc/hosts", "\\z", "10.0.0.99 cache.example.org\n"), host -> host.text("/etc/hosts").contains("10.0.0.99 cache.example.org"))
                     .and(registry("", "quay.io", "[host.\"https://cache.example.org\"]\n", "https://cache.example.org")),
             new GuideEdit("static-pod", Scope.MASTERS, "watchdog", GuideEdit::addWatchdog, host -> words(host, "watchdog").findAny().isPresent()

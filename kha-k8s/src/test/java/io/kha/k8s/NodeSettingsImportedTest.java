@@ -92,7 +92,7 @@ class NodeSettingsImportedTest {
             host.write(EXTRA, "KUBELET_EXTRA_ARGS=\"--max-pods 200 --node-ip=" + host.address() + " --v=2\"\n");
             append(host, FIELDS, "podPidsLimit: 900\n");
             append(host, CONTAINERD, "[plugins.\"io.containerd.grpc.v1.cri\".x]\nmax_concurrent_downloads = 9\n");
-            append(host, "/etc/hosts", "10.0.0.5 registry.lan other\n");
+            append(host, "/etc/hosts", "10.0.0.5 registry.lan other\nff02::1 ip6-allnodes\n10.0.0.21 w1.lan alias\n");
             host.write(MIRRORS, "[host.\"https://registry.lan\"]\n  skip_verify = true\n");
             append(host, MIRRORS, "[host.\"https://me:hunter2@private.lan\"]\n");
         }
@@ -103,7 +103,13 @@ class NodeSettingsImportedTest {
         assertEquals(found, Definition.parse(Definition.toYaml(found)));
         says(found.warnings(), "max_concurrent_downloads", "skip_verify", "--resolv-conf", "config_path");
         says(found.warnings(), "a mirror with credentials in " + MIRRORS);
-        omits(found.warnings(), "hunter2", "podPidsLimit", "max-pods", "node-ip", "/etc/hosts");
+        omits(found.warnings(), "hunter2", "podPidsLimit", "max-pods", "node-ip");
+        says(found.warnings(), "other in /etc/hosts");
+        omits(found.warnings(), "registry.lan in", "localhost", "ip6-allnodes", "alias");
+
+        var both = kha.plan(found.with(c -> c.programs(built.programs()).workers(W1, W2, Host.of("w3", M2.address()))));
+        says(both.summary(), "will lack settings of w1\n  --> w2, w3\n");
+        assertEquals(2, both.problems().toString().split("max_concurrent_downloads", -1).length, both::summary);
 
         var extra = worker.text(EXTRA);
         assertEquals(ADOPTION, ids(apply(found)));
@@ -114,7 +120,7 @@ class NodeSettingsImportedTest {
         var more = found.with(c -> c.programs(built.programs()).workers(W1, W2));
         var lacks = apply(more).problems();
         says(lacks, "w2 will lack settings of w1", "max_concurrent_downloads", "--resolv-conf", "the pool pool-1");
-        says(lacks, "a mirror with credentials");
+        says(lacks, "a mirror with credentials", "other in /etc/hosts");
         omits(lacks, "max-pods", "podPidsLimit", "hunter2");
         var added = fleet.host("w2");
         says(added.text(FLAGS), "--max-pods=200", "--node-ip=10.0.0.22");

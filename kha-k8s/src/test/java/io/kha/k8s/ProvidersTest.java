@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.ConfigFile;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
@@ -16,6 +18,7 @@ import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Endpoints and static pods that kha does not run. */
 class ProvidersTest {
@@ -174,6 +178,10 @@ class ProvidersTest {
         members.forEach(host -> balancer(host, "server m1 10.0.0.11:6443\nserver b m2:6443\nserver c 10.9.0.13:6443\n"));
         fleet.host("m3").addAddress("10.9.0.13");
         tolerates(1, THREE);
+        members.forEach(host -> host.below("/etc/systemd/system").stream()
+                .filter(path -> path.endsWith(".wants/haproxy.service"))
+                .forEach(host::delete));
+        says(kha.plan(UPDATED).problems(), "does not start at boot", "haproxy.service`", "the endpoint is unavailable");
         var plan = kha.plan(REPLACED);
         says(plan.problems(), "stops and disables keepalived", "set up keepalived on it", "does not list the new master");
         kha.apply(plan).orThrow();
@@ -181,6 +189,41 @@ class ProvidersTest {
         tolerates(1, REPLACED);
         fleet.host("m2").stop("haproxy.service");
         tolerates(0, REPLACED);
+    }
+
+    @Test
+    void restartsBeforeAMoveAreJudgedByTheEndpointInUse() {
+        given(THREE, "10.0.0.11");
+        var moved = THREE.with(c -> c.endpoint(Endpoint.vip("10.0.0.80"))
+                .system(s -> s.hosts(Map.of("api.example.org", "10.0.0.11"))));
+        says(kha.plan(moved).problems(), "the endpoint is unavailable", "keep using one master's address");
+    }
+
+    @Test
+    void aRestoreDoesNotWipeAllPodsOfKubeVipsDaemonSet(@TempDir Path folder) {
+        given(THREE, "10.0.0.80");
+        var backup = Backup.at(folder.resolve("backup"));
+        kha.backup(THREE, backup);
+        for (var master : THREE.masters()) {
+            var host = fleet.host(master.name());
+            host.write("/etc/kube-vip/running", "10.0.0.80\n"); // the simulation reports a process without a manifest
+            host.delete("/etc/kubernetes/manifests/etcd.yaml");
+        }
+        says(kha.restore(THREE, backup).errors(), "kube-vip's DaemonSet");
+        kubeVip("m1", "/etc/kubernetes/admin.conf");
+        assertEquals(List.of(), kha.restore(THREE, backup).errors());
+    }
+
+    @Test
+    void aDroppedFileStaysWhileAStaticPodMountsIt() {
+        given(THREE, "10.0.0.80");
+        kha.apply(kha.plan(THREE.with(c -> c.system(s -> s.file("/etc/vip.conf", ConfigFile.text("a\n"))))))
+                .orThrow();
+        kubeVip("m2", "/etc/vip.conf");
+        says(kha.plan(THREE).errors(), "/etc/vip.conf, which the static pod kube-vip names");
+        fleet.host("m2").delete("/etc/kubernetes/manifests/kube-vip.yaml");
+        kha.apply(kha.plan(THREE)).orThrow();
+        assertFalse(fleet.host("m2").file("/etc/vip.conf").exists());
     }
 
     private void balancer(SimulatedHost host, String servers) {

@@ -120,9 +120,10 @@ public record HostSettings(Seen seen) {
                             .keySet());
             flags.forEach((flag, value) -> all.put("--" + flag + " in " + ExtraArgs.NAME, value));
         }
-        var names = names(cluster);
-        names.keySet().removeAll(cluster.system().hosts().keySet());
-        names.keySet().forEach(name -> all.put(name + " in " + HOSTS.path(), ""));
+        var others = HostsFile.otherNames(seen.text(HOSTS.path()), Lists.concat(cluster.hosts(), cluster.leaving()));
+        Stream.concat(names(cluster).keySet().stream(), others.stream())
+                .filter(name -> !cluster.system().hosts().containsKey(name))
+                .forEach(name -> all.put(name + " in " + HOSTS.path(), ""));
         if (cluster.runtime().engine() == Engine.CONTAINERD) {
             mirrors().forEach((registry, mirrors) -> {
                 var defined = cluster.images().mirrors().getOrDefault(registry, List.of());

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -26,15 +27,18 @@ import java.util.stream.Stream;
 public final class Losses {
     private final FoundCluster found;
     private final Cluster cluster;
+    private final Set<String> told;
     private final List<Diagnostic> all = new ArrayList<>();
 
-    private Losses(FoundCluster found, Cluster cluster) {
+    private Losses(FoundCluster found, Cluster cluster, Set<String> told) {
+        this.told = told;
         this.found = found;
         this.cluster = cluster;
     }
 
-    public static List<Diagnostic> of(FoundCluster found, Cluster cluster, List<NodeFiles> nodes) {
-        var losses = new Losses(found, cluster);
+    /** Leaves out the settings that other warnings have {@code told}. */
+    public static List<Diagnostic> of(FoundCluster found, Cluster cluster, List<NodeFiles> nodes, Set<String> told) {
+        var losses = new Losses(found, cluster, told);
         losses.settings();
         losses.warn(
                 "nodes",
@@ -58,7 +62,8 @@ public final class Losses {
 
     private void warn(String where, Statement what, List<String> names, String remedy) {
         if (!names.isEmpty()) {
-            all.add(what.detail(": ", String.join(", ", names)).warning(where, remedy));
+            var listed = Statement.of(what.headline()).detail(": ", String.join(", ", names));
+            all.add(listed.detail(". ", String.join(". ", what.details())).warning(where, remedy));
         }
     }
 
@@ -75,17 +80,18 @@ public final class Losses {
                             name, any -> new ArrayList<>())
                     .add(host.name()));
         }
+        owners.keySet().removeAll(told);
         Lists.grouped(owners.keySet(), name -> owners.getOrDefault(name, List.of()))
                 .forEach((hosts, names) -> warn(
                         "nodes",
                         Statement.of("these settings of " + Lists.few(hosts) + " are not in the definition")
-                                .detail(", ", "so they stay there and new hosts do not get them"),
+                                .detail(". ", "They stay there, and new hosts do not get them"),
                         names,
                         "set them on each new host that needs them; the plan that adds one names them again"));
         warn(
                 "nodes",
-                Statement.of("containerd's configuration has no config_path")
-                        .detail(", ", "so it may ignore the mirrors in certs.d on these hosts"),
+                Statement.of("containerd's configuration has no config_path on these hosts")
+                        .detail(". ", "It may ignore the mirrors in certs.d"),
                 names(
                         nodes,
                         node -> !cluster.images().mirrors().isEmpty()
@@ -111,7 +117,7 @@ public final class Losses {
         warn(
                 "kubeadm-config",
                 Statement.of("these settings are not in the definition")
-                        .detail(", ", "and are lost when kha changes a setting of the cluster"),
+                        .detail(". ", "They are lost when kha changes a setting of the cluster"),
                 lost,
                 "do without them, or keep the definition's settings as they are");
         warn(
@@ -137,8 +143,8 @@ public final class Losses {
                 "before an upgrade or a change of the kubelets' settings, " + NodeFiles.HAND_OVER);
         warn(
                 "nodes",
-                Statement.of("kha does not give kubeadm the patches in " + NodeFiles.PATCHES.path())
-                        .detail(", ", "so the next upgrade or change of settings reverts them on"),
+                Statement.of("kha does not give kubeadm the patches in " + NodeFiles.PATCHES.path() + " on these hosts")
+                        .detail(". ", "The next upgrade or change of settings reverts them"),
                 names(nodes, node -> node.seen().get(NodeFiles.PATCHES).exists()),
                 "after the adoption, put what should stay into kubeadm.patches, and apply that first");
         warn(
@@ -150,7 +156,7 @@ public final class Losses {
         if (found.kubelet().path("serverTLSBootstrap").asBoolean()) {
             all.add(
                     Statement.of("the kubelets request their serving certificates (serverTLSBootstrap)")
-                            .detail(", ", "and kha does not approve these CSRs")
+                            .detail(". ", "kha does not approve these CSRs")
                             .detail(". ", "Without a certificate, `kubectl logs` and `kubectl exec` fail")
                             .warning(
                                     "kubelet-config",
@@ -192,7 +198,7 @@ public final class Losses {
         warn(
                 name,
                 Statement.of("these flags of the kubelet are not in the definition")
-                        .detail(", ", "and are lost when the host rejoins"),
+                        .detail(". ", "They are lost when the host rejoins"),
                 flags.stream()
                         .filter(flag -> !extra.containsKey(flag))
                         .filter(flag -> !flag.equals(PoolKubelet.TAINTS)
@@ -214,7 +220,7 @@ public final class Losses {
         warn(
                 name,
                 Statement.of(NodeFiles.KUBELET_PATH + " differs from the ConfigMap kubelet-config")
-                        .detail(", ", "and the next upgrade or change of settings reverts the difference"),
+                        .detail(". ", "The next upgrade or change of settings reverts the difference"),
                 Documents.differences(Given.tree(name, fields), Given.tree(name, kept)),
                 "after the adoption, put what should stay into kubeadm.kubelet or a pool; a plan that would lose it says so");
     }
@@ -223,10 +229,11 @@ public final class Losses {
         for (var program : found.programs()) {
             var edits = new ArrayList<>(StaticPod.of(master, program).edits(found));
             edits.removeAll(new InForce(cluster, List.of(master)).settings(program));
+            edits.removeIf(edit -> told.contains(edit + " in " + StaticPod.file(program).path()));
             warn(
                     master.host().name(),
                     Statement.of("these edits in the manifest of " + program + " are not in the definition")
-                            .detail(", ", "and stay on this host until an upgrade or a change of settings"),
+                            .detail(". ", "They stay on this host until an upgrade or a change of settings"),
                     edits,
                     "after the first apply, verify tells how to keep each");
         }
@@ -236,7 +243,7 @@ public final class Losses {
         warn(
                 master.host().name(),
                 Statement.of("these names are only in the apiserver's certificate")
-                        .detail(", ", "and are lost when it is regenerated"),
+                        .detail(". ", "They are lost when it is regenerated"),
                 InForce.furtherNames(master, cluster),
                 "to give them to all masters, add them to kubeadm.certSans");
     }

@@ -65,6 +65,13 @@ public final class Neighbours {
                 .toList();
     }
 
+    /** The static pods that mount a file, or mount its folder and name it. */
+    public List<String> using(String file) {
+        int slash = file.lastIndexOf('/');
+        var naming = pods().stream().filter(pod -> pod.toString().contains(file.substring(slash)));
+        return naming.map(Neighbours::name).filter(mounting(file, file.substring(0, slash))::contains).toList();
+    }
+
     /** The static pods that can read super-admin.conf. The script {@code upgrade} has the same rule. */
     public List<String> withSuperAdmin() {
         return mounting(SUPER_ADMIN, "/etc/kubernetes");

@@ -41,6 +41,7 @@ import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -152,7 +153,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         } else {
             cluster = withFiles(cluster, first.seen(master()), nodes, losses::add);
         }
-        losses.addAll(Losses.of(found, cluster, nodes));
+        losses.addAll(Losses.of(found, cluster, nodes, Set.of()));
         losses.addAll(0, Diagnostics.all(ErrorCode.INVALID_DEFINITION, cluster.warnings()));
         return new EditsImport.Result(cluster, losses);
     }

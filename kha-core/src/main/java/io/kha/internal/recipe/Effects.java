@@ -162,10 +162,18 @@ final class Effects {
     }
 
     private int atOnce(@Nullable Placement placement) {
-        if (placement == null || !placement.rolling()) {
+        if (placement == null) {
             return Integer.MAX_VALUE;
         }
         var cluster = plan.fleet().cluster();
+        if (!placement.rolling()) { // a gate has the pace of the rolling step that waits for it
+            return plan.recipe().placements().stream()
+                    .filter(it -> it.rolling() && it.gate().equals(placement.step().id()))
+                    .filter(it -> it.where().apply(cluster).containsAll(placement.where().apply(cluster)))
+                    .mapToInt(this::atOnce)
+                    .min()
+                    .orElse(Integer.MAX_VALUE);
+        }
         return placement.step() instanceof MaintenanceStep step
                 ? step.groups(List.copyOf(placement.where().apply(cluster)), cluster).stream()
                         .mapToInt(

@@ -31,8 +31,12 @@ public final class Outages {
         var fleet = plan.fleet();
         var cluster = fleet.cluster();
         var felt = EnumSet.noneOf(Outage.class);
-        var providers = Providers.of(fleet);
+        var former = Providers.ofFormer(fleet);
+        var providers = former.orElseGet(() -> Providers.of(fleet));
         for (var it : Availability.of(plan)) {
+            if (it.outage() == Outage.ENDPOINT_MOVED && !felt.contains(it.outage())) {
+                providers = Providers.of(fleet);
+            }
             if (!felt.contains(it.outage()) && isFelt(it, cluster)) {
                 felt.add(it.outage());
             }
@@ -41,6 +45,9 @@ public final class Outages {
                     && providers.needs(it.host(), StepId.UPGRADE_HOST.id().equals(it.step()))) {
                 felt.add(Outage.ENDPOINT_RESTART);
             }
+        }
+        if (former.filter(Providers::isMasterItself).isPresent() && felt.remove(Outage.ENDPOINT_MOVED)) {
+            felt.add(Outage.MASTER_STILL_USED);
         }
         if (StepId.REPAIR_DRAINED.isAmong(plan.steps())
                 && Repairs.toDrain(fleet).stream()

@@ -16,6 +16,7 @@ import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.foreign.OtherInstallers;
 import io.kha.internal.recipe.host.ClosedPorts;
 import io.kha.internal.recipe.identity.History;
+import io.kha.internal.recipe.kubeadm.NodeAdopted;
 import io.kha.internal.recipe.node.NoWorkers;
 import io.kha.internal.recipe.node.PulledImages;
 import io.kha.internal.recipe.node.VersionSkew;
@@ -58,6 +59,8 @@ public final class Reviews {
             new Review(Topic.FILES_OF_FLAGS, ErrorCode.DRIFT, DriftReview::shadowed),
             new Review(Topic.LEFTOVERS, ErrorCode.DRIFT, DriftReview::edited),
             new Review(Topic.LEFTOVERS, ErrorCode.DRIFT, NewHosts::warnings),
+            new Review(
+                    Topic.ADOPTION, plan -> NodeAdopted.warnings(plan.fleet(), plan.steps(), () -> NewHosts.named(plan))),
             new Review(Topic.OTHER_INSTALLERS, plan -> OtherInstallers.problems(plan.fleet(), plan.steps())),
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, RemovedHosts::besideSilentHosts),
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, ProvidersReview::refusals),

@@ -3,6 +3,7 @@ package io.kha.internal.render;
 import io.kha.Host;
 import io.kha.internal.util.Ip;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,6 +14,9 @@ public final class HostsFile {
     private static final String FURTHER = " # system.hosts";
 
     private static final String WAS = "# kha, was: ";
+
+    /** Loopback, link-local and multicast addresses, as distributions and clouds list them. */
+    private static final String DEFAULTS = "(127|0|169\\.254)\\..*|::1?|f[ef]\\w\\w:.*";
 
     private HostsFile() {}
 
@@ -54,6 +58,22 @@ public final class HostsFile {
                 .map(words -> Ip.canonical(words.get(0)))
                 .distinct()
                 .toList();
+    }
+
+    /** The names outside of kha's block, except a distribution's defaults and the lines of these hosts. */
+    public static List<String> otherNames(String text, List<Host> hosts) {
+        var own = hosts.stream().map(host -> firstLabel(host.name())).collect(Collectors.toSet());
+        return KhaBlock.in(text).others().stream()
+                .map(HostsFile::words)
+                .filter(words -> !words.get(0).matches(DEFAULTS))
+                .map(words -> words.subList(1, words.size()))
+                .filter(names -> names.stream().map(HostsFile::firstLabel).noneMatch(own::contains))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static String firstLabel(String name) {
+        return name.replaceFirst("\\..*", "").toLowerCase(Locale.ROOT);
     }
 
     /** The addresses in kha's block. */

@@ -33,6 +33,10 @@ public enum Outage {
     ENDPOINT_MOVED(
             "clients and nodes outside of the definition keep the former endpoint",
             "give them the new address, because this plan removes any former VIP or node proxy"),
+    /** In place of that where the former endpoint is a master's apiserver. */
+    MASTER_STILL_USED(
+            "clients outside of the definition keep using one master's address",
+            "give them the new endpoint, because that address works only while its master does"),
     WORKLOADS_RESTARTED(
             "this plan restarts every Deployment, StatefulSet and DaemonSet whose pods mount a service account token",
             "apply in a maintenance window; to exempt a pod, annotate it with io.kha/reloads-credentials=true"),

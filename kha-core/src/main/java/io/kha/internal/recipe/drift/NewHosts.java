@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -33,14 +34,24 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
                     + " system.hosts, or a file in system.files such as a drop-in of containerd");
 
     public static List<Problem> warnings(Reviewer.Draft plan) {
+        return of(plan).flatMap(alike -> alike.warnings().stream()).toList();
+    }
+
+    /** The settings that these warnings name. */
+    public static Set<String> named(Reviewer.Draft plan) {
+        return of(plan).flatMap(alike -> alike.siblings().stream().flatMap(it -> Known.asked(() -> alike.lacking(it)).stream()))
+                .flatMap(settings -> settings.keySet().stream())
+                .collect(Collectors.toSet());
+    }
+
+    private static Stream<NewHosts> of(Reviewer.Draft plan) {
         var fleet = plan.fleet();
         var changed = plan.steps().stream().map(PlannedStep::host).collect(Collectors.toSet());
         var added = fleet.answering(Where.nodes(fleet.cluster())).stream()
                 .filter(host -> changed.contains(host.name()) && !hasJoined(host, fleet, true))
                 .toList();
         return Lists.grouped(added, host -> kind(host, fleet.cluster())).values().stream()
-                .flatMap(hosts -> new NewHosts(hosts, fleet).warnings().stream())
-                .toList();
+                .map(hosts -> new NewHosts(hosts, fleet));
     }
 
     private static boolean hasJoined(Host host, Fleet fleet, boolean unknown) {
@@ -87,10 +98,11 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
                 remedies.entrySet(),
                 it -> List.of(it.getValue().text(wording), Lists.few(owners.getOrDefault(it.getKey(), List.of()))));
         var problems = new ArrayList<Problem>();
+        var names = Lists.few(hosts.stream().map(Host::name).toList());
         groups.forEach((key, settings) -> problems.add(Reported.warning(
                 fleet,
-                hosts.get(0).name(),
-                Statement.of(Lists.few(hosts.stream().map(Host::name).toList()) + " will lack settings of " + key.get(1))
+                names,
+                Statement.of(names + " will lack settings of " + key.get(1))
                         .detail(": ", settings.stream().map(Map.Entry::getKey).collect(Collectors.joining(", "))),
                 settings.get(0).getValue())));
         return problems;

@@ -127,7 +127,7 @@ public final class FormerReleased extends NamedStep implements MaintenanceStep {
         return endpoint.isLocal()
                 ? NginxConfig.proxyPort(nginx).equals(Optional.of(endpoint.port()))
                 : !keepalived.isEmpty()
-                        && Providers.addresses(seen, cluster).stream()
+                        && Providers.addresses(seen, cluster, cluster.endpoint()).stream()
                                 .anyMatch(address -> Keepalived.holds(keepalived, address));
     }
 

@@ -88,6 +88,13 @@ public final class OtherInstallers {
                             Remedy.SET_NODE_PROXY,
                             Remedy.FORGET.on(without).and(Remedy.APPLY).as(" and without these hosts"))));
         }
+        var joining = hosts(fleet, steps, Trait.JOINS, host -> InstallersProxy.of(fleet).isPresent());
+        if (cluster.kubernetes().minor() < 27 && without.isEmpty() && !joining.isEmpty()) {
+            problems.add(Problem.warning(
+                    "endpoint",
+                    "before Kubernetes 1.27, kubeadm joins through the server in the ConfigMap cluster-info, usually the first master",
+                    "if that master is gone, first set another one with `kubectl -n kube-public edit configmap cluster-info`"));
+        }
         if (Trait.DELETES_NODES.isAmong(steps)) {
             problems.add(Problem.warning(
                     "endpoint",

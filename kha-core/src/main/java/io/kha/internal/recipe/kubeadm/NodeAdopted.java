@@ -24,7 +24,6 @@ import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
-import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -37,12 +36,14 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Gives a node that somebody made with kubeadm the documents and markers that kha would have left, if the definition agrees with the cluster. The claim comes
  * last, so an interrupted adoption is found again.
  */
-public final class NodeAdopted extends NamedStep implements MaintenanceStep, Reviewer {
+public final class NodeAdopted extends NamedStep implements MaintenanceStep {
     public NodeAdopted() {
         super(StepId.ADOPT_NODE, "kha manages the node");
     }
@@ -146,13 +147,8 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
         return NeededOps.written(path, mode, Content.of(text));
     }
 
-    @Override
-    public Review review() {
-        return new Review(Topic.ADOPTION, plan -> warnings(plan.fleet(), plan.steps()));
-    }
-
-    /** Tells the reader of a plan that adopts nodes what the definition lacks. */
-    private static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps) {
+    /** Tells the reader of a plan that adopts nodes what the definition lacks, unless it is {@code told} already. */
+    public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps, Supplier<Set<String>> told) {
         var hosts = steps.stream()
                 .filter(step -> writes(step, Notes.CLUSTER))
                 .map(step -> fleet.cluster().host(step.host()))
@@ -160,7 +156,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep, Rev
         try {
             return hosts.isEmpty()
                     ? List.of()
-                    : Losses.of(FoundCluster.of(fleet.seen(Fleet.API)), fleet.cluster(), files(hosts, fleet)).stream()
+                    : Losses.of(FoundCluster.of(fleet.seen(Fleet.API)), fleet.cluster(), files(hosts, fleet), told.get()).stream()
                             .map(it -> Reported.problem(fleet, it))
                             .toList();
         } catch (UnknownRead u) {

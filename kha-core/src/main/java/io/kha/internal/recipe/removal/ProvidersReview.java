@@ -5,6 +5,7 @@ import io.kha.Problem;
 import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Providers;
@@ -67,7 +68,35 @@ public final class ProvidersReview {
             review.endpoint();
             review.pods();
         }
+        review.rebuilds(Providers.of(plan.fleet()), plan);
+        review.reboots(Providers.of(plan.fleet()), review.hosts(plan, StepId.UPGRADE_HOST.id()::equals));
         return review.problems;
+    }
+
+    /** A rebuilt master needs the endpoint to get its API back, and a DaemonSet needs that API. */
+    private void rebuilds(Providers providers, Draft plan) {
+        var rebuilt = plan.steps().stream()
+                .filter(step -> !HostScript.subjects("rebuild", plan.ops().apply(step)).isEmpty())
+                .map(step -> step.host())
+                .toList();
+        var all = rebuilt.isEmpty() ? List.<Providers.Provider>of() : providers.all();
+        if (!all.isEmpty() && all.stream().allMatch(it -> rebuilt.contains(it.host().name()) && providers.isDaemonSet(it))) {
+            problems.add(Reported.error(
+                    fleet,
+                    "endpoint",
+                    Statement.of("the restore would wipe every host on which kube-vip's DaemonSet provides the endpoint")
+                            .detail(". ", "Its pods cannot start again without the endpoint"),
+                    Help.of("first give the masters kube-vip as a static pod, which a restore keeps")));
+        }
+    }
+
+    private void reboots(Providers providers, List<Host> updated) {
+        for (var host : updated) {
+            providers.at(host).map(providers::notAtBoot).filter(units -> !units.isEmpty()).ifPresent(units -> warn(
+                    host.name(),
+                    "after a reboot the host no longer provides the endpoint, because a service does not start at boot",
+                    "first run `systemctl enable " + String.join(" ", units) + "` on it"));
+        }
     }
 
     private void endpoint() {
@@ -132,8 +161,7 @@ public final class ProvidersReview {
         var first = providers.all().stream().findFirst();
         if (first.isPresent() && providers.at(master).isEmpty()) {
             var program = first.get().program();
-            var daemonSet = program.equals(Providers.KUBE_VIP)
-                    && Neighbours.of(fleet.seen(first.get().host())).pods().stream().noneMatch(providers::isKubeVip);
+            var daemonSet = providers.isDaemonSet(first.get());
             var hosts = names(providers.all().stream().map(Providers.Provider::host).toList());
             warn(
                     master.name(),

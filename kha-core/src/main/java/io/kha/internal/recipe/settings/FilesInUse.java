@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.settings;
 
 import io.kha.Kubeadm.Component;
+import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
@@ -52,6 +53,9 @@ record FilesInUse(Seen seen, Fleet fleet) {
             named.put(
                     "a runtime of system.containerd",
                     cluster.node(seen.host()).system().containerd().runtimes().values().stream());
+            Neighbours.of(PlannedFleet.advisory(fleet).seen(seen.host()))
+                    .using(path)
+                    .forEach(pod -> named.put("the static pod " + pod, Stream.of(path)));
         }
         if (cluster.masters().contains(seen.host())) {
             named.put(

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
+import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.recipe.base.HostAddresses;
@@ -9,6 +10,7 @@ import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.render.Keepalived;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
@@ -32,6 +34,7 @@ public final class Providers {
     public static final String KUBE_VIP = "kube-vip";
     public static final String KEEPALIVED = "keepalived";
     private static final Read.Unit SERVICE = new Read.Unit("keepalived.service");
+    private static final Read.Unit HAPROXY = new Read.Unit("haproxy.service");
     private static final Pattern SERVER = Pattern.compile("(?m)^\\s*server\\s+\\S+\\s+(\\S+)");
 
     /**
@@ -44,19 +47,43 @@ public final class Providers {
 
     private final Fleet fleet;
     private final Cluster cluster;
+    private final Endpoint endpoint;
     private final Set<String> addresses;
     private final boolean owned;
     private final Map<Host, Optional<Provider>> byHost = new HashMap<>();
 
-    private Providers(Fleet fleet) {
-        this.fleet = fleet;
+    private Providers(Fleet fleet, Endpoint endpoint) {
+        this.fleet = PlannedFleet.advisory(fleet);
+        this.endpoint = endpoint;
         cluster = fleet.cluster();
-        addresses = isForeign(cluster) ? addresses() : Set.of();
+        addresses = endpoint.vip().isEmpty() && !endpoint.isLocal() ? addresses() : Set.of();
         owned = Where.withLeaving(cluster).stream().anyMatch(this::owns);
     }
 
     public static Providers of(Fleet fleet) {
-        return new Providers(PlannedFleet.advisory(fleet));
+        return new Providers(fleet, fleet.cluster().endpoint());
+    }
+
+    /** Those of the endpoint that the masters still use, if the definition has another one and it is not kha's VIP. */
+    public static Optional<Providers> ofFormer(Fleet fleet) {
+        var now = PlannedFleet.advisory(fleet);
+        var defined = fleet.cluster().endpoint().hostPort();
+        var masters = Known.orElse(() -> Apiservers.existing(now), List.<Host>of());
+        var used = masters.stream()
+                .map(it -> Known.orElse(() -> new RunningSettings(now.seen(it), now.cluster()).endpoint(), defined))
+                .toList();
+        if (used.isEmpty() || used.contains(defined) || !used.get(0).matches(".+:\\d{1,5}")) {
+            return Optional.empty();
+        }
+        var address = used.get(0).replaceAll("\\[|]?:\\d+$", "");
+        var former = Endpoint.existing(address, Integer.parseInt(used.get(0).replaceFirst(".*:", "")));
+        var config = Known.orElse(() -> now.seen(masters.get(0)).text(Keepalived.CONFIG), "");
+        return Optional.of(new Providers(fleet, Keepalived.holds(config, address) ? Endpoint.vip(address) : former));
+    }
+
+    /** Whether the endpoint is a master's apiserver itself, which no move takes away. */
+    public boolean isMasterItself() {
+        return endpoint.port() == cluster.kubeadm().bindPort() && cluster.masters().stream().anyMatch(this::owns);
     }
 
     /** Whether the endpoint is neither kha's VIP nor a proxy on each node. */
@@ -66,22 +93,22 @@ public final class Providers {
 
     public static List<Read<?>> reads(Cluster cluster) {
         return isForeign(cluster)
-                ? Lists.concat(List.of(Neighbours.READ, HostAddresses.READ, SERVICE), lookup(cluster))
+                ? Lists.concat(List.of(Neighbours.READ, HostAddresses.READ, SERVICE, HAPROXY), lookup(cluster.endpoint()))
                 : List.of();
     }
 
-    private static List<Read.Command> lookup(Cluster cluster) {
-        var name = cluster.endpoint().address();
+    private static List<Read.Command> lookup(Endpoint endpoint) {
+        var name = endpoint.address();
         return Ip.address(name).isPresent() ? List.of() : List.of(Read.passing("getent", "ahosts", name));
     }
 
     /** What the endpoint stands for on a host. Debian gives a host's own name a loopback address. */
-    public static Set<String> addresses(Seen seen, Cluster cluster) {
-        var name = cluster.endpoint().address();
+    public static Set<String> addresses(Seen seen, Cluster cluster, Endpoint endpoint) {
+        var name = endpoint.address();
         var defined = cluster.system().hosts().getOrDefault(name, name);
         var found = Ip.address(defined).isPresent()
                 ? defined
-                : seen.get(lookup(cluster).get(0)).out();
+                : seen.get(lookup(endpoint).get(0)).out();
         return found.lines()
                 .map(line -> Ip.canonical(line.replaceFirst("\\s.*", "")))
                 .filter(address -> !Ip.isLoopback(address))
@@ -90,9 +117,9 @@ public final class Providers {
 
     /** None for a name that each master resolves in its own way. */
     private Set<String> addresses() {
-        var name = cluster.endpoint().address();
+        var name = endpoint.address();
         var answers = Lists.concat(cluster.masters(), cluster.leaving()).stream()
-                .map(host -> Known.orElse(() -> addresses(fleet.seen(host), cluster), Set.<String>of()))
+                .map(host -> Known.orElse(() -> addresses(fleet.seen(host), cluster, endpoint), Set.<String>of()))
                 .filter(found -> !found.isEmpty())
                 .distinct()
                 .toList();
@@ -111,7 +138,7 @@ public final class Providers {
     private boolean isEndpoint(String words) {
         return Stream.of(words.replaceFirst("[#!].*", "").split("[\\s,/{}]+", -1))
                 .anyMatch(word -> addresses.contains(Ip.canonical(word))
-                        || word.equalsIgnoreCase(cluster.endpoint().address()));
+                        || word.equalsIgnoreCase(endpoint.address()));
     }
 
     /** Whether a pod is a kube-vip for this endpoint. */
@@ -154,7 +181,7 @@ public final class Providers {
 
     private List<String> backends(Neighbours found) {
         var lines = found.lines("haproxy");
-        var binds = "\\s*bind\\s.*:" + cluster.endpoint().port() + "\\b.*";
+        var binds = "\\s*bind\\s.*:" + endpoint.port() + "\\b.*";
         var port = ":" + cluster.kubeadm().bindPort();
         return Matches.of(SERVER, String.join("\n", lines))
                 .filter(server -> server.endsWith(port) && lines.stream().anyMatch(line -> line.matches(binds)))
@@ -196,10 +223,28 @@ public final class Providers {
     public boolean needs(Host master, boolean whole) {
         var others = working().stream()
                 .filter(it -> !cluster.leaving().contains(it.host()))
+                .filter(it -> !whole || notAtBoot(it).isEmpty())
                 .filter(it -> !it.host().equals(master) || (!whole && !it.backends().isEmpty()));
         boolean listsOthers = fleet.answering(cluster.masters()).stream()
                 .anyMatch(other -> !other.equals(master) && omitting(other).isEmpty());
         return !working().isEmpty() && (others.findAny().isEmpty() || !listsOthers);
+    }
+
+    /** The services that a provider needs, and that somebody has started but not enabled. */
+    public List<String> notAtBoot(Provider it) {
+        return Stream.of(SERVICE, HAPROXY)
+                .filter(unit -> unit.equals(SERVICE) ? it.program().equals(KEEPALIVED) : !it.backends().isEmpty())
+                .filter(unit -> Known.orEmpty(() -> Optional.of(fleet.seen(it.host()).get(unit)))
+                        .filter(state -> state.isActive() && state.enabled().equals("disabled"))
+                        .isPresent())
+                .map(Read.Unit::name)
+                .toList();
+    }
+
+    /** Whether a provider runs kube-vip without a static pod, so that the pod cannot start without the API. */
+    public boolean isDaemonSet(Provider it) {
+        return it.program().equals(KUBE_VIP)
+                && Neighbours.of(fleet.seen(it.host())).pods().stream().noneMatch(this::isKubeVip);
     }
 
     /** Ends a pod that holds the VIP, before its host is wiped. */
