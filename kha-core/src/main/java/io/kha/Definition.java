@@ -157,7 +157,9 @@ public final class Definition {
      * @throws KhaException if the change cannot be made safely, or a secret's file exists with another content; nothing is changed then
      */
     public static String write(Path file, Cluster cluster) throws IOException {
-        var editor = Optional.of(file).filter(Files::exists).map(editor(Optional.empty(), Optional.empty(), cluster.wording())::of);
+        var editor = Optional.of(file)
+                .filter(Files::exists)
+                .map(editor(Optional.empty(), Optional.empty(), cluster.wording())::of);
         var before = editor.isEmpty() ? "" : GivenText.of(Files.readAllBytes(file));
         DefinitionWriter.write(file, cluster, editor);
         return String.join("\n", DiffText.between(before, GivenText.of(Files.readAllBytes(file))));

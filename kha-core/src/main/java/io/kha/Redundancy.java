@@ -103,8 +103,10 @@ final class Redundancy {
                                 ? "the endpoint in use may have no spare"
                                 : groups.get(0).words())
                 .filter(any -> least == 0 || !known)
-                .or(() -> Optional.of("kha cannot tell who provides the endpoint, and assumes that it reaches all masters")
-                        .filter(any -> usesEndpoint() && !told(HealthPart.NO_PROVIDER).isEmpty()));
+                .or(() -> Optional.of(
+                                "kha cannot tell who provides the endpoint, and assumes that it reaches all masters")
+                        .filter(any ->
+                                usesEndpoint() && !told(HealthPart.NO_PROVIDER).isEmpty()));
         return new Health(
                 trouble.isPresent() ? State.DEGRADED : State.HEALTHY,
                 known ? OptionalInt.of(least) : OptionalInt.empty(),
@@ -116,15 +118,22 @@ final class Redundancy {
     private List<Group> providers() {
         var holders = told(HealthPart.PROVIDER).entrySet().stream()
                 .filter(it -> !unjoined.contains(it.getKey()))
-                .map(it -> Optional.of(it.getValue() && !told(HealthPart.BAD_DISK).containsKey(it.getKey())))
+                .map(it ->
+                        Optional.of(it.getValue() && !told(HealthPart.BAD_DISK).containsKey(it.getKey())))
                 .toList();
         var listed = cluster.masters().stream()
                 .map(Host::name)
-                .filter(name -> !unjoined.contains(name) && !told(HealthPart.UNLISTED).containsKey(name))
-                .map(name -> isGone(name) ? Optional.of(false) : Optional.ofNullable(told(HealthPart.APISERVER).get(name)))
+                .filter(name ->
+                        !unjoined.contains(name) && !told(HealthPart.UNLISTED).containsKey(name))
+                .map(name -> isGone(name)
+                        ? Optional.of(false)
+                        : Optional.ofNullable(told(HealthPart.APISERVER).get(name)))
                 .toList();
         return List.of(
-                Group.of(holders.equals(List.of(Optional.of(true))) ? "master as its endpoint" : HealthPart.PROVIDER, holders, 1),
+                Group.of(
+                        holders.equals(List.of(Optional.of(true))) ? "master as its endpoint" : HealthPart.PROVIDER,
+                        holders,
+                        1),
                 Group.of("HAProxy backend", listed, 1));
     }
 

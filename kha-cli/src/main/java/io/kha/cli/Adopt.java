@@ -66,10 +66,12 @@ final class Adopt extends HostsCommand {
             var problems = Definition.diagnostics(cluster);
             terminal().warn(problems);
             Definition.write(file, cluster);
-            var unused = Definition.toYaml(cluster, where -> { // only tells which secrets there are
-                secrets.add(file.resolveSibling(where.replaceAll("[/:\\\\]", "_")));
-                return Map.of("file", where);
-            });
+            var unused = Definition.toYaml(
+                    cluster,
+                    where -> { // only tells which secrets there are
+                        secrets.add(file.resolveSibling(where.replaceAll("[/:\\\\]", "_")));
+                        return Map.of("file", where);
+                    });
             var written = secrets.stream().map(Path::toString).toList();
             document(Map.of("file", file.toString(), "problems", problems, "secretFiles", written));
         }

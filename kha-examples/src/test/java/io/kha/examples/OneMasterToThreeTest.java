@@ -57,8 +57,7 @@ class OneMasterToThreeTest extends MadeByTheGuides {
             systemd-run --quiet --collect --unit processes bash /run/processes.sh
             """;
 
-    private static final String CONTAINERS =
-            "get pods -o jsonpath={.items[*].status.containerStatuses[*].containerID}";
+    private static final String CONTAINERS = "get pods -o jsonpath={.items[*].status.containerStatuses[*].containerID}";
 
     private final Host worker = cluster.host("worker-1");
     private final String oldServer = first.address() + ":6443";
@@ -81,8 +80,8 @@ class OneMasterToThreeTest extends MadeByTheGuides {
     @Order(2)
     void isAdopted() throws Exception {
         adopt();
-        edit(c -> c.addMasters(cluster.host("master-2"), cluster.host("master-3"))
-                .endpoint(endpoint));
+        edit(c ->
+                c.addMasters(cluster.host("master-2"), cluster.host("master-3")).endpoint(endpoint));
     }
 
     @Test
@@ -103,7 +102,8 @@ class OneMasterToThreeTest extends MadeByTheGuides {
                             .toList());
             for (var outage : outages) {
                 expect(
-                        said.contains("the API is unavailable") && restarts.stream().anyMatch(outage::isAround),
+                        said.contains("the API is unavailable")
+                                && restarts.stream().anyMatch(outage::isAround),
                         "the plan has announced the restart for which the API was " + outage.since(begun));
             }
             System.out.printf(

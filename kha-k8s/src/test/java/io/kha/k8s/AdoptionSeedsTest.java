@@ -52,7 +52,8 @@ class AdoptionSeedsTest {
         var only = System.getProperty("kha.adoption.edits", "");
         int share = seed < 0 ? 5 : 1 + random.nextInt(4); // of five
         GuideEdit.ALL.stream()
-                .filter(edit -> only.isEmpty() ? random.nextInt(5) < share : edit.name().matches(only))
+                .filter(edit ->
+                        only.isEmpty() ? random.nextInt(5) < share : edit.name().matches(only))
                 .forEach(edits::add);
         try {
             edit();
@@ -97,7 +98,9 @@ class AdoptionSeedsTest {
     }
 
     private void edit() {
-        FleetParts.of(site.fleet).changing(() -> edits.forEach(edit -> hosts().stream().filter(edit::concerns).forEach(edit.make())));
+        FleetParts.of(site.fleet)
+                .changing(() -> edits.forEach(
+                        edit -> hosts().stream().filter(edit::concerns).forEach(edit.make())));
         hosts().forEach(site.fleet::crash);
         hosts().forEach(site.fleet::boot);
         requireEdits("the edits", "");

@@ -117,8 +117,8 @@ record CrossingAdvice(Fix.Action action) {
                     case "move-hosts masters" -> kha -> site.keepMasters(hosts());
                     case "remove-hosts" -> kha -> site.forget(hosts());
                     case "use-endpoint" ->
-                        kha -> site.edit(
-                                c -> c.endpoint(argument("address").startsWith("127.")
+                        kha -> site.edit(c -> c.endpoint(
+                                argument("address").startsWith("127.")
                                         ? Endpoint.nodeProxy()
                                         : Endpoint.vip(argument("address").split(":", -1)[0])));
                     case "set kubernetes" -> kha -> site.edit(c -> c.kubernetes(value()));

@@ -74,7 +74,8 @@ enum CrossingOperation {
     boolean meets(CrossingEvent event) {
         return switch (event) {
             case RESTORE -> this != BUILD && this != ADOPTION;
-            case MASTER_DIES, MASTER_ADDED, MASTER_REPLACED, MASTER_IN_REPAIR, QUORUM_LOST, REVERTED -> this != ADOPTION;
+            case MASTER_DIES, MASTER_ADDED, MASTER_REPLACED, MASTER_IN_REPAIR, QUORUM_LOST, REVERTED ->
+                this != ADOPTION;
             default -> true;
         };
     }

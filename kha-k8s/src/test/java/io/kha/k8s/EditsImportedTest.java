@@ -107,7 +107,8 @@ class EditsImportedTest {
                 .asText();
         var patch = Map.of("data", Map.of("ClusterConfiguration", withoutSan(stored)));
         var body = JsonTrees.JSON.valueToTree(patch).toString();
-        assertTrue(fleet.ask("PATCH", CONFIG, "application/merge-patch+json", body).found());
+        assertTrue(
+                fleet.ask("PATCH", CONFIG, "application/merge-patch+json", body).found());
         host(0).write(Names.INIT_DOCUMENT, withoutSan(host(0).text(Names.INIT_DOCUMENT)));
     }
 
@@ -177,7 +178,8 @@ class EditsImportedTest {
         edit(host(1), "kube-scheduler", "--v=4");
         var found = kha.adopt(HOSTS.get(0));
         says(found.warnings(), "kube-scheduler", "--v");
-        assertFalse(found.warnings().toString().matches(".*(oidc|/enc|metrics|" + SAN + ").*"), found.warnings()::toString);
+        assertFalse(
+                found.warnings().toString().matches(".*(oidc|/enc|metrics|" + SAN + ").*"), found.warnings()::toString);
 
         var file = folder.resolve("cluster.yaml");
         assertFalse((Definition.write(file, found) + Files.readString(file)).contains(KEY));
@@ -188,8 +190,7 @@ class EditsImportedTest {
         applyWithoutRestarts(cluster);
         assertFalse(host(4).file(KEYS).exists());
 
-        var replaced = cluster.with(
-                c -> c.masters(HOSTS.subList(1, 4)).leaving(HOSTS.subList(0, 1)));
+        var replaced = cluster.with(c -> c.masters(HOSTS.subList(1, 4)).leaving(HOSTS.subList(0, 1)));
         kha.apply(kha.plan(replaced)).orThrow();
         hasTheEdits(host(3));
         var newer = replaced.with(c -> c.kubernetes("1.35.6").leaving(List.of()));
@@ -207,7 +208,10 @@ class EditsImportedTest {
     @Test
     void laterEditsComeIntoTheFile() throws IOException {
         build();
-        says(kha.plan(CLUSTER.with(c -> c.kubeadm(k -> k.certSans("vpn.example.org")))).destroys(), "the SAN " + SAN);
+        says(
+                kha.plan(CLUSTER.with(c -> c.kubeadm(k -> k.certSans("vpn.example.org"))))
+                        .destroys(),
+                "the SAN " + SAN);
         editMasters();
         for (int i : List.of(0, 1, 2, 4)) {
             host(i).write(HandEdit.CONFIG, host(i).text(HandEdit.CONFIG) + "maxPods: 77\n");
@@ -243,12 +247,15 @@ class EditsImportedTest {
         edit(host(1), "kube-scheduler", "--v=4");
         says(kha.adoptEdits(four).warnings(), "gives all masters --v", "with a restart");
         fleet.crash(host(1));
-        says(assertThrows(KhaException.class, () -> kha.adoptEdits(four)).getMessage(), HOSTS.get(1).name());
+        says(
+                assertThrows(KhaException.class, () -> kha.adoptEdits(four)).getMessage(),
+                HOSTS.get(1).name());
     }
 
     @Test
     void oneHostsAddressIsNotForAll() {
-        var own = Etcd.stacked().extraArgs(Map.of("listen-metrics-urls", "http://127.0.0.1:2381,http://10.0.0.11:2381"));
+        var own =
+                Etcd.stacked().extraArgs(Map.of("listen-metrics-urls", "http://127.0.0.1:2381,http://10.0.0.11:2381"));
         var alone = CLUSTER.with(c -> c.masters(HOSTS.get(0)).etcd(own));
         says(
                 assertThrows(InvalidClusterException.class, () -> alone.with(c -> c.masters(MASTERS))),

@@ -68,7 +68,8 @@ class EndpointMovesTest {
                                     || (restart.equals(point.op())
                                             && point.host().equals(node.name())
                                             && host.unit(restart.name()).isActive())) {
-                                gaps.add(node + " at " + server + " before " + point.op().describe());
+                                gaps.add(node + " at " + server + " before "
+                                        + point.op().describe());
                             }
                         }
                     }
@@ -120,7 +121,10 @@ class EndpointMovesTest {
     void aVipThatTheDefinitionCallsExistingStays_andAHealthPortIsNoApiPort() {
         var fleet = Built.fleet(THREE, HOSTS);
         try (var kha = Built.kha(fleet)) {
-            says(kha.plan(at(Endpoint.vip("10.0.0.80").port(9443).healthPort(8443))).errors(), "its health check");
+            says(
+                    kha.plan(at(Endpoint.vip("10.0.0.80").port(9443).healthPort(8443)))
+                            .errors(),
+                    "its health check");
             assertTrue(kha.plan(at(Endpoint.existing("127.0.0.1", 8443))).steps().stream()
                     .noneMatch(step -> step.id().equals("settings/former-vip")));
             Converged.to(kha, at(Endpoint.nodeProxy().port(7443)));
@@ -179,7 +183,8 @@ class EndpointMovesTest {
         try (var kha = Built.kha(fleet)) {
             var found = adopted(kha, fleet);
             says(found.warnings(), "add two masters and an endpoint");
-            var three = found.with(c -> c.masters(HOSTS.subList(0, 3)).endpoint(endpoint).programs(THREE.programs()));
+            var three = found.with(
+                    c -> c.masters(HOSTS.subList(0, 3)).endpoint(endpoint).programs(THREE.programs()));
             var plan = Converged.to(kha, three);
             says(plan.problems(), "the API is unavailable while the only apiserver restarts");
             says(plan.problems(), "keep using one master's address");

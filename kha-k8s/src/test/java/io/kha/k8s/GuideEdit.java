@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  *
  * @param excuse what a plan has to say before a host may lack it; empty if kha has to keep it
  */
-record GuideEdit(String name, Scope scope, String excuse, Consumer<SimulatedHost> make, Predicate<SimulatedHost> holds) {
+record GuideEdit(
+        String name, Scope scope, String excuse, Consumer<SimulatedHost> make, Predicate<SimulatedHost> holds) {
 
     /** The hosts that get the edit, and whose later siblings need it too. */
     enum Scope {
@@ -45,7 +46,8 @@ record GuideEdit(String name, Scope scope, String excuse, Consumer<SimulatedHost
 
     /** Any of them can be combined. */
     static final List<GuideEdit> ALL = List.of(
-            flag("oidc", APISERVER, "--oidc-issuer-url=https://login.example.org").and(flag("", APISERVER, "--oidc-client-id=k8s")),
+            flag("oidc", APISERVER, "--oidc-issuer-url=https://login.example.org")
+                    .and(flag("", APISERVER, "--oidc-client-id=k8s")),
             flag("admission", APISERVER, "--enable-admission-plugins=NodeRestriction,AlwaysPullImages"),
             flag("node-ports", APISERVER, "--service-node-port-range=20000-40000"),
             flag("manager-metrics", MANAGER, "--bind-address=0.0.0.0"),
@@ -53,43 +55,122 @@ record GuideEdit(String name, Scope scope, String excuse, Consumer<SimulatedHost
             flag("scheduler-metrics", SCHEDULER, "--bind-address=0.0.0.0"),
             flag("etcd-quota", "etcd", "--quota-backend-bytes=4294967296"),
             flag("etcd-metrics", "etcd", "--listen-metrics-urls=http://127.0.0.1:2381,http://OWN:2381"),
-            file("audit", APISERVER, "--audit-policy-file", "/etc/kubernetes/audit-policy.yaml", "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}\n")
+            file(
+                            "audit",
+                            APISERVER,
+                            "--audit-policy-file",
+                            "/etc/kubernetes/audit-policy.yaml",
+                            "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}\n")
                     .and(flag("", APISERVER, "--audit-log-path=/var/log/kubernetes/audit/audit.log"))
                     .and(volume(APISERVER, "/var/log/kubernetes/audit", false)),
             file("tokens", APISERVER, "--token-auth-file", "/etc/kubernetes/tokens.csv", "s3cr3t-t0ken,ci,1001\n"),
-            file("scheduler-config", SCHEDULER, "--config", "/etc/kubernetes/scheduler.yaml", "{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration}\n"),
-            container("probe", APISERVER, "livenessProbe", "{livenessProbe: {failureThreshold: 24, httpGet: {path: /livez, port: 6443, scheme: HTTPS}}}", "/livenessProbe/failureThreshold"),
+            file(
+                    "scheduler-config",
+                    SCHEDULER,
+                    "--config",
+                    "/etc/kubernetes/scheduler.yaml",
+                    "{apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration}\n"),
+            container(
+                    "probe",
+                    APISERVER,
+                    "livenessProbe",
+                    "{livenessProbe: {failureThreshold: 24, httpGet: {path: /livez, port: 6443, scheme: HTTPS}}}",
+                    "/livenessProbe/failureThreshold"),
             container("gogc", APISERVER, "GOGC", "{env: [{name: GOGC, value: '50'}]}", "/env/0/value"),
-            container("etcd-memory", "etcd", "resources", "{resources: {limits: {memory: 3Gi}}}", "/resources/limits/memory"),
+            container(
+                    "etcd-memory",
+                    "etcd",
+                    "resources",
+                    "{resources: {limits: {memory: 3Gi}}}",
+                    "/resources/limits/memory"),
             san("san-in-certificate", "public.example.org"),
-            san("san-in-config", "203.0.113.7").and(stored("", "", "{apiServer: {certSANs: [203.0.113.7]}}", "203.0.113.7")),
+            san("san-in-config", "203.0.113.7")
+                    .and(stored("", "", "{apiServer: {certSANs: [203.0.113.7]}}", "203.0.113.7")),
             stored("stored-flag", "", "{apiServer: {extraArgs: [{name: event-ttl, value: 3h}]}}", "event-ttl")
                     .and(flag("", APISERVER, "--event-ttl=3h")),
-            stored("feature-gates", "featureGates", "{featureGates: {RootlessControlPlane: false}}", "RootlessControlPlane"),
-            stored("dns-image", "\\bdns\\b", "{dns: {imageRepository: registry.example.org/dns}}", "registry.example.org/dns"),
+            stored(
+                    "feature-gates",
+                    "featureGates",
+                    "{featureGates: {RootlessControlPlane: false}}",
+                    "RootlessControlPlane"),
+            stored(
+                    "dns-image",
+                    "\\bdns\\b",
+                    "{dns: {imageRepository: registry.example.org/dns}}",
+                    "registry.example.org/dns"),
             stored("validity", "certificateValidityPeriod", "{certificateValidityPeriod: 8700h0m0s}", "8700h"),
-            stored("extra-envs", "extraEnvs|HTTPS_PROXY", "{controllerManager: {extraEnvs: [{name: HTTPS_PROXY, value: 'http://proxy:3128'}]}}", "")
-                    .and(container("", MANAGER, "", "{env: [{name: HTTPS_PROXY, value: 'http://proxy:3128'}]}", "/env/0/value")),
+            stored(
+                            "extra-envs",
+                            "extraEnvs|HTTPS_PROXY",
+                            "{controllerManager: {extraEnvs: [{name: HTTPS_PROXY, value: 'http://proxy:3128'}]}}",
+                            "")
+                    .and(container(
+                            "",
+                            MANAGER,
+                            "",
+                            "{env: [{name: HTTPS_PROXY, value: 'http://proxy:3128'}]}",
+                            "/env/0/value")),
             new GuideEdit("no-pod-subnet", Scope.MASTERS, "", GuideEdit::dropPodSubnet, host -> words(host, MANAGER)
                     .noneMatch(word -> word.equals("--allocate-node-cidrs=true"))),
             extraArg("max-pods", Scope.NODES, "--max-pods=200"),
             extraArg("log-level", Scope.ONE_WORKER, "--v=4"),
             extraArg("node-ip", Scope.NODES, "--node-ip=OWN"),
-            new GuideEdit("kubeadm-flags", Scope.NODES, "", host -> replace(host, HandEdit.FLAGS, "=\"", "$0--image-gc-high-threshold=70 "), host -> hasFlag(host, "--image-gc-high-threshold=70")),
+            new GuideEdit(
+                    "kubeadm-flags",
+                    Scope.NODES,
+                    "",
+                    host -> replace(host, HandEdit.FLAGS, "=\"", "$0--image-gc-high-threshold=70 "),
+                    host -> hasFlag(host, "--image-gc-high-threshold=70")),
             field("pids", Scope.NODES, "podPidsLimit: 4321"),
             field("eviction", Scope.ONE_WORKER, "evictionHard: {memory.available: 321Mi}"),
-            field("log-size", Scope.NODES, "containerLogMaxSize: 50Mi").and(map("kubelet-config", "kubelet", "containerLogMaxSize: 50Mi")),
+            field("log-size", Scope.NODES, "containerLogMaxSize: 50Mi")
+                    .and(map("kubelet-config", "kubelet", "containerLogMaxSize: 50Mi")),
             map("kube-proxy", "config.conf", "metricsBindAddress: 0.0.0.0:10249"),
-            registry("mirror", "docker.io", "[host.\"https://mirror.example.org\"]\n  capabilities = [\"pull\", \"resolve\"]\n", "https://mirror.example.org"),
-            registry("insecure-registry", "registry.example.org:5000", "[host.\"https://registry.example.org:5000\"]\n  skip_verify = true\n", "skip_verify = true").excusedBy("skip_verify|registry.example.org:5000"),
-            containerd("downloads", "max_concurrent_downloads", "\\Q" + CRI + "]\\E\n", "$0  max_concurrent_downloads = 9\n", "max_concurrent_downloads = 9"),
-            containerd("gvisor", "runsc", "\\z", CRI + ".containerd.runtimes.runsc]\n  runtime_type = \"io.containerd.runsc.v1\"\n", "io.containerd.runsc.v1"),
-            new GuideEdit("hosts", Scope.NODES, "", host -> replace(host, "/etc/hosts", "\\z", "10.0.0.98 nfs.example.org\n"), host -> host.text("/etc/hosts").contains("10.0.0.98 nfs.example.org"))
+            registry(
+                    "mirror",
+                    "docker.io",
+                    "[host.\"https://mirror.example.org\"]\n  capabilities = [\"pull\", \"resolve\"]\n",
+                    "https://mirror.example.org"),
+            registry(
+                            "insecure-registry",
+                            "registry.example.org:5000",
+                            "[host.\"https://registry.example.org:5000\"]\n  skip_verify = true\n",
+                            "skip_verify = true")
+                    .excusedBy("skip_verify|registry.example.org:5000"),
+            containerd(
+                    "downloads",
+                    "max_concurrent_downloads",
+                    "\\Q" + CRI + "]\\E\n",
+                    "$0  max_concurrent_downloads = 9\n",
+                    "max_concurrent_downloads = 9"),
+            containerd(
+                    "gvisor",
+                    "runsc",
+                    "\\z",
+                    CRI + ".containerd.runtimes.runsc]\n  runtime_type = \"io.containerd.runsc.v1\"\n",
+                    "io.containerd.runsc.v1"),
+            new GuideEdit(
+                            "hosts",
+                            Scope.NODES,
+                            "",
+                            host -> replace(host, "/etc/hosts", "\\z", "10.0.0.98 nfs.example.org\n"),
+                            host -> host.text("/etc/hosts").contains("10.0.0.98 nfs.example.org"))
                     .excusedBy("nfs.example.org"),
-            new GuideEdit("mirror-in-etc-hosts", Scope.NODES, "", host -> replace(host, "/etc/hosts", "\\z", "10.0.0.99 cache.example.org\n"), host -> host.text("/etc/hosts").contains("10.0.0.99 cache.example.org"))
-                    .and(registry("", "quay.io", "[host.\"https://cache.example.org\"]\n", "https://cache.example.org")),
-            new GuideEdit("static-pod", Scope.MASTERS, "watchdog", GuideEdit::addWatchdog, host -> words(host, "watchdog").findAny().isPresent()
-                    && host.file("/etc/kubernetes/super-admin.conf").isFile()),
+            new GuideEdit(
+                            "mirror-in-etc-hosts",
+                            Scope.NODES,
+                            "",
+                            host -> replace(host, "/etc/hosts", "\\z", "10.0.0.99 cache.example.org\n"),
+                            host -> host.text("/etc/hosts").contains("10.0.0.99 cache.example.org"))
+                    .and(registry(
+                            "", "quay.io", "[host.\"https://cache.example.org\"]\n", "https://cache.example.org")),
+            new GuideEdit(
+                    "static-pod",
+                    Scope.MASTERS,
+                    "watchdog",
+                    GuideEdit::addWatchdog,
+                    host -> words(host, "watchdog").findAny().isPresent()
+                            && host.file("/etc/kubernetes/super-admin.conf").isFile()),
             packages("older-kubelet", Scope.ONE_WORKER, "1.34.2-1.1"),
             packages("unheld-packages", Scope.MASTERS, "1.35.8-1.1"));
 
@@ -135,7 +216,8 @@ record GuideEdit(String name, Scope scope, String excuse, Consumer<SimulatedHost
                 name,
                 Scope.MASTERS,
                 "",
-                host -> manifest(host, program, pod -> pod.withArray("/spec/containers/0/command").add(own(flag, host))),
+                host -> manifest(host, program, pod -> pod.withArray("/spec/containers/0/command")
+                        .add(own(flag, host))),
                 host -> words(host, program).anyMatch(own(flag, host)::equals));
     }
 
@@ -149,18 +231,29 @@ record GuideEdit(String name, Scope scope, String excuse, Consumer<SimulatedHost
                     if (!readOnly) {
                         host.mkdir(path);
                     }
-                    pod.withArray("/spec/containers/0/volumeMounts").addObject().put("name", name).put("mountPath", path).put("readOnly", readOnly);
-                    pod.withArray("/spec/volumes").addObject().put("name", name).putObject("hostPath").put("path", path).put("type", readOnly ? "File" : "DirectoryOrCreate");
+                    pod.withArray("/spec/containers/0/volumeMounts")
+                            .addObject()
+                            .put("name", name)
+                            .put("mountPath", path)
+                            .put("readOnly", readOnly);
+                    pod.withArray("/spec/volumes")
+                            .addObject()
+                            .put("name", name)
+                            .putObject("hostPath")
+                            .put("path", path)
+                            .put("type", readOnly ? "File" : "DirectoryOrCreate");
                 }),
                 host -> HostParts.of(host).pods.launches(host).stream()
-                        .anyMatch(pod -> pod.name().equals(program) && pod.mounts().containsKey(path)));
+                        .anyMatch(pod ->
+                                pod.name().equals(program) && pod.mounts().containsKey(path)));
     }
 
     /** A flag that names a mounted file. */
     private static GuideEdit file(String name, String program, String flag, String path, String text) {
         return flag(name, program, flag + "=" + path)
                 .and(volume(program, path, true))
-                .and(new GuideEdit("", Scope.MASTERS, "", host -> host.write(path, text), host -> host.text(path).equals(text)));
+                .and(new GuideEdit("", Scope.MASTERS, "", host -> host.write(path, text), host -> host.text(path)
+                        .equals(text)));
     }
 
     private static GuideEdit container(String name, String program, String excuse, String yaml, String pointer) {
@@ -168,8 +261,11 @@ record GuideEdit(String name, Scope scope, String excuse, Consumer<SimulatedHost
                 name,
                 Scope.MASTERS,
                 excuse,
-                host -> manifest(host, program, pod -> pod.withObject("/spec/containers/0").setAll(Json.read(yaml))),
-                host -> Json.read(host.text(HandEdit.manifest(program))).at("/spec/containers/0" + pointer).equals(Json.read(yaml).at(pointer)));
+                host -> manifest(host, program, pod -> pod.withObject("/spec/containers/0")
+                        .setAll(Json.read(yaml))),
+                host -> Json.read(host.text(HandEdit.manifest(program)))
+                        .at("/spec/containers/0" + pointer)
+                        .equals(Json.read(yaml).at(pointer)));
     }
 
     private static GuideEdit san(String name, String san) {
@@ -182,7 +278,11 @@ record GuideEdit(String name, Scope scope, String excuse, Consumer<SimulatedHost
                     var names = Lists.with(LeafCheck.names(host.text(path + ".crt")), san);
                     var leaf = Trust.issue(host, LeafRequest.host(Profile.SERVER, APISERVER, names), "ca");
                     host.write(path + ".crt", leaf.certificate());
-                    host.write(path + ".key", "0600", "root:root", leaf.key().revealText().getBytes(StandardCharsets.UTF_8));
+                    host.write(
+                            path + ".key",
+                            "0600",
+                            "root:root",
+                            leaf.key().revealText().getBytes(StandardCharsets.UTF_8));
                 },
                 host -> LeafCheck.names(host.text(path + ".crt")).contains(san));
     }
@@ -196,7 +296,9 @@ record GuideEdit(String name, Scope scope, String excuse, Consumer<SimulatedHost
         change.accept(document);
         var patch = Json.object();
         patch.putObject("data").put(key, Json.yaml(document));
-        assertTrue(host.fleet().ask("PATCH", MAPS + map, "application/merge-patch+json", patch.toString()).found());
+        assertTrue(host.fleet()
+                .ask("PATCH", MAPS + map, "application/merge-patch+json", patch.toString())
+                .found());
     }
 
     /** A field of the ConfigMap kubeadm-config, which has the mark for as long as it lasts. */
@@ -223,7 +325,8 @@ record GuideEdit(String name, Scope scope, String excuse, Consumer<SimulatedHost
     }
 
     private static void dropPodSubnet(SimulatedHost host) {
-        change(host, "kubeadm-config", "ClusterConfiguration", it -> it.withObject("/networking").remove("podSubnet"));
+        change(host, "kubeadm-config", "ClusterConfiguration", it -> it.withObject("/networking")
+                .remove("podSubnet"));
         replace(host, HandEdit.manifest(MANAGER), ".*--cluster-cidr=.*\n", "");
     }
 
@@ -269,7 +372,12 @@ record GuideEdit(String name, Scope scope, String excuse, Consumer<SimulatedHost
     }
 
     private static GuideEdit containerd(String name, String excuse, String pattern, String replacement, String mark) {
-        return new GuideEdit(name, Scope.NODES, excuse, host -> replace(host, CONTAINERD, pattern, replacement), host -> hasSetting(host, mark));
+        return new GuideEdit(
+                name,
+                Scope.NODES,
+                excuse,
+                host -> replace(host, CONTAINERD, pattern, replacement),
+                host -> hasSetting(host, mark));
     }
 
     private static boolean hasSetting(SimulatedHost host, String mark) {

@@ -97,7 +97,9 @@ class OrdinaryClustersTest {
 
         var found = kha.adopt(hosts.get(0));
         says(found.warnings(), "(1.31.2)");
-        assertEquals(List.of(), kha.plan(found.with(c -> c.programs(Programs.present()))).errors());
+        assertEquals(
+                List.of(),
+                kha.plan(found.with(c -> c.programs(Programs.present()))).errors());
         var first = converge(found);
         assertFalse(first.diff().matches("(?s).*((?<!no )drain|restart kube|/usr/bin/).*"), first::diff);
         says(first.summary(), "all components keep running");
@@ -112,7 +114,9 @@ class OrdinaryClustersTest {
         var newer = grown.with(c -> c.kubernetes("1.35.6"));
         says(kha.plan(newer).errors(), "upgradeThrough");
         kha.stages(newer).forEach(this::converge);
-        kha.status(newer).hosts().forEach(it -> assertEquals("v1.35.6", it.kubelet().orElseThrow()));
+        kha.status(newer)
+                .hosts()
+                .forEach(it -> assertEquals("v1.35.6", it.kubelet().orElseThrow()));
         assertTrue(host(0).installed("kubernetes-cni").held());
         says(host(1).text("/etc" + DROP_INS + "05-installer.conf"), sysconfig);
     }
@@ -148,7 +152,8 @@ class OrdinaryClustersTest {
     void aClusterWithoutAPodCidrNeverGetsOne(@TempDir Path folder) {
         for (var name : List.of("kubeadm-config", "kube-proxy")) {
             var without = configMap(name).replace("10.244.0.0/16", "");
-            assertTrue(fleet.ask("PUT", MAPS + name, "application/json", without).found());
+            assertTrue(
+                    fleet.ask("PUT", MAPS + name, "application/json", without).found());
         }
         host(0).write(MANAGER, host(0).text(MANAGER).replaceAll(".*--cluster-cidr.*\n", ""));
 
@@ -157,7 +162,8 @@ class OrdinaryClustersTest {
         assertEquals(found, Definition.parse(Definition.toYaml(found)));
         converge(found);
         says(kha.plan(found.with(c -> c.network(Cni.none("10.244.0.0/16")))).errors(), "10.244.0.0/16");
-        var chart = Chart.of("shop", "https://charts.example.org", "shop", "1.0.0").values("pods: '{podSubnet}'");
+        var chart =
+                Chart.of("shop", "https://charts.example.org", "shop", "1.0.0").values("pods: '{podSubnet}'");
         var refused = assertThrows(KhaException.class, () -> found.with(c -> c.addons(Addons.of(chart))));
         assertTrue(refused.getMessage().contains("cannot fill in {podSubnet}"), refused::getMessage);
         var proxied = found.with(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128"))));

@@ -108,7 +108,8 @@ class OtherInstallersTest {
             var host = fleet.host(node.name());
             host.delete("/etc/systemd/system/kubelet.service.d/10-kubeadm.conf");
             files.properties().stream()
-                    .filter(file -> cluster.workers().contains(node) || !file.getKey().contains("nginx"))
+                    .filter(file ->
+                            cluster.workers().contains(node) || !file.getKey().contains("nginx"))
                     .forEach(file -> host.write(
                             file.getKey(),
                             file.getValue()
@@ -116,7 +117,11 @@ class OtherInstallersTest {
                                     .replace("@ADDRESS@", node.address())
                                     .replace("@NAME@", node.name())));
             for (var name : PROGRAMS) {
-                host.write("/usr/local/bin/" + name, "0755", "root:root", host.text("/usr/bin/" + name).getBytes(UTF_8));
+                host.write(
+                        "/usr/local/bin/" + name,
+                        "0755",
+                        "root:root",
+                        host.text("/usr/bin/" + name).getBytes(UTF_8));
                 host.delete("/usr/bin/" + name);
             }
             HostParts.of(host).units.reload();
@@ -177,11 +182,19 @@ class OtherInstallersTest {
         assertEquals("2", found.kubeadm().extraArgs(Component.KUBELET).get("v"));
         assertEquals(found, Definition.parse(Definition.toYaml(found)));
         assertEquals(
-                List.of("adopt/kube-proxy", "adopt/node", "host/identity", "host/sysctl", "kubernetes/files", "kubeadm/init"),
+                List.of(
+                        "adopt/kube-proxy",
+                        "adopt/node",
+                        "host/identity",
+                        "host/sysctl",
+                        "kubernetes/files",
+                        "kubeadm/init"),
                 ids(Converged.to(kha, found)));
         assertEquals(3, kha.plan(found).executions());
 
-        says(kha.plan(upgraded(found).with(c -> c.programs(MADE.programs()))).errors(), "the definition asks for packages");
+        says(
+                kha.plan(upgraded(found).with(c -> c.programs(MADE.programs()))).errors(),
+                "the definition asks for packages");
         host(2).write(OWN_UNIT, "[Service]\nExecStart=\nExecStart=/opt/bin/kubelet $KUBELET_ARGS\n");
         says(kha.plan(upgraded(found)).errors(), "node3.example.org", "kha cannot convert it");
         says(
@@ -238,7 +251,8 @@ class OtherInstallersTest {
         says(host(3).text("/etc/kubernetes/manifests/nginx-proxy.yml"), "path: /etc/kubernetes/kha-proxy");
         assertEquals(host(2).text("/etc/nginx/nginx.conf"), host(3).text("/etc/kubernetes/kha-proxy/nginx.conf"));
 
-        Converged.stumblingEverywhere(kha, fleet, kha.plan(upgraded(more)), op -> op.describe().matches(CONVERSION));
+        Converged.stumblingEverywhere(
+                kha, fleet, kha.plan(upgraded(more)), op -> op.describe().matches(CONVERSION));
         Converged.check(kha, upgraded(more));
         for (int i = 0; i < 4; i++) {
             assertEquals("/usr/bin/kubelet", kubelet(i).get(0));
@@ -267,9 +281,10 @@ class OtherInstallersTest {
         // Without flags of its own, a kubelet takes new settings as it is.
         var dropIn = UNIT + ".d/10-kubeadm.conf";
         host(2).write(dropIn, host(2).text(dropIn).replaceFirst(".*KUBELET_EXTRA_ARGS=.*", ""));
-        var converted = kha.plan(more.with(c -> c.kubeadm(k -> k.kubelet(Map.of("cpuCFSQuota", false))))).steps().stream()
-                .filter(step -> step.id().equals("adopt/node"))
-                .map(PlannedStep::host);
+        var converted =
+                kha.plan(more.with(c -> c.kubeadm(k -> k.kubelet(Map.of("cpuCFSQuota", false))))).steps().stream()
+                        .filter(step -> step.id().equals("adopt/node"))
+                        .map(PlannedStep::host);
         assertEquals(List.of(HOSTS.get(0).name()), converted.toList());
         Converged.to(kha, upgraded(more));
         says(kubelet(0), "/usr/bin/kubelet", "--node-ip=10.0.0.1", "--hostname-override=node1.example.org");

@@ -58,7 +58,8 @@ class ProvidersTest {
     private void given(Cluster cluster, String address) {
         fleet = Built.fleet(cluster, HOSTS);
         kha = Built.kha(fleet);
-        fleet.hosts().forEach(host -> host.write("/etc/hosts", address + " api.example.org\n" + host.text("/etc/hosts")));
+        fleet.hosts()
+                .forEach(host -> host.write("/etc/hosts", address + " api.example.org\n" + host.text("/etc/hosts")));
     }
 
     private void kubeVip(String host, String kubeconfig) {
@@ -72,7 +73,8 @@ class ProvidersTest {
     }
 
     private void withoutKha() {
-        fleet.hosts().forEach(host -> Stream.of("/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
+        fleet.hosts().forEach(host -> Stream.of(
+                        "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
                 .forEach(host::delete));
         fleet.ask(
                 "PATCH",
@@ -138,7 +140,9 @@ class ProvidersTest {
         assertFalse(update.contains(STAYS), update);
 
         // As with KubeKey, only the workers have the first master's address.
-        fleet.hosts().forEach(host -> host.write("/etc/hosts", host.text("/etc/hosts").replace("10.0.0.11 api", "127.0.0.1 api")));
+        fleet.hosts()
+                .forEach(host ->
+                        host.write("/etc/hosts", host.text("/etc/hosts").replace("10.0.0.11 api", "127.0.0.1 api")));
         var named = REPLACED.with(c -> c.system(s -> s.hosts(Map.of("api.example.org", "10.0.0.11"))));
         says(kha.plan(named).errors(), "would be down without m1");
     }
@@ -158,7 +162,8 @@ class ProvidersTest {
         Converged.to(kha, THREE);
         tolerates(1, THREE);
         says(kha.plan(UPDATED).summary(), STAYS);
-        fleet.host("m1").write("/etc/kubernetes/manifests/audit.yaml", "{metadata: {name: audit}, spec: {containers: []}}");
+        fleet.host("m1")
+                .write("/etc/kubernetes/manifests/audit.yaml", "{metadata: {name: audit}, spec: {containers: []}}");
         var plan = kha.plan(REPLACED);
         says(plan.problems(), "will not provide the endpoint", "will lack static pods", "no host that stays: audit");
         says(ops(plan), "leave-endpoint kube-vip 10.0.0.80");
@@ -175,7 +180,8 @@ class ProvidersTest {
         tolerates(0, THREE);
         says(kha.plan(REPLACED).errors(), "lists no master that stays");
 
-        members.forEach(host -> balancer(host, "server m1 10.0.0.11:6443\nserver b m2:6443\nserver c 10.9.0.13:6443\n"));
+        members.forEach(
+                host -> balancer(host, "server m1 10.0.0.11:6443\nserver b m2:6443\nserver c 10.9.0.13:6443\n"));
         fleet.host("m3").addAddress("10.9.0.13");
         tolerates(1, THREE);
         members.forEach(host -> host.below("/etc/systemd/system").stream()
@@ -183,7 +189,11 @@ class ProvidersTest {
                 .forEach(host::delete));
         says(kha.plan(UPDATED).problems(), "does not start at boot", "haproxy.service`", "the endpoint is unavailable");
         var plan = kha.plan(REPLACED);
-        says(plan.problems(), "stops and disables keepalived", "set up keepalived on it", "does not list the new master");
+        says(
+                plan.problems(),
+                "stops and disables keepalived",
+                "set up keepalived on it",
+                "does not list the new master");
         kha.apply(plan).orThrow();
         assertFalse(fleet.host("m1").unit("keepalived.service").isActive());
         tolerates(1, REPLACED);
@@ -194,8 +204,8 @@ class ProvidersTest {
     @Test
     void restartsBeforeAMoveAreJudgedByTheEndpointInUse() {
         given(THREE, "10.0.0.11");
-        var moved = THREE.with(c -> c.endpoint(Endpoint.vip("10.0.0.80"))
-                .system(s -> s.hosts(Map.of("api.example.org", "10.0.0.11"))));
+        var moved = THREE.with(c ->
+                c.endpoint(Endpoint.vip("10.0.0.80")).system(s -> s.hosts(Map.of("api.example.org", "10.0.0.11"))));
         says(kha.plan(moved).problems(), "the endpoint is unavailable", "keep using one master's address");
     }
 
@@ -227,7 +237,9 @@ class ProvidersTest {
     }
 
     private void balancer(SimulatedHost host, String servers) {
-        host.write("/etc/keepalived/keepalived.conf", "vrrp_instance a {\n  virtual_ipaddress {\n    10.0.0.80/24\n  }\n}\n");
+        host.write(
+                "/etc/keepalived/keepalived.conf",
+                "vrrp_instance a {\n  virtual_ipaddress {\n    10.0.0.80/24\n  }\n}\n");
         host.write("/etc/haproxy/haproxy.cfg", "frontend api\n  bind *:6443\nbackend api\n" + servers);
         for (var name : List.of("keepalived", "haproxy")) {
             fleet.repository(name, "1.0-1", List.of("/usr/sbin/" + name), name + ".service", "/usr/sbin/" + name);

@@ -174,12 +174,14 @@ class RecordedNodePlansTest extends WithRecordedPlans {
         var scheduler = HandEdit.manifest("kube-scheduler");
         cluster.masters().stream()
                 .map(master -> fleet.host(master.name()))
-                .forEach(it ->
-                        it.write(scheduler, it.text(scheduler).replaceFirst("(?m)^( *- )kube-scheduler$", "$0\n$1--v=4")));
+                .forEach(it -> it.write(
+                        scheduler, it.text(scheduler).replaceFirst("(?m)^( *- )kube-scheduler$", "$0\n$1--v=4")));
         cluster.hosts().stream()
                 .map(node -> fleet.host(node.name()))
                 .forEach(it -> it.write(HandEdit.CONFIG, it.text(HandEdit.CONFIG) + "maxPods: 77\n"));
-        change("the edits in the definition", c -> c.kubeadm(kha.adoptEdits(cluster).kubeadm()));
+        change(
+                "the edits in the definition",
+                c -> c.kubeadm(kha.adoptEdits(cluster).kubeadm()));
     }
 
     @Test

@@ -25,8 +25,8 @@ public record ExtraArgs(Seen seen) {
     private static final Pattern WHOLE = Pattern.compile("(?m)^[ \\t]*" + NAME + "=(?:\\\\\\R|.)*+");
 
     /** A flag's name, the quote of its value, and the value if it has one. */
-    private static final Pattern FLAG =
-            Pattern.compile("(?<=[\\s\"'=])(--[\\w-]+)(?:[= ](\\\\?[\"']|)([^-\\s\"'\\\\][^\\s\"'\\\\]*)\\2|(?![=\\w-])) *");
+    private static final Pattern FLAG = Pattern.compile(
+            "(?<=[\\s\"'=])(--[\\w-]+)(?:[= ](\\\\?[\"']|)([^-\\s\"'\\\\][^\\s\"'\\\\]*)\\2|(?![=\\w-])) *");
 
     /** Each host has its own values of these from kubeadm or kha. */
     private static final Set<String> OF_HOST =

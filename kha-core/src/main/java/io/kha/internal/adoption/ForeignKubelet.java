@@ -93,7 +93,9 @@ public record ForeignKubelet(Seen seen) {
 
     /** kubespray binds each kubelet to its node's address, by a field that no file for several nodes can have. */
     private Optional<String> address() {
-        return Optional.of(Documents.first(seen.text(CONFIG.path())).path("address").asText())
+        return Optional.of(Documents.first(seen.text(CONFIG.path()))
+                        .path("address")
+                        .asText())
                 .filter(address -> hasOwnConfig() && address.equals(seen.host().address()));
     }
 

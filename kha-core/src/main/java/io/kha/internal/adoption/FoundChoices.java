@@ -27,7 +27,8 @@ public final class FoundChoices {
     /** The ConfigMap of a single master may have that master's address. */
     private static Cluster withOwnUrls(Cluster cluster) {
         var flags = new TreeMap<>(cluster.etcd().extraArgs());
-        flags.replaceAll((flag, value) -> OwnUrls.portable(value, cluster.masters().get(0)));
+        flags.replaceAll(
+                (flag, value) -> OwnUrls.portable(value, cluster.masters().get(0)));
         return cluster.masters().size() == 1 && Release.of(cluster).takesPatches()
                 ? cluster.with(c -> c.etcd(cluster.etcd().extraArgs(flags)))
                 : cluster;

@@ -152,7 +152,8 @@ public final class FoundDefinition {
 
     private static Map<String, String> commonFlags(List<NodeFiles> nodes) {
         var common = nodes.get(0).kubeletFlags();
-        common.keySet().removeAll(Set.of("address", "node-ip", "provider-id")); // those of a single node suit no second one
+        common.keySet()
+                .removeAll(Set.of("address", "node-ip", "provider-id")); // those of a single node suit no second one
         nodes.forEach(node -> common.entrySet().retainAll(node.kubeletFlags().entrySet()));
         return common;
     }

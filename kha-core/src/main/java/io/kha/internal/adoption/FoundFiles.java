@@ -107,12 +107,9 @@ public final class FoundFiles {
         // Twice, because a flag such as audit-policy-file makes kha leave out others.
         var cluster = withMissingFlags(withMissingFlags(bare));
         if (!secret.isEmpty()) {
-            warnings.accept(
-                    Statement.of("the definition refers to these files as secrets")
-                            .detail(": ", String.join(", ", secret))
-                            .warning(
-                                    master.host().name(),
-                                    "keep their copies beside the definition out of version control"));
+            warnings.accept(Statement.of("the definition refers to these files as secrets")
+                    .detail(": ", String.join(", ", secret))
+                    .warning(master.host().name(), "keep their copies beside the definition out of version control"));
         }
         return cluster;
     }

@@ -37,7 +37,9 @@ public final class FoundNodes {
                 .filter(node -> !new HostSettings(node.seen()).isOwnEndpoint(found))
                 .toList();
         Map<String, List<String>> names = asking.isEmpty()
-                ? Map.of(found.endpoint().address(), List.of(nodes.get(0).seen().host().address()))
+                ? Map.of(
+                        found.endpoint().address(),
+                        List.of(nodes.get(0).seen().host().address()))
                 : shared(asking, node -> new HostSettings(node.seen()).names(withMirrors));
         for (var name : names.entrySet()) {
             var address = name.getValue().get(0);

@@ -64,7 +64,9 @@ public final class FoundOwn {
                 c.kubeadm(k -> k.extraArgs(Component.APISERVER, flags)
                         .encryptionKeys(keys.stream().map(Secret::of).toArray(Secret[]::new)));
                 warnings.accept(Statement.of("the definition refers to the cluster's encryption keys as secrets")
-                        .warning(master.host().name(), "keep their copies beside the definition out of version control"));
+                        .warning(
+                                master.host().name(),
+                                "keep their copies beside the definition out of version control"));
             }
         });
     }

@@ -57,10 +57,9 @@ public record HostSettings(Seen seen) {
         var all = new TreeMap<String, List<String>>();
         var folder = ContainerdRegistries.folder(configuration()).orElse(ContainerdRegistries.FOLDER);
         if (folder.equals(REGISTRIES.path()) && seen.get(REGISTRIES).exists()) {
-            KEY_LINE.matcher(seen.get(REGISTRY_KEYS).out())
-                    .results()
-                    .forEach(line -> all.computeIfAbsent(line.group(1), any -> new ArrayList<>())
-                            .add(line.group(2)));
+            KEY_LINE.matcher(seen.get(REGISTRY_KEYS).out()).results().forEach(line -> all.computeIfAbsent(
+                            line.group(1), any -> new ArrayList<>())
+                    .add(line.group(2)));
         }
         return all;
     }
@@ -101,7 +100,8 @@ public record HostSettings(Seen seen) {
 
     /** Whether a master resolves the endpoint's name to its own apiserver, as KubeKey's do. That stays so. */
     public boolean isOwnEndpoint(Cluster cluster) {
-        var addresses = HostsFile.resolve(seen.text(HOSTS.path()), cluster.endpoint().address());
+        var addresses =
+                HostsFile.resolve(seen.text(HOSTS.path()), cluster.endpoint().address());
         return cluster.masters().contains(seen.host())
                 && cluster.endpoint().port() == cluster.kubeadm().bindPort()
                 && !addresses.isEmpty()
@@ -113,7 +113,8 @@ public record HostSettings(Seen seen) {
         var all = new TreeMap<String, String>();
         var files = cluster.system().files().keySet();
         if (cluster.binaries().isEmpty()
-                && files.stream().noneMatch(path -> path.matches("/etc/(default|sysconfig|systemd/system)/kubelet.*"))) {
+                && files.stream()
+                        .noneMatch(path -> path.matches("/etc/(default|sysconfig|systemd/system)/kubelet.*"))) {
             var flags = new ExtraArgs(seen).flags();
             flags.keySet()
                     .removeAll(KubeadmDocuments.flags(cluster, host, Kubeadm.Component.KUBELET)

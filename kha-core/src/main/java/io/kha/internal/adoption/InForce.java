@@ -38,7 +38,9 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
     private Map<String, String> flags(String program) {
         var component = COMPONENTS.get(program);
         var flags = new TreeMap<>(
-                component == null ? cluster.etcd().extraArgs() : cluster.kubeadm().extraArgs(component));
+                component == null
+                        ? cluster.etcd().extraArgs()
+                        : cluster.kubeadm().extraArgs(component));
         for (var node : nodes) {
             flags.entrySet().removeIf(it -> !StaticPod.of(node, program)
                     .values(it.getKey())
@@ -51,7 +53,8 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
     private List<Volume> volumes(String program) {
         return Stream.ofNullable(COMPONENTS.get(program))
                 .flatMap(component -> cluster.kubeadm().extraVolumes(component).stream())
-                .filter(volume -> nodes.stream().allMatch(node -> StaticPod.of(node, program).has(volume)))
+                .filter(volume -> nodes.stream()
+                        .allMatch(node -> StaticPod.of(node, program).has(volume)))
                 .toList();
     }
 
@@ -90,7 +93,9 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
 
     private static List<String> names(Seen master) {
         try {
-            return LeafCheck.names(master.get(CERTIFICATE)).stream().map(InForce::plain).toList();
+            return LeafCheck.names(master.get(CERTIFICATE)).stream()
+                    .map(InForce::plain)
+                    .toList();
         } catch (BadPemException reportedByTheCheckOfCertificates) {
             return List.of();
         }
@@ -101,7 +106,8 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
         var known = new ArrayList<>(ApiNames.of(cluster));
         var service = "kubernetes.default.svc";
         known.addAll(List.of("kubernetes", "kubernetes.default", service, service + "." + cluster.dnsDomain()));
-        Ip.address(cluster.clusterDns()).ifPresent(tenth -> known.add(tenth.increment(-9).toString()));
+        Ip.address(cluster.clusterDns())
+                .ifPresent(tenth -> known.add(tenth.increment(-9).toString()));
         known.replaceAll(InForce::plain);
         return names(master).stream().filter(name -> !known.contains(name)).toList();
     }
@@ -110,7 +116,8 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
     public void addTo(ObjectNode stored, String program) {
         var path = FoundCluster.pointer(program);
         flags(program).forEach((flag, value) -> {
-            if (value.equals(KubeadmSettings.arguments(stored.at(path + "/extraArgs")).get(flag))) {
+            if (value.equals(
+                    KubeadmSettings.arguments(stored.at(path + "/extraArgs")).get(flag))) {
                 return;
             }
             if (stored.path("apiVersion").asText().matches(".*/v1beta[123]")) {

@@ -127,10 +127,11 @@ public final class Losses {
                 "keep copies, and give them to a new master before it joins");
         if (found.settings().path("controlPlaneEndpoint").asText().isEmpty()
                 && cluster.masters().size() == 1) {
-            all.add(Statement.of("the cluster has no controlPlaneEndpoint, so all nodes depend on its only master")
-                    .warning(
-                            "kubeadm-config",
-                            "for high availability, add two masters and an endpoint (a VIP, node proxies or your own load balancer) to the definition. One apply does the rest"));
+            all.add(
+                    Statement.of("the cluster has no controlPlaneEndpoint, so all nodes depend on its only master")
+                            .warning(
+                                    "kubeadm-config",
+                                    "for high availability, add two masters and an endpoint (a VIP, node proxies or your own load balancer) to the definition. One apply does the rest"));
         }
     }
 
@@ -229,7 +230,8 @@ public final class Losses {
         for (var program : found.programs()) {
             var edits = new ArrayList<>(StaticPod.of(master, program).edits(found));
             edits.removeAll(new InForce(cluster, List.of(master)).settings(program));
-            edits.removeIf(edit -> told.contains(edit + " in " + StaticPod.file(program).path()));
+            edits.removeIf(edit ->
+                    told.contains(edit + " in " + StaticPod.file(program).path()));
             warn(
                     master.host().name(),
                     Statement.of("these edits in the manifest of " + program + " are not in the definition")

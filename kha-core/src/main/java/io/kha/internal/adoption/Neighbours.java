@@ -37,7 +37,9 @@ public final class Neighbours {
 
     /** The lines that the script has printed under a key. */
     public List<String> lines(String key) {
-        return lines.getOrDefault(key, List.of()).stream().map(parts -> parts[1]).toList();
+        return lines.getOrDefault(key, List.of()).stream()
+                .map(parts -> parts[1])
+                .toList();
     }
 
     /** The static pods that are not kubeadm's. */
@@ -69,7 +71,9 @@ public final class Neighbours {
     public List<String> using(String file) {
         int slash = file.lastIndexOf('/');
         var naming = pods().stream().filter(pod -> pod.toString().contains(file.substring(slash)));
-        return naming.map(Neighbours::name).filter(mounting(file, file.substring(0, slash))::contains).toList();
+        return naming.map(Neighbours::name)
+                .filter(mounting(file, file.substring(0, slash))::contains)
+                .toList();
     }
 
     /** The static pods that can read super-admin.conf. The script {@code upgrade} has the same rule. */
@@ -97,9 +101,12 @@ public final class Neighbours {
         if (!found.isEmpty()) {
             all.add(Statement.of("kha keeps these static pods, but does not put them on new hosts")
                     .detail(": ", String.join("; ", found))
-                    .warning("nodes", "copy their manifests, and the files that they mount, to each host that needs them"));
+                    .warning(
+                            "nodes",
+                            "copy their manifests, and the files that they mount, to each host that needs them"));
         }
-        var keeping = names(nodes.stream().filter(node -> !of(node.seen()).withSuperAdmin().isEmpty()));
+        var keeping = names(
+                nodes.stream().filter(node -> !of(node.seen()).withSuperAdmin().isEmpty()));
         if (!keeping.isEmpty()) {
             all.add(Statement.of("kha keeps and renews super-admin.conf, because a static pod mounts it")
                     .detail(". ", "The file's credentials bypass RBAC")

@@ -31,12 +31,16 @@ public final class Obstacles {
                                     "run `kubeadm init phase upload-config all --config FILE` (kha adopts only kubeadm clusters)"));
         }
         var all = new ArrayList<Diagnostic>();
-        KubeletSkew.version(found.version()).ifPresent(version -> otherKubelets(found).forEach((node, has) -> {
-            if (KubeletSkew.version(has).isPresent() && !KubeletSkew.isAllowed(has, version)) {
-                all.add(Statement.of("the kubelet " + has + " is outside the version skew policy of " + version)
-                        .error(ErrorCode.VERSION_SKEW, node, "install the kubelet " + version + " on the node"));
-            }
-        }));
+        KubeletSkew.version(found.version())
+                .ifPresent(version -> otherKubelets(found).forEach((node, has) -> {
+                    if (KubeletSkew.version(has).isPresent() && !KubeletSkew.isAllowed(has, version)) {
+                        all.add(Statement.of("the kubelet " + has + " is outside the version skew policy of " + version)
+                                .error(
+                                        ErrorCode.VERSION_SKEW,
+                                        node,
+                                        "install the kubelet " + version + " on the node"));
+                    }
+                }));
         all.addAll(FoundFamilies.of(found).obstacles());
         if (found.runtimes().size() > 1 || !List.of("containerd", "docker").containsAll(found.runtimes())) {
             all.add(Statement.of("the container runtimes are " + String.join(", ", found.runtimes()))
@@ -56,9 +60,10 @@ public final class Obstacles {
     /** The kubelets that have another version than the control plane, by their nodes. */
     static Map<String, String> otherKubelets(FoundCluster found) {
         var all = new TreeMap<String, String>();
-        found.nodes().forEach(node -> all.put(
-                node.at("/metadata/name").asText(),
-                node.at("/status/nodeInfo/kubeletVersion").asText().replaceFirst("^v", "")));
+        found.nodes()
+                .forEach(node -> all.put(
+                        node.at("/metadata/name").asText(),
+                        node.at("/status/nodeInfo/kubeletVersion").asText().replaceFirst("^v", "")));
         all.values().removeAll(List.of(found.version(), ""));
         return all;
     }
@@ -105,8 +110,9 @@ public final class Obstacles {
                         .error(ErrorCode.UNSUPPORTED, host.name(), "give its kubelet the flag node-ip=" + advertised));
             }
             if (StaticPod.of(master.seen(), "kube-apiserver").edits(found).contains("--encryption-provider-config")
-                    && masters.stream().map(it -> it.apiserver(EncryptionConfig.FLAG)).anyMatch(it -> it.isEmpty()
-                            || !it.equals(master.apiserver(EncryptionConfig.FLAG)))) {
+                    && masters.stream()
+                            .map(it -> it.apiserver(EncryptionConfig.FLAG))
+                            .anyMatch(it -> it.isEmpty() || !it.equals(master.apiserver(EncryptionConfig.FLAG)))) {
                 all.add(Statement.of("the apiserver's --encryption-provider-config differs from the value in " + CONFIG)
                         .detail(", ", "so an upgrade would make Secrets unreadable")
                         .error(ErrorCode.UNSUPPORTED, host.name(), "give all apiservers the same flag"));

@@ -89,7 +89,8 @@ public final class OwnAddresses implements Check {
                     "{address} can only be the host of a URL with a port, and not of the first one",
                     "use a list such as http://127.0.0.1:2381,http://{address}:2381");
         } else if (draft.kubeadm().patches().entrySet().stream()
-                .anyMatch(patch -> patch.getKey().startsWith("etcd") && patch.getValue().contains("args"))) {
+                .anyMatch(patch ->
+                        patch.getKey().startsWith("etcd") && patch.getValue().contains("args"))) {
             findings.error(
                     where,
                     "kha sets this flag in the args of etcd's pod, and so does one of kubeadm.patches",

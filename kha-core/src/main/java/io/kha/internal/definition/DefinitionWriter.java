@@ -68,7 +68,8 @@ public final class DefinitionWriter implements SecretReferences {
                     "two secrets would both go into the file " + name,
                     "rename one of the two files on the hosts, whose paths differ only in _ and /");
         }
-        origins.add(new Sources.Origin(where, secret, Map.of("file", file.resolveSibling(name).toString())));
+        origins.add(new Sources.Origin(
+                where, secret, Map.of("file", file.resolveSibling(name).toString())));
         return Map.of("file", name);
     }
 
@@ -83,7 +84,8 @@ public final class DefinitionWriter implements SecretReferences {
             if (!Files.exists(path)) {
                 created.add(createPrivate(path));
                 Files.write(path, secret.getValue().reveal());
-            } else if (!Arrays.equals(Files.readAllBytes(path), secret.getValue().reveal())) {
+            } else if (!Arrays.equals(
+                    Files.readAllBytes(path), secret.getValue().reveal())) {
                 throw ErrorCode.LOCAL_IO.exception(
                         path + " has another secret, so kha does not overwrite it",
                         "move that file away, or give each cluster a directory of its own");

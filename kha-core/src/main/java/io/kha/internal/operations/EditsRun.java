@@ -78,7 +78,8 @@ public record EditsRun(Engine engine, Cluster given, Cluster resolved) {
             var asked = new HashSet<>(cluster.system().files().keySet());
             for (int i = 0; i < paths.size(); i++) {
                 var inPod = paths.get(i);
-                var path = HostFileReaders.onHost(inPod, Extras.visible(edited, program)).orElse("");
+                var path = HostFileReaders.onHost(inPod, Extras.visible(edited, program))
+                        .orElse("");
                 if (inPod.startsWith("/") && isUsers(path) && asked.add(path)) {
                     var states = states(path, adopts);
                     cluster = with(path, states, cluster, warnings);
@@ -98,7 +99,8 @@ public record EditsRun(Engine engine, Cluster given, Cluster resolved) {
         return !path.isEmpty()
                 && !PkiFiles.isOwn(path)
                 && !ControlPlaneFiles.isOne(path)
-                && !path.matches(".*/(ca-certificates\\.crt|[\\w-]*ca-bundle[\\w.]*)"); // the distribution updates these
+                && !path.matches(
+                        ".*/(ca-certificates\\.crt|[\\w-]*ca-bundle[\\w.]*)"); // the distribution updates these
     }
 
     /** A master that lacks the file counts only in an adoption, which has to do without the restart that follows it. */

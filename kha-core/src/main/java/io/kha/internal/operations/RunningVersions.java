@@ -52,7 +52,8 @@ public record RunningVersions(List<Version> masters, Map<Host, Version> workers,
             ErrorCodes.requireAnswers(fleet, cluster.masters(), "no master that answers tells the running version");
         }
         var kept = fleet.answering(nodes).stream()
-                .anyMatch(node -> Known.orElse(() -> fleet.seen(node).get(KubeletSkew.ADOPTED).exists(), false));
+                .anyMatch(node -> Known.orElse(
+                        () -> fleet.seen(node).get(KubeletSkew.ADOPTED).exists(), false));
         return new RunningVersions(masters, workers, joining, kept);
     }
 }

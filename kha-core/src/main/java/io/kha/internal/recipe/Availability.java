@@ -94,7 +94,10 @@ final class Availability {
 
     /** A master that somebody else has set up has none of kha's markers before its adoption. */
     private static boolean isUnadopted(Seen master) {
-        return Known.orElse(() -> master.get(Roles.KUBELET).exists() && !master.get(Ownership.CLAIM).exists(), false);
+        return Known.orElse(
+                () -> master.get(Roles.KUBELET).exists()
+                        && !master.get(Ownership.CLAIM).exists(),
+                false);
     }
 
     static List<Host> apiservers(Fleet fleet) {

@@ -168,8 +168,11 @@ final class Effects {
         var cluster = plan.fleet().cluster();
         if (!placement.rolling()) { // a gate has the pace of the rolling step that waits for it
             return plan.recipe().placements().stream()
-                    .filter(it -> it.rolling() && it.gate().equals(placement.step().id()))
-                    .filter(it -> it.where().apply(cluster).containsAll(placement.where().apply(cluster)))
+                    .filter(it ->
+                            it.rolling() && it.gate().equals(placement.step().id()))
+                    .filter(it -> it.where()
+                            .apply(cluster)
+                            .containsAll(placement.where().apply(cluster)))
                     .mapToInt(this::atOnce)
                     .min()
                     .orElse(Integer.MAX_VALUE);
@@ -351,7 +354,8 @@ final class Effects {
     }
 
     private String remark(Act act) {
-        var away = apiDown || !Collections.disjoint(outages, EnumSet.range(Outage.APISERVER_RESTART, Outage.ETCD_RESTART));
+        var away =
+                apiDown || !Collections.disjoint(outages, EnumSet.range(Outage.APISERVER_RESTART, Outage.ETCD_RESTART));
         var stays = !away && atOnce.getOrDefault(act, 1) == 1 ? "; the API stays available" : "";
         return switch (act.verb().equals("restart") ? act.object() : act.verb()) {
             case "apply" -> newWorkloads.contains(act.object()) ? "" : "; pods are replaced if their template changes";

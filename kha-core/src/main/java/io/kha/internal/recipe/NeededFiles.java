@@ -63,7 +63,8 @@ public final class NeededFiles {
 
     private static List<Host> needing(Artifact artifact, Fleet fleet) {
         return fleet.answering(Artifacts.hosts(artifact, fleet.cluster())).stream()
-                .filter(host -> artifact.isRuntime() ? needsRuntime(artifact, fleet, host) : !keeps(artifact, fleet, host))
+                .filter(host ->
+                        artifact.isRuntime() ? needsRuntime(artifact, fleet, host) : !keeps(artifact, fleet, host))
                 .toList();
     }
 

@@ -60,7 +60,8 @@ public final class Reviews {
             new Review(Topic.LEFTOVERS, ErrorCode.DRIFT, DriftReview::edited),
             new Review(Topic.LEFTOVERS, ErrorCode.DRIFT, NewHosts::warnings),
             new Review(
-                    Topic.ADOPTION, plan -> NodeAdopted.warnings(plan.fleet(), plan.steps(), () -> NewHosts.named(plan))),
+                    Topic.ADOPTION,
+                    plan -> NodeAdopted.warnings(plan.fleet(), plan.steps(), () -> NewHosts.named(plan))),
             new Review(Topic.OTHER_INSTALLERS, plan -> OtherInstallers.problems(plan.fleet(), plan.steps())),
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, RemovedHosts::besideSilentHosts),
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, ProvidersReview::refusals),

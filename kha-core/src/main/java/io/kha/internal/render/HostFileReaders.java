@@ -18,7 +18,8 @@ public final class HostFileReaders {
     public static List<String> paths(Cluster cluster, Host host, Component program) {
         var runs = runs(cluster, host, program);
         return cluster.system().files().entrySet().stream()
-                .filter(file -> !file.getValue().isMastersOnly() || cluster.masters().contains(host))
+                .filter(file ->
+                        !file.getValue().isMastersOnly() || cluster.masters().contains(host))
                 .map(Map.Entry::getKey)
                 .filter(path -> runs && reads(path, cluster, host, program))
                 .toList();

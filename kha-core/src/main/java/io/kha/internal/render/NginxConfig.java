@@ -68,12 +68,18 @@ public final class NginxConfig {
     private static String render(Cluster cluster, List<String> apiservers, String module, String present) {
         var former = former(cluster, present);
         return Text.NGINX.with(Map.of(
-                "module", module,
-                "ready", ReadyApiservers.LIST,
-                "moving", !former.isEmpty(),
-                "listeners", Lists.concat(listeners(cluster), former),
-                "healthPorts", healthPorts(cluster, former.isEmpty() ? "" : present),
-                "others", cluster.endpoint().vip().isPresent() ? backups(apiservers) : List.of("include " + ALL + ";")));
+                "module",
+                module,
+                "ready",
+                ReadyApiservers.LIST,
+                "moving",
+                !former.isEmpty(),
+                "listeners",
+                Lists.concat(listeners(cluster), former),
+                "healthPorts",
+                healthPorts(cluster, former.isEmpty() ? "" : present),
+                "others",
+                cluster.endpoint().vip().isPresent() ? backups(apiservers) : List.of("include " + ALL + ";")));
     }
 
     private static List<String> listeners(Cluster cluster) {
@@ -104,7 +110,8 @@ public final class NginxConfig {
         var former = former(cluster, present);
         return Lists.concat(listeners(cluster), former).stream()
                 .map(listener -> listener.replaceAll(".*:| .*", ""))
-                .filter(port -> !former.isEmpty() && healthPorts(cluster, present).contains(port))
+                .filter(port ->
+                        !former.isEmpty() && healthPorts(cluster, present).contains(port))
                 .findFirst();
     }
 

@@ -126,7 +126,8 @@ class EndpointTextsTest {
         }
         assertTrue(text.contains("listen 8443 so_keepalive=60s:10s:6;"), text);
         assertTrue(text.contains("listen 127.0.0.1:8442;"), text);
-        assertTrue(NginxConfig.container(six, six.masters(), "").contains("server [fd00::11]:6443 max_fails=0 backup;"));
+        assertTrue(
+                NginxConfig.container(six, six.masters(), "").contains("server [fd00::11]:6443 max_fails=0 backup;"));
         assertTrue(NginxConfig.container(six, six.masters(), "")
                 .contains("listen [::]:8443 ipv6only=on so_keepalive=60s:10s:6;"));
     }

@@ -35,7 +35,9 @@ class NginxMoveRunTest {
         Files.writeString(folder.resolve("ready.conf"), ReadyApiservers.all(vip, vip.masters()));
         Files.writeString(folder.resolve("all.conf"), NginxConfig.all(vip.masters(), vip));
         // The digest of a reload counts only because nginx has wiped the one in its environment.
-        assertEquals("1 api api\n2 api api\n3 api api\n4 api none\nfailed 0, digests 0\n", namespace.run(folder, """
+        assertEquals(
+                "1 api api\n2 api api\n3 api api\n4 api none\nfailed 0, digests 0\n",
+                namespace.run(folder, """
                 cd %s
                 mount -t tmpfs none /run
                 ip link set lo up

@@ -170,7 +170,8 @@ public final class NetworkProblems {
                                                         .map(Chart::values)
                                                         .toList())
                                         .find()),
-                Statement.of("the former VIP or node proxy is removed before the CNI plugin's pods use the new endpoint")
+                Statement.of(
+                                "the former VIP or node proxy is removed before the CNI plugin's pods use the new endpoint")
                         .detail(
                                 ", ",
                                 "because they have the update strategy OnDelete or kha is set not to wait for them"),

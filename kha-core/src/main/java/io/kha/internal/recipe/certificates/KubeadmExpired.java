@@ -84,7 +84,11 @@ public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
         var changed = new ArrayList<>(KubeadmRenewed.CHANGED);
         StackedEtcd.certificates(cluster).forEach(changed::add);
         var renew = new StaticPods(cluster)
-                .renew(seen.host(), KubeadmRenewed.running(seen, fleet), true, KubeadmRenewed.keepsSuperAdmin(seen, fleet))
+                .renew(
+                        seen.host(),
+                        KubeadmRenewed.running(seen, fleet),
+                        true,
+                        KubeadmRenewed.keepsSuperAdmin(seen, fleet))
                 .detached(Duration.ofMinutes(15), ApiLists.disturbedAnd(changed));
         return Decision.change(
                 reason.get(), UNFINISHED.around(Lists.concat(ops, List.of(NodeBack.AWAITED.begin(), renew), reread)));

@@ -165,7 +165,10 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
 
     static boolean keepsSuperAdmin(Seen master, Fleet fleet) {
         return new MountedKubeconfigs(master, fleet).keepsSuperAdmin()
-                && !PlannedFleet.advisory(fleet).seen(master.host()).get(SUPER_ADMIN).isEmpty();
+                && !PlannedFleet.advisory(fleet)
+                        .seen(master.host())
+                        .get(SUPER_ADMIN)
+                        .isEmpty();
     }
 
     private static Stream<Read.Certificates> certificates(Cluster cluster) {
@@ -178,7 +181,8 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         // KubeadmExpired renews an expired admin.conf, without a restart.
         var admin =
                 Settled.get(master, KubeadmExpired.ADMIN).flatMap(Expiry::of).filter(fleet.now()::isBefore);
-        return Stream.concat(certificates(cluster), Stream.of(SUPER_ADMIN).filter(any -> keepsSuperAdmin(master, fleet)))
+        return Stream.concat(
+                        certificates(cluster), Stream.of(SUPER_ADMIN).filter(any -> keepsSuperAdmin(master, fleet)))
                 .filter(file -> admin.isPresent() || !file.equals(KubeadmExpired.ADMIN))
                 .flatMap(file -> Expiry.of(master.get(file)).stream())
                 .min(Comparator.naturalOrder())

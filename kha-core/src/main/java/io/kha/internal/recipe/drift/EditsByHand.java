@@ -51,7 +51,10 @@ final class EditsByHand implements Comparison {
                 .forEach(group -> reads.add(Unfinished.of(group).read()));
         return scope.cluster().masters().contains(scope.host())
                 ? Lists.concat(
-                        reads, Pending.MANIFESTS, StackedFlags.READS, List.of(ServingCertificate.FILE, InForce.CERTIFICATE))
+                        reads,
+                        Pending.MANIFESTS,
+                        StackedFlags.READS,
+                        List.of(ServingCertificate.FILE, InForce.CERTIFICATE))
                 : reads;
     }
 
@@ -100,9 +103,7 @@ final class EditsByHand implements Comparison {
     /** Those in all files of a node. */
     static List<Edit> all(Baseline.Source source, Seen seen, Fleet fleet) {
         return Lists.concat(
-                inDocuments(source, seen, fleet),
-                new KubeletEdits(seen, fleet).flags(),
-                names(seen, fleet));
+                inDocuments(source, seen, fleet), new KubeletEdits(seen, fleet).flags(), names(seen, fleet));
     }
 
     /** The edits of one file on all nodes. */

@@ -83,7 +83,9 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
                 .map(fleet::seen)
                 .filter(seen -> seen.get(Roles.KUBELET).exists())
                 .toList();
-        var masters = nodes.stream().filter(it -> fleet.cluster().masters().contains(it.host())).toList();
+        var masters = nodes.stream()
+                .filter(it -> fleet.cluster().masters().contains(it.host()))
+                .toList();
         // An adopted definition is what the ConfigMap says, so the API need not answer again.
         var source = managed.isEmpty() ? Baseline.Source.CONFIG_MAP : Baseline.Source.ANY;
         var owners = new LinkedHashMap<Edit, List<String>>();
@@ -91,9 +93,9 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
         for (var seen : nodes) {
             var host = seen.host().name();
             if (EditsByHand.areCompared(seen.host(), fleet.cluster())) {
-                EditsByHand.all(source, seen, fleet).stream()
-                        .distinct()
-                        .forEach(edit -> owners.computeIfAbsent(edit, any -> new ArrayList<>()).add(host));
+                EditsByHand.all(source, seen, fleet).stream().distinct().forEach(edit -> owners.computeIfAbsent(
+                                edit, any -> new ArrayList<>())
+                        .add(host));
             }
             managed.stream()
                     .flatMap(check -> check.otherEdits(seen, fleet))
@@ -132,7 +134,9 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
 
     /** Masters are meant to be alike, but one kubelet's edit may be for its hardware. */
     private boolean suits(Edit edit, Map<Edit, List<String>> owners, List<Seen> alike, Fleet fleet) {
-        if (edit.keptBy().filter(kept -> !kept.toString().contains(SecretRule.MASK)).isEmpty()
+        if (edit.keptBy()
+                        .filter(kept -> !kept.toString().contains(SecretRule.MASK))
+                        .isEmpty()
                 || edit.ownAddress(fleet).isPresent()
                 || edit.name().equals("providerID")
                 // A list of today's members would outlive them.
@@ -142,12 +146,16 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
         }
         var shared = owners.getOrDefault(edit, List.of()).size() == alike.size();
         if (managed.isEmpty()) {
-            return shared && !isOfKubelet(edit) && !isPatch(edit) && !edit.keptBy().get().has("images");
+            return shared
+                    && !isOfKubelet(edit)
+                    && !isPatch(edit)
+                    && !edit.keptBy().get().has("images");
         }
         return shared
                 || (!isOfKubelet(edit)
                         && owners.keySet().stream()
-                                .filter(it -> it.path().equals(edit.path()) && it.name().equals(edit.name()))
+                                .filter(it -> it.path().equals(edit.path())
+                                        && it.name().equals(edit.name()))
                                 .allMatch(edit::equals));
     }
 
@@ -180,7 +188,8 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
     private static void merge(JsonNode kept, Cluster.Builder cluster) {
         var kubeadm = kept.path("kubeadm");
         if (kept.has("images")) {
-            cluster.images(images -> images.repository(kept.at("/images/repository").asText()));
+            cluster.images(
+                    images -> images.repository(kept.at("/images/repository").asText()));
         }
         for (var component : Component.values()) {
             var key = OwnAddresses.key(component);
@@ -190,15 +199,20 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
             }
             for (var volume : kubeadm.path("extraVolumes").path(key)) {
                 var path = volume.path("mountPath").asText();
-                var added = new Volume(volume.path("hostPath").asText(), path, volume.path("readOnly").asBoolean());
+                var added = new Volume(
+                        volume.path("hostPath").asText(),
+                        path,
+                        volume.path("readOnly").asBoolean());
                 cluster.kubeadm(k -> {
-                    var others = k.extraVolumes(component).stream().filter(it -> !it.mountPath().equals(path));
+                    var others = k.extraVolumes(component).stream()
+                            .filter(it -> !it.mountPath().equals(path));
                     return k.extraVolumes(component, Lists.with(others.toList(), added));
                 });
             }
         }
         kubeadm.path("certSans")
-                .forEach(name -> cluster.kubeadm(k -> k.certSans(Lists.with(k.certSans(), name.asText()).toArray(String[]::new))));
+                .forEach(name -> cluster.kubeadm(
+                        k -> k.certSans(Lists.with(k.certSans(), name.asText()).toArray(String[]::new))));
         if (kubeadm.has("patches")) {
             cluster.kubeadm(k -> k.mergePatches(KubeadmSettings.arguments(kubeadm.path("patches"))));
         }

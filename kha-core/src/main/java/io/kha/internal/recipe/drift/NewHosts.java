@@ -39,7 +39,8 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
 
     /** The settings that these warnings name. */
     public static Set<String> named(Reviewer.Draft plan) {
-        return of(plan).flatMap(alike -> alike.siblings().stream().flatMap(it -> Known.asked(() -> alike.lacking(it)).stream()))
+        return of(plan).flatMap(
+                        alike -> alike.siblings().stream().flatMap(it -> Known.asked(() -> alike.lacking(it)).stream()))
                 .flatMap(settings -> settings.keySet().stream())
                 .collect(Collectors.toSet());
     }

@@ -109,11 +109,14 @@ public final class EndpointReached extends NamedCheck implements NeedsControlPla
                                 + why(told.getValue()),
                         remedy(cluster)));
         var idle = Providers.of(fleet).all().stream()
-                .filter(it -> !it.works() && !it.program().isEmpty() && cluster.masters().contains(it.host()))
+                .filter(it -> !it.works()
+                        && !it.program().isEmpty()
+                        && cluster.masters().contains(it.host()))
                 .map(it -> warning(
                         it.host().name(),
                         "the host cannot take over the endpoint with its " + it.program(),
-                        "read the logs of " + it.program() + " and of " + (it.backends().isEmpty() ? "the apiserver" : "HAProxy")));
+                        "read the logs of " + it.program() + " and of "
+                                + (it.backends().isEmpty() ? "the apiserver" : "HAProxy")));
         return Stream.concat(unreached, idle).toList();
     }
 

@@ -54,7 +54,8 @@ public final class FormerReleased extends NamedStep implements MaintenanceStep {
             return Decision.satisfied();
         }
         // While any host is absent, no step restarts or awaits the pods of a network that may use the endpoint.
-        var away = Repairs.away(cluster.network().kind() == Cni.Kind.NONE ? cluster.hosts() : Where.nodes(cluster), fleet);
+        var away =
+                Repairs.away(cluster.network().kind() == Cni.Kind.NONE ? cluster.hosts() : Where.nodes(cluster), fleet);
         return away.isEmpty()
                 ? Decision.change("the host still serves the former endpoint", ops)
                 : Repairs.postponement("the release of the former endpoint needs all hosts", away, fleet);

@@ -184,7 +184,9 @@ public final class NginxRuns extends NamedStep {
     private static List<Op> reloading(Seen seen, Cluster cluster, Service service) {
         var ops = new ArrayList<>(service.ops(seen));
         var begun = seen.get(RELOAD.read()).exists();
-        if (!begun && (ops.isEmpty() || NginxConfig.former(cluster, seen.text(CONFIG)).isEmpty())) {
+        if (!begun
+                && (ops.isEmpty()
+                        || NginxConfig.former(cluster, seen.text(CONFIG)).isEmpty())) {
             return ops;
         }
         if (seen.unit(UNIT).isActive() && seen.text(NginxConfig.UNIT_PATH).equals(NginxConfig.unit())) {

@@ -35,10 +35,12 @@ public final class OtherInstallers {
                 .filter(step -> NodeAdopted.writes(step, ForeignKubelet.UNIT.path()))
                 .map(PlannedStep::host)
                 .collect(Collectors.toSet());
-        var others = steps.stream().filter(step -> !converted.contains(step.host())).toList();
+        var others =
+                steps.stream().filter(step -> !converted.contains(step.host())).toList();
         var moved = hosts(fleet, others, Trait.INSTALLS_PROGRAMS, host -> {
             var seen = fleet.seen(host);
-            return !new NodeFiles(seen).takesKhasPrograms() && !(Roles.isNode(seen) && new ForeignKubelet(seen).exists());
+            return !new NodeFiles(seen).takesKhasPrograms()
+                    && !(Roles.isNode(seen) && new ForeignKubelet(seen).exists());
         });
         if (!moved.isEmpty()) {
             problems.add(Reported.error(
@@ -88,12 +90,14 @@ public final class OtherInstallers {
                             Remedy.SET_NODE_PROXY,
                             Remedy.FORGET.on(without).and(Remedy.APPLY).as(" and without these hosts"))));
         }
-        var joining = hosts(fleet, steps, Trait.JOINS, host -> InstallersProxy.of(fleet).isPresent());
+        var joining = hosts(
+                fleet, steps, Trait.JOINS, host -> InstallersProxy.of(fleet).isPresent());
         if (cluster.kubernetes().minor() < 27 && without.isEmpty() && !joining.isEmpty()) {
-            problems.add(Problem.warning(
-                    "endpoint",
-                    "before Kubernetes 1.27, kubeadm joins through the server in the ConfigMap cluster-info, usually the first master",
-                    "if that master is gone, first set another one with `kubectl -n kube-public edit configmap cluster-info`"));
+            problems.add(
+                    Problem.warning(
+                            "endpoint",
+                            "before Kubernetes 1.27, kubeadm joins through the server in the ConfigMap cluster-info, usually the first master",
+                            "if that master is gone, first set another one with `kubectl -n kube-public edit configmap cluster-info`"));
         }
         if (Trait.DELETES_NODES.isAmong(steps)) {
             problems.add(Problem.warning(

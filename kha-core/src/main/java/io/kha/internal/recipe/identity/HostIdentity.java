@@ -60,9 +60,13 @@ public final class HostIdentity extends FixedReadsStep implements MaintenanceSte
     private Optional<ClusterIdentity> derived(Fleet fleet, Ownership ownership) {
         return ownership.masters().stream()
                 .filter(master -> origin.equals(ClusterIdentity.NONE)
-                        && PlannedFleet.advisory(fleet).seen(master).get(Roles.KUBELET).exists())
+                        && PlannedFleet.advisory(fleet)
+                                .seen(master)
+                                .get(Roles.KUBELET)
+                                .exists())
                 .findFirst()
-                .map(master -> Content.of(master.address() + ownership.of(master).authorities()))
+                .map(master ->
+                        Content.of(master.address() + ownership.of(master).authorities()))
                 .map(facts -> ClusterIdentity.of(facts.sha256().substring(0, 32), Stream.empty()));
     }
 }

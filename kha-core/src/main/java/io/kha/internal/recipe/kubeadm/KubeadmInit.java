@@ -82,7 +82,8 @@ public final class KubeadmInit extends NamedStep {
     }
 
     private static Decision decide(Seen seen, Fleet fleet, Supplier<Content> configuration) {
-        var written = Release.of(fleet.cluster()).leavesSuperAdmin(fleet.cluster().programs());
+        var written =
+                Release.of(fleet.cluster()).leavesSuperAdmin(fleet.cluster().programs());
         var mounted = new MountedKubeconfigs(seen, fleet);
         var left = written && !mounted.keepsSuperAdmin();
         var remove = new Op.Remove(Roles.SUPER_ADMIN.path());

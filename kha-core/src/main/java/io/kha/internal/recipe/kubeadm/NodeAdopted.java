@@ -100,8 +100,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
                         ? Disagreements.ofCluster(FoundCluster.of(api), cluster, masters)
                         : Disagreements.ofWorker(api, host));
         against.addAll(Disagreements.ofNode(cluster, new NodeFiles(seen), masters.get(0)));
-        if (ClusterIdentity.of(seen)
-                .differsFrom(new Ownership(fleet).of(existing.get(0)))) {
+        if (ClusterIdentity.of(seen).differsFrom(new Ownership(fleet).of(existing.get(0)))) {
             return Decision.refused(
                     host.name(),
                     "the node trusts another CA than " + existing.get(0) + ", so it belongs to another cluster",
@@ -156,7 +155,12 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
         try {
             return hosts.isEmpty()
                     ? List.of()
-                    : Losses.of(FoundCluster.of(fleet.seen(Fleet.API)), fleet.cluster(), files(hosts, fleet), told.get()).stream()
+                    : Losses.of(
+                                    FoundCluster.of(fleet.seen(Fleet.API)),
+                                    fleet.cluster(),
+                                    files(hosts, fleet),
+                                    told.get())
+                            .stream()
                             .map(it -> Reported.problem(fleet, it))
                             .toList();
         } catch (UnknownRead u) {

@@ -73,13 +73,15 @@ final class Overlaps {
                 (founding ? "choose another network now" : "move the overlapping network or server to other addresses")
                         + ", because a cluster's pod and service networks cannot change once it is built";
         for (var family : IpFamily.of(cluster)) {
-            Ip.network(family.podSubnet()).ifPresent(pods -> uses(pods, fleet, bare, defined, true).forEach((use, where) -> {
-                var what = "the pod network " + pods + " overlaps " + use.what();
-                problems.add(
-                        founding && use.needed()
-                                ? Problem.error(where, what, remedy)
-                                : Problem.warning(where, what + ", so pods and hosts may not reach it", remedy));
-            }));
+            Ip.network(family.podSubnet())
+                    .ifPresent(pods -> uses(pods, fleet, bare, defined, true).forEach((use, where) -> {
+                        var what = "the pod network " + pods + " overlaps " + use.what();
+                        problems.add(
+                                founding && use.needed()
+                                        ? Problem.error(where, what, remedy)
+                                        : Problem.warning(
+                                                where, what + ", so pods and hosts may not reach it", remedy));
+                    }));
             var services = Ip.network(family.serviceSubnet()).orElseThrow();
             // A running cluster may have a server of the definition among its own services.
             uses(services, fleet, bare, defined, founding)

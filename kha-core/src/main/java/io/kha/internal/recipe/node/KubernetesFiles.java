@@ -171,7 +171,8 @@ public final class KubernetesFiles extends NamedStep {
 
     /** kha's drop-in replaces an adopted node's, which may set flags, or read /etc/sysconfig/kubelet as the RPMs' does. */
     private static List<Op> extraArgsKept(Seen seen) {
-        if (!seen.get(KubeletSkew.ADOPTED).exists() || seen.get(Read.text(Names.INSTALLERS_DROP_IN)).exists()) {
+        if (!seen.get(KubeletSkew.ADOPTED).exists()
+                || seen.get(Read.text(Names.INSTALLERS_DROP_IN)).exists()) {
             return List.of();
         }
         var lines = Stream.of("/etc/", "/usr/lib/", "/lib/")
@@ -180,7 +181,8 @@ public final class KubernetesFiles extends NamedStep {
                 .limit(1)
                 .flatMap(text -> ExtraArgs.joined(text).lines())
                 .map(String::strip)
-                .filter(line -> line.startsWith("Environment") && !KubeletUnit.dropIn().contains(line))
+                .filter(line ->
+                        line.startsWith("Environment") && !KubeletUnit.dropIn().contains(line))
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
         return lines.isEmpty() ? List.of() : NeededOps.text(seen, Names.INSTALLERS_DROP_IN, "[Service]\n" + lines);

@@ -82,7 +82,8 @@ public final class KubernetesPresent extends NamedStep {
                 .orAfter(" ", Help.of("or ", Remedy.PROGRAMS_APT).when(Artifacts.existFor(cluster.kubernetes())));
         for (var read : List.of(KUBEADM, KUBELET)) {
             var answer = seen.get(read);
-            var kept = KubeletSkew.isKept(seen, cluster) && KubeletSkew.isAllowed(version(answer), cluster.kubernetes());
+            var kept =
+                    KubeletSkew.isKept(seen, cluster) && KubeletSkew.isAllowed(version(answer), cluster.kubernetes());
             if (kept || (answer.ok() && fits(read, version(answer), cluster.kubernetes()))) {
                 continue;
             }

@@ -51,14 +51,19 @@ public final class ProvidersReview {
     }
 
     private List<Host> hosts(Draft plan, Predicate<String> step) {
-        var names = plan.steps().stream().filter(it -> step.test(it.id())).map(it -> it.host()).toList();
+        var names = plan.steps().stream()
+                .filter(it -> step.test(it.id()))
+                .map(it -> it.host())
+                .toList();
         return Where.withLeaving(fleet.cluster()).stream()
                 .filter(host -> names.contains(host.name()))
                 .toList();
     }
 
     public static List<Problem> refusals(Draft plan) {
-        return problems(plan).stream().filter(it -> it.severity() == Problem.Severity.ERROR).toList();
+        return problems(plan).stream()
+                .filter(it -> it.severity() == Problem.Severity.ERROR)
+                .toList();
     }
 
     /** All problems, which are warnings in a plan that {@link #refusals} has let pass. */
@@ -76,15 +81,18 @@ public final class ProvidersReview {
     /** A rebuilt master needs the endpoint to get its API back, and a DaemonSet needs that API. */
     private void rebuilds(Providers providers, Draft plan) {
         var rebuilt = plan.steps().stream()
-                .filter(step -> !HostScript.subjects("rebuild", plan.ops().apply(step)).isEmpty())
+                .filter(step ->
+                        !HostScript.subjects("rebuild", plan.ops().apply(step)).isEmpty())
                 .map(step -> step.host())
                 .toList();
         var all = rebuilt.isEmpty() ? List.<Providers.Provider>of() : providers.all();
-        if (!all.isEmpty() && all.stream().allMatch(it -> rebuilt.contains(it.host().name()) && providers.isDaemonSet(it))) {
+        if (!all.isEmpty()
+                && all.stream().allMatch(it -> rebuilt.contains(it.host().name()) && providers.isDaemonSet(it))) {
             problems.add(Reported.error(
                     fleet,
                     "endpoint",
-                    Statement.of("the restore would wipe every host on which kube-vip's DaemonSet provides the endpoint")
+                    Statement.of(
+                                    "the restore would wipe every host on which kube-vip's DaemonSet provides the endpoint")
                             .detail(". ", "Its pods cannot start again without the endpoint"),
                     Help.of("first give the masters kube-vip as a static pod, which a restore keeps")));
         }
@@ -92,10 +100,14 @@ public final class ProvidersReview {
 
     private void reboots(Providers providers, List<Host> updated) {
         for (var host : updated) {
-            providers.at(host).map(providers::notAtBoot).filter(units -> !units.isEmpty()).ifPresent(units -> warn(
-                    host.name(),
-                    "after a reboot the host no longer provides the endpoint, because a service does not start at boot",
-                    "first run `systemctl enable " + String.join(" ", units) + "` on it"));
+            providers
+                    .at(host)
+                    .map(providers::notAtBoot)
+                    .filter(units -> !units.isEmpty())
+                    .ifPresent(units -> warn(
+                            host.name(),
+                            "after a reboot the host no longer provides the endpoint, because a service does not start at boot",
+                            "first run `systemctl enable " + String.join(" ", units) + "` on it"));
         }
     }
 
@@ -112,10 +124,15 @@ public final class ProvidersReview {
         }
         var providers = Providers.of(fleet);
         var endpoint = "the endpoint " + cluster.endpoint().hostPort();
-        var staying = providers.working().stream().filter(it -> !going.contains(it.host())).toList();
-        var last = going.stream().filter(host -> staying.isEmpty() && provides(host, providers)).toList();
+        var staying = providers.working().stream()
+                .filter(it -> !going.contains(it.host()))
+                .toList();
+        var last = going.stream()
+                .filter(host -> staying.isEmpty() && provides(host, providers))
+                .toList();
         var listed = fleet.answering(cluster.masters()).stream()
-                .filter(master -> !going.contains(master) && providers.omitting(master).isEmpty());
+                .filter(master ->
+                        !going.contains(master) && providers.omitting(master).isEmpty());
         if (!last.isEmpty()) {
             problems.add(Reported.error(
                     fleet,
@@ -133,14 +150,20 @@ public final class ProvidersReview {
                     "HAProxy at " + endpoint + " lists no master that stays",
                     Help.of("first add the masters to HAProxy's configuration, and reload it")));
         } else if (providers.all().isEmpty()
-                && (!joining.isEmpty() || going.stream().anyMatch(host -> !cluster.workers().contains(host)))) {
-            warn("endpoint", "kha cannot tell who provides " + endpoint + ", or which masters it reaches",
+                && (!joining.isEmpty()
+                        || going.stream().anyMatch(host -> !cluster.workers().contains(host)))) {
+            warn(
+                    "endpoint",
+                    "kha cannot tell who provides " + endpoint + ", or which masters it reaches",
                     "check that its load balancer runs on no host that goes, and lists the masters of the definition");
         }
         joining.forEach(master -> joins(master, providers, endpoint));
         for (var host : wiped) {
-            if (!Known.orElse(() -> providers.serviceStopped(fleet.seen(host)), List.of()).isEmpty()) {
-                warn(host.name(), "this plan stops and disables keepalived, so that the VIP leaves the host",
+            if (!Known.orElse(() -> providers.serviceStopped(fleet.seen(host)), List.of())
+                    .isEmpty()) {
+                warn(
+                        host.name(),
+                        "this plan stops and disables keepalived, so that the VIP leaves the host",
                         "first move any other address that only this keepalived serves; enable it again if the host rejoins");
             }
         }
@@ -153,8 +176,8 @@ public final class ProvidersReview {
         }
         return providers.at(host).isPresent()
                 || Known.asked(() -> ApiLists.items(fleet, PODS)).orElse(List.of()).stream()
-                        .anyMatch(pod -> pod.at("/spec/nodeName").asText().equals(host.name())
-                                && providers.isKubeVip(pod));
+                        .anyMatch(pod ->
+                                pod.at("/spec/nodeName").asText().equals(host.name()) && providers.isKubeVip(pod));
     }
 
     private void joins(Host master, Providers providers, String endpoint) {
@@ -162,7 +185,8 @@ public final class ProvidersReview {
         if (first.isPresent() && providers.at(master).isEmpty()) {
             var program = first.get().program();
             var daemonSet = providers.isDaemonSet(first.get());
-            var hosts = names(providers.all().stream().map(Providers.Provider::host).toList());
+            var hosts =
+                    names(providers.all().stream().map(Providers.Provider::host).toList());
             warn(
                     master.name(),
                     daemonSet
@@ -172,11 +196,16 @@ public final class ProvidersReview {
                             ? "check the DaemonSet's node selector and tolerations"
                             : program.isEmpty()
                                     ? "move the cluster to an endpoint that survives the loss of a master"
-                                    : "set up " + program + " on it as on " + first.get().host().name());
+                                    : "set up " + program + " on it as on "
+                                            + first.get().host().name());
         }
-        var omitting = providers.omitting(master).stream().map(Providers.Provider::host).toList();
+        var omitting = providers.omitting(master).stream()
+                .map(Providers.Provider::host)
+                .toList();
         if (!omitting.isEmpty()) {
-            warn(master.name(), "HAProxy on " + names(omitting) + " does not list the new master",
+            warn(
+                    master.name(),
+                    "HAProxy on " + names(omitting) + " does not list the new master",
                     "add " + master.address() + " to its servers, and reload it");
         }
     }
@@ -189,17 +218,20 @@ public final class ProvidersReview {
                         : Known.orElse(() -> Roles.isMaster(fleet.seen(host)), false))
                 .toList());
         for (var master : joining) {
-            without(ofMasters, List.of(master)).ifPresent(pods -> warn(
-                    master.name(),
-                    "the new master will lack static pods that other masters have: " + pods,
-                    "if it needs them, copy their manifests and the files that they mount to the host"));
+            without(ofMasters, List.of(master))
+                    .ifPresent(pods -> warn(
+                            master.name(),
+                            "the new master will lack static pods that other masters have: " + pods,
+                            "if it needs them, copy their manifests and the files that they mount to the host"));
         }
-        var staying = cluster.hosts().stream().filter(host -> !wiped.contains(host)).toList();
+        var staying =
+                cluster.hosts().stream().filter(host -> !wiped.contains(host)).toList();
         for (var host : wiped) {
-            without(pods(List.of(host)), staying).ifPresent(pods -> warn(
-                    host.name(),
-                    "the reset deletes static pods that kha has found on no host that stays: " + pods,
-                    "if the cluster needs them, first copy their manifests to another host"));
+            without(pods(List.of(host)), staying)
+                    .ifPresent(pods -> warn(
+                            host.name(),
+                            "the reset deletes static pods that kha has found on no host that stays: " + pods,
+                            "if the cluster needs them, first copy their manifests to another host"));
         }
     }
 
@@ -211,7 +243,8 @@ public final class ProvidersReview {
 
     private List<String> pods(List<Host> hosts) {
         return hosts.stream()
-                .flatMap(host -> Known.orElse(() -> Neighbours.of(fleet.seen(host)).names(), List.<String>of()).stream())
+                .flatMap(host ->
+                        Known.orElse(() -> Neighbours.of(fleet.seen(host)).names(), List.<String>of()).stream())
                 .distinct()
                 .toList();
     }

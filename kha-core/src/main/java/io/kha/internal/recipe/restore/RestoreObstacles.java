@@ -153,7 +153,9 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
     private boolean isDefinedAsSaved(String path) {
         var defined = fleet.cluster().system().files().get(path);
         var saved = RestoredKeys.files(restore, fleet.cluster()).get(path);
-        return defined != null && saved != null && Arrays.equals(defined.content().inline(), saved.reveal());
+        return defined != null
+                && saved != null
+                && Arrays.equals(defined.content().inline(), saved.reveal());
     }
 
     private void keysOnMasters(RestoreReasons reasons) {

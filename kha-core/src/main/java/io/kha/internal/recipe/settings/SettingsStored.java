@@ -64,7 +64,8 @@ public final class SettingsStored extends NamedStep implements MaintenanceStep {
         var plane = !kubeadm.certSans().isEmpty()
                 || (cluster.etcd().isStacked() && !cluster.etcd().extraArgs().isEmpty())
                 || ControlPlaneFiles.PROGRAMS.stream()
-                        .anyMatch(it -> !kubeadm.extraArgs(it).isEmpty() || !kubeadm.extraVolumes(it).isEmpty());
+                        .anyMatch(it -> !kubeadm.extraArgs(it).isEmpty()
+                                || !kubeadm.extraVolumes(it).isEmpty());
         return Lists.concat(
                 plane ? List.of(ApiLists.KUBEADM_CONFIG) : List.of(),
                 kubeadm.kubelet().isEmpty() ? List.of() : List.of(ofKubelets(cluster)));
@@ -108,7 +109,8 @@ public final class SettingsStored extends NamedStep implements MaintenanceStep {
                         .filter(group -> isAtRest(group, masters))
                         .forEach(group -> running.addTo(stored, "kube-" + group));
                 // Later, etcd's flags have a step of their own.
-                if (stored.at("/etcd/local").isObject() && !masters.get(0).get(Ownership.CLAIM).exists()) {
+                if (stored.at("/etcd/local").isObject()
+                        && !masters.get(0).get(Ownership.CLAIM).exists()) {
                     running.addTo(stored, "etcd");
                 }
                 var names = Lists.stream(stored.at("/apiServer/certSANs"))
@@ -161,7 +163,8 @@ public final class SettingsStored extends NamedStep implements MaintenanceStep {
 
     /** A change that was cut off leaves files that may never have run. */
     private static boolean isAtRest(SettingGroup group, List<Seen> nodes) {
-        return nodes.stream().noneMatch(node -> node.get(Unfinished.of(group).read()).exists());
+        return nodes.stream()
+                .noneMatch(node -> node.get(Unfinished.of(group).read()).exists());
     }
 
     /** A kubelet takes its fields from the ConfigMap, so no node may be ahead of that. */
@@ -177,7 +180,8 @@ public final class SettingsStored extends NamedStep implements MaintenanceStep {
         var ops = new ArrayList<Op>();
         for (var group : SettingNotes.groups(seen.host(), fleet.cluster())) {
             var wanted = SettingNotes.wanted(group, seen.host(), fleet);
-            var changed = SettingLines.changed(SettingNotes.inForce(group, node, now).orElse(wanted), wanted);
+            var changed =
+                    SettingLines.changed(SettingNotes.inForce(group, node, now).orElse(wanted), wanted);
             if (!changed.isEmpty()
                     && isAtRest(group, List.of(node))
                     && changed.stream().allMatch(name -> has(group, name, node, now))
@@ -215,7 +219,9 @@ public final class SettingsStored extends NamedStep implements MaintenanceStep {
             case KUBELET -> allKubeletsHave(name.replaceFirst("/.*", ""), now);
             case KUBELET_FLAGS -> {
                 var value = now.cluster().node(node.host()).kubeletArgs().get(name.substring(2));
-                yield value != null && value.equals(new NodeFiles(node).flagSettings().values().get(name));
+                yield value != null
+                        && value.equals(
+                                new NodeFiles(node).flagSettings().values().get(name));
             }
             default -> false;
         };

@@ -51,7 +51,8 @@ public final class DefinedFiles {
     /** Those of {@code system.files} that are for a host. */
     public static Map<String, ConfigFile> ofSystem(Host host, Cluster cluster) {
         var files = new TreeMap<>(cluster.system().files());
-        files.values().removeIf(file -> file.isMastersOnly() && !cluster.masters().contains(host));
+        files.values()
+                .removeIf(file -> file.isMastersOnly() && !cluster.masters().contains(host));
         return files;
     }
 

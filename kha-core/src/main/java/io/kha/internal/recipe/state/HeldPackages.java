@@ -36,13 +36,14 @@ public final class HeldPackages {
     public static List<Op> ops(List<String> names, Seen seen) {
         var held = new LinkedHashMap<Read<?>, Object>();
         var loose = names.stream()
-                .filter(name -> state(name, seen).installed() && !state(name, seen).held())
+                .filter(name ->
+                        state(name, seen).installed() && !state(name, seen).held())
                 .toList();
         if (loose.isEmpty() || Distribution.of(seen).isRedHat()) {
             return loose.isEmpty() ? List.of() : excluded(loose, seen);
         }
-        loose.forEach(name ->
-                held.put(new Read.Package(name), new PackageState(state(name, seen).version(), true)));
+        loose.forEach(name -> held.put(
+                new Read.Package(name), new PackageState(state(name, seen).version(), true)));
         return List.of(NeededOps.command(
                 Lists.concat(List.of("apt-mark", "hold"), loose), Duration.ofMinutes(2), Map.copyOf(held)));
     }
@@ -58,7 +59,8 @@ public final class HeldPackages {
         var list = EXCLUDED.matcher(text);
         var has = list.find() ? List.of(list.group(1).split("[\\s,]+", -1)) : null;
         var more = String.join(
-                " ", names.stream().filter(it -> has == null || !has.contains(it)).toList());
+                " ",
+                names.stream().filter(it -> has == null || !has.contains(it)).toList());
         var main = text.contains("[main]") ? text : "[main]\n" + text;
         var wanted = has == null
                 ? main.replaceFirst("(?m)^\\[main\\].*", "$0\nexclude=" + more)

@@ -58,7 +58,9 @@ public final class KeptPrograms {
         return KubeletSkew.version(seen.get(KUBEADM).out().strip())
                 .filter(has -> has.minor() < cluster.kubernetes().minor())
                 .filter(has -> cluster.masters().contains(seen.host())
-                        || !new Release(has).documents().equals(Release.of(cluster).documents()))
+                        || !new Release(has)
+                                .documents()
+                                .equals(Release.of(cluster).documents()))
                 .isPresent();
     }
 

@@ -83,7 +83,8 @@ public final class Providers {
 
     /** Whether the endpoint is a master's apiserver itself, which no move takes away. */
     public boolean isMasterItself() {
-        return endpoint.port() == cluster.kubeadm().bindPort() && cluster.masters().stream().anyMatch(this::owns);
+        return endpoint.port() == cluster.kubeadm().bindPort()
+                && cluster.masters().stream().anyMatch(this::owns);
     }
 
     /** Whether the endpoint is neither kha's VIP nor a proxy on each node. */
@@ -93,7 +94,8 @@ public final class Providers {
 
     public static List<Read<?>> reads(Cluster cluster) {
         return isForeign(cluster)
-                ? Lists.concat(List.of(Neighbours.READ, HostAddresses.READ, SERVICE, HAPROXY), lookup(cluster.endpoint()))
+                ? Lists.concat(
+                        List.of(Neighbours.READ, HostAddresses.READ, SERVICE, HAPROXY), lookup(cluster.endpoint()))
                 : List.of();
     }
 
@@ -137,8 +139,7 @@ public final class Providers {
 
     private boolean isEndpoint(String words) {
         return Stream.of(words.replaceFirst("[#!].*", "").split("[\\s,/{}]+", -1))
-                .anyMatch(word -> addresses.contains(Ip.canonical(word))
-                        || word.equalsIgnoreCase(endpoint.address()));
+                .anyMatch(word -> addresses.contains(Ip.canonical(word)) || word.equalsIgnoreCase(endpoint.address()));
     }
 
     /** Whether a pod is a kube-vip for this endpoint. */
@@ -192,7 +193,9 @@ public final class Providers {
 
     /** None for a load balancer outside of the cluster, or if kha cannot tell. */
     public List<Provider> all() {
-        return Where.withLeaving(cluster).stream().flatMap(host -> at(host).stream()).toList();
+        return Where.withLeaving(cluster).stream()
+                .flatMap(host -> at(host).stream())
+                .toList();
     }
 
     public List<Provider> working() {
@@ -224,7 +227,8 @@ public final class Providers {
         var others = working().stream()
                 .filter(it -> !cluster.leaving().contains(it.host()))
                 .filter(it -> !whole || notAtBoot(it).isEmpty())
-                .filter(it -> !it.host().equals(master) || (!whole && !it.backends().isEmpty()));
+                .filter(it ->
+                        !it.host().equals(master) || (!whole && !it.backends().isEmpty()));
         boolean listsOthers = fleet.answering(cluster.masters()).stream()
                 .anyMatch(other -> !other.equals(master) && omitting(other).isEmpty());
         return !working().isEmpty() && (others.findAny().isEmpty() || !listsOthers);
@@ -233,8 +237,11 @@ public final class Providers {
     /** The services that a provider needs, and that somebody has started but not enabled. */
     public List<String> notAtBoot(Provider it) {
         return Stream.of(SERVICE, HAPROXY)
-                .filter(unit -> unit.equals(SERVICE) ? it.program().equals(KEEPALIVED) : !it.backends().isEmpty())
-                .filter(unit -> Known.orEmpty(() -> Optional.of(fleet.seen(it.host()).get(unit)))
+                .filter(unit -> unit.equals(SERVICE)
+                        ? it.program().equals(KEEPALIVED)
+                        : !it.backends().isEmpty())
+                .filter(unit -> Known.orEmpty(
+                                () -> Optional.of(fleet.seen(it.host()).get(unit)))
                         .filter(state -> state.isActive() && state.enabled().equals("disabled"))
                         .isPresent())
                 .map(Read.Unit::name)
@@ -249,11 +256,12 @@ public final class Providers {
 
     /** Ends a pod that holds the VIP, before its host is wiped. */
     public List<Op> podStopped(Host host) {
-        return at(host)
-                .map(Provider::program)
+        return at(host).map(Provider::program)
                 .filter(program -> program.equals(KUBE_VIP)
                         || (program.equals(KEEPALIVED)
-                                && Neighbours.of(fleet.seen(host)).lines("in-pod").contains(program)))
+                                && Neighbours.of(fleet.seen(host))
+                                        .lines("in-pod")
+                                        .contains(program)))
                 .map(program -> List.<Op>of(HostScript.of("leave-endpoint", program)
                         .with(addresses.stream().sorted().toList())
                         .attached(Duration.ofMinutes(3), Map.of())))

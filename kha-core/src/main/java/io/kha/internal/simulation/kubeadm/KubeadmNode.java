@@ -42,7 +42,8 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
         if (!named.isEmpty()) {
             return named;
         }
-        var master = ApiServers.in(host.fleet()).all().stream().map(ApiServer::host).findFirst();
+        var master =
+                ApiServers.in(host.fleet()).all().stream().map(ApiServer::host).findFirst();
         return master.orElse(host).address() + ":6443";
     }
 

@@ -88,9 +88,12 @@ public final class PlainKubeadm {
                 .filter(path -> path.matches(".*\\bkha\\b.*"))
                 .forEach(host::delete);
         Map.of(
-                        "/etc/hosts", "(?s)# BEGIN kha.*# END kha\n",
-                        "/etc/containerd/config.toml", ".*\\bkha\\b.*\n",
-                        KubeletOptions.FILE, " ?--node-ip=[^ \"]*")
+                        "/etc/hosts",
+                        "(?s)# BEGIN kha.*# END kha\n",
+                        "/etc/containerd/config.toml",
+                        ".*\\bkha\\b.*\n",
+                        KubeletOptions.FILE,
+                        " ?--node-ip=[^ \"]*")
                 .forEach((path, trace) -> host.write(path, host.text(path).replaceAll(trace, "")));
     }
 }

@@ -19,7 +19,8 @@ public final class Neighbourhood {
             if (pod != null
                     && host.unit("kubelet.service").isActive()
                     && pod.findValuesAsText("path").stream()
-                            .allMatch(path -> !path.endsWith("admin.conf") || host.file(path).isFile())) {
+                            .allMatch(path -> !path.endsWith("admin.conf")
+                                    || host.file(path).isFile())) {
                 out.append("runs:" + name + "\nin-pod:" + name + "\n");
                 Lists.stream(pod.at("/spec/containers/0/env"))
                         .filter(it -> it.path("name").asText().endsWith("address"))
@@ -27,7 +28,8 @@ public final class Neighbourhood {
             } else if (Processes.runs(host, name)) {
                 out.append("runs:" + name + "\n");
             }
-            host.below("/etc/" + name).forEach(path -> print(name, host.text(path).lines(), out));
+            host.below("/etc/" + name)
+                    .forEach(path -> print(name, host.text(path).lines(), out));
         }
         host.below(StaticPods.FOLDER).stream()
                 .filter(path -> !path.matches(".*/(\\..*|(etcd|kube-(apiserver|controller-manager|scheduler))\\.yaml)"))

@@ -202,7 +202,8 @@ record ChangeScripts(SimulatedHost host) {
             var path = ApiPath.of("/api/v1/namespaces/kube-public/configmaps/cluster-info");
             Optional.ofNullable(objects.get(path)).map(ObjectNode::deepCopy).ifPresent(info -> {
                 var text = info.at("/data/kubeconfig").asText();
-                info.withObject("/data").put("kubeconfig", text.replaceFirst("https://[^\\s\"]+", "https://" + hostPort));
+                info.withObject("/data")
+                        .put("kubeconfig", text.replaceFirst("https://[^\\s\"]+", "https://" + hostPort));
                 objects.put(path, info);
             });
         }

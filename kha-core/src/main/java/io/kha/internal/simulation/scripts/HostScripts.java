@@ -118,7 +118,11 @@ final class HostScripts implements Program {
             case "restore-write" -> RestoreScripts.write(host);
             case "super-admin" -> {
                 host.delete(arguments.get(0));
-                host.write(arguments.get(0), "0600", "root:root", host.text(Kubeconfig.ADMIN).getBytes(StandardCharsets.UTF_8));
+                host.write(
+                        arguments.get(0),
+                        "0600",
+                        "root:root",
+                        host.text(Kubeconfig.ADMIN).getBytes(StandardCharsets.UTF_8));
                 HostParts.of(host).files.flush();
             }
             case "kubeconfig-users", "leave-endpoint" -> {} // others' pods have no credentials or addresses here
