@@ -189,7 +189,8 @@ class FilesDefinitionTest {
                 .flatMap(line -> Pattern.compile("`(/[^`]+)`")
                         .matcher(line.split("\\|", -1)[1])
                         .results())
-                .map(path -> path.group(1).replace("*", "docker.io").replaceFirst("/$", "/a"));
+                .map(path -> path.group(1).replace("*", "docker.io").replaceFirst("/$", "/a"))
+                .filter(path -> !path.matches(".*/(dnf|yum)\\.conf")); // kha leaves these to a definition that has them
         var more = Stream.of(
                 "/etc/kubernetes/proxy.conf",
                 "/home/ops/.kube/config",
@@ -210,6 +211,8 @@ class FilesDefinitionTest {
                         "/etc/apt/sources.list.d/other.list",
                         "/etc/kubernetes/cloud.conf")
                 .forEach(path -> cluster("1.34.3", with.apply(path)));
+        var warnings = cluster("1.34.3", with.apply("/etc/dnf/dnf.conf")).warnings().toString();
+        assertTrue(warnings.contains("cannot exclude Kubernetes' packages"), warnings);
     }
 
     @Tag("slow")

@@ -35,7 +35,7 @@ class RemediesTest {
             system: {firewallOff: disabled}               => remove the key to get the default, or write true or false
             system: {firewallOff: }                       => write true or false, or remove the key
             name:                                         => write one, for example name: prod
-            system: {firewallOn: true}                    => remove the key. The known keys are packages, debianPackages, rhelPackages, services, modules, sysctl, ports, containerd, repositories, files, update, selinuxPermissive, firewallOff, proxy
+            system: {firewallOn: true}                    => remove the key. The known keys are packages, debianPackages, rhelPackages, services, modules, sysctl, ports, containerd, repositories, files, hosts, update, selinuxPermissive, firewallOff, proxy
             system: {package: [jq]}                       => write packages
             system: {package: [jq], packages: [git]}      => merge it into packages, which is there already
             system: {sysctl: {vm.laptop_mode: true}}      => write vm.laptop_mode: 1

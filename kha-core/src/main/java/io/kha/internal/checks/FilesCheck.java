@@ -15,6 +15,7 @@ import io.kha.internal.util.Shown;
 import io.kha.transport.Content;
 import io.kha.transport.Read;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -32,9 +33,12 @@ final class FilesCheck implements Check {
                     + "|/usr/local/(bin/(containerd(-shim-runc-v2)?|ctr)|sbin/runc|lib/systemd/system/containerd\\.service)"
                     + "|/(root|home/[^/]+)/\\.kube(/config)?|/var/log/kubernetes(/audit(/.*)?)?"
                     + "|/var/lib/kubelet(/(pki(/.*)?|config\\.(yaml|json)|instance-config\\.yaml|kubeadm-flags\\.env))?|.*/10-kubeadm\\.conf"
+                    + "|/etc/systemd/system/kubelet\\.service\\.d/05-installer\\.conf"
                     + "|/etc/systemd/system/(kubelet|flanneld|kube-(apiserver|controller-manager|scheduler|proxy))\\.service"
                     + "|/etc/(hosts|fstab|containerd/config\\.toml|docker/daemon\\.json)"
                     + "|/etc/(selinux/config|cloud/templates/hosts\\.debian\\.tmpl|sysconfig/flanneld|etcd/etcd\\.conf)");
+
+    private static final Set<String> DNF = Set.of("/etc/dnf/dnf.conf", "/etc/yum.conf");
 
     /** A backup holds the files for hosts. These are half of what it takes, so that the keys and the control plane's files fit too. */
     private static final int MOST_FILES = 2048;
@@ -89,6 +93,12 @@ final class FilesCheck implements Check {
                         "choose another path; a file for the control plane belongs in kubeadm.files");
             } else if (files.keySet().stream().anyMatch(other -> other.startsWith(path + "/"))) {
                 findings.error(where, path + " is also the directory of another file", "remove one of the two");
+            }
+            if (DNF.contains(path) && file.content() instanceof Content.Text it && !it.text().contains("kube")) {
+                findings.warning(
+                        where,
+                        "the definition has " + path + ", so kha cannot exclude Kubernetes' packages from updates there",
+                        "if hosts have these packages, add exclude=kubeadm kubectl kubelet to the file");
             }
             content(where, file, findings);
         });

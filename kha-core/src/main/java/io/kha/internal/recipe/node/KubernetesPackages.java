@@ -80,7 +80,11 @@ public final class KubernetesPackages extends NamedStep implements Reviewer {
             names.addAll(sent.contains("cni/loopback") ? List.of("kubernetes-cni") : List.of());
             names.addAll(sent.contains("crictl") ? List.of("cri-tools") : List.of());
         }
-        return Decision.of("an update of the host could replace Kubernetes' binaries", HeldPackages.ops(names, seen));
+        var ops = HeldPackages.ops(names, seen).stream()
+                .filter(op -> !(op instanceof Op.WriteFile it // the next apply would write the definition's file again
+                        && cluster.system().files().containsKey(it.path())))
+                .toList();
+        return Decision.of("an update of the host could replace Kubernetes' binaries", ops);
     }
 
     /** Leaves the one package out whose program runs. */
