@@ -175,11 +175,11 @@ public record TomlText(String text) {
         return of(lines);
     }
 
-    /** {@link #with} adds one entry to a list. A list that has gained more is somebody else's too, and stays. */
+    /** kha adds one entry to {@code imports}. A list that has gained more is somebody else's too, and stays. */
     private static boolean isShared(Line parsed, String line) {
         var was = line.contains(WAS) ? line.substring(line.indexOf(WAS)) : "";
         return (line.endsWith(ADDED) || !was.isEmpty())
-                && parsed.value().startsWith("[")
+                && parsed.path().equals(List.of("imports"))
                 && strings(parsed.value()).stream()
                                 .filter(entry -> !was.contains(entry))
                                 .count()

@@ -83,8 +83,9 @@ class StepIdsTest {
                 .toList();
         var found = new TreeSet<String>();
         sources().forEach((file, text) -> {
-            var named = Matches.of(cases, text) // one script has the name of a step
-                    .filter(name -> !(file.endsWith("LostEdits.java") && name.equals("ETCD_FLAGS")));
+            var named = Matches.of(cases, text) // a script and a group of settings have the names of steps
+                    .filter(name -> !(file.endsWith("LostEdits.java") && name.equals("ETCD_FLAGS")))
+                    .filter(name -> !(file.endsWith("SettingsStored.java") && name.equals("KUBELET_FLAGS")));
             if (list.matcher(text).find() || (text.contains("StepId") && named.anyMatch(standard::contains))) {
                 found.add(file.getFileName().toString());
             }
