@@ -220,6 +220,8 @@ class SupportPageTest {
                 defining("1\\.15", b -> b.kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
             case "move the endpoint" ->
                 changing("endpoint|controlPlaneEndpoint", b -> b.endpoint(Endpoint.vip("10.0.0.81")));
+            case "move away from a VIP or node proxies" ->
+                changing("endpoint|controlPlaneEndpoint", b -> b.endpoint(Endpoint.existing("10.0.0.81", 6443)));
             case "change networks or ports" ->
                 changing("(?s)(?=.*10\\.245\\.0\\.0)(?=.*10\\.112\\.0\\.0)(?=.*7443)", b -> b.network(
                                 Cni.flannel("10.245.0.0/16"))
