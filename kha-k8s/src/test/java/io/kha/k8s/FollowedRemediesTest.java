@@ -68,6 +68,12 @@ class FollowedRemediesTest {
             + FILES + "/cluster/ca.crt}, " + pair("client") + "}}";
     private static final String WORKER = "workers: [{name: w1, address: 10.0.0.21}]";
 
+    private static final String THREE = "masters: [10.0.0.11, 10.0.0.12, 10.0.0.13]";
+
+    /** The edit for a host's own address takes the path of whichever setting has it. These stand for all. */
+    private static final Map<String, String> OWN_ADDRESS =
+            Map.of("set", "etcd.extraArgs.listen-metrics-urls", "remove", "etcd.extraArgs.listen-peer-urls");
+
     private static final Probe PLAN = of(CrossingCommand.APPLY);
     private static final Probe ROTATE = of(CrossingCommand.rotate(Rotation.TRUST_BOTH));
     private static final Probe VERIFY =
@@ -191,7 +197,9 @@ class FollowedRemediesTest {
             "set programs = {archive: " + FILES + "/server.tar.gz}", UNITS + ", " + APT,
             "set dualStack = {podSubnet: 'fd01::/56', serviceSubnet: 'fd02::/112', addresses: {m1: 'fd00::11'}}", "network: {flannel: '10.244.0.0/16,fd01::/56'}",
             "set addons.helm = " + FILES + "/bin/helm", CHART,
-            "set downloads", CHART);
+            "set downloads", CHART,
+            "set " + OWN_ADDRESS.get("set"), THREE + ", etcd: {stacked: true, extraArgs: {listen-metrics-urls: 'http://10.0.0.11:2381'}}",
+            "remove " + OWN_ADDRESS.get("remove"), THREE + ", etcd: {stacked: true, extraArgs: {listen-peer-urls: 'https://10.0.0.11:2380'}}");
     // spotless:on
 
     @BeforeAll
@@ -313,7 +321,10 @@ class FollowedRemediesTest {
                 for (var file : files.filter(Files::isRegularFile).toList()) {
                     edit.matcher(Files.readString(file))
                             .results()
-                            .forEach(it -> actions.add(it.group(1) + " " + it.group(2)));
+                            .forEach(it -> actions.add(it.group(1) + " "
+                                    + (file.endsWith("OwnAddresses.java")
+                                            ? OWN_ADDRESS.get(it.group(1))
+                                            : it.group(2))));
                 }
             }
         }

@@ -371,14 +371,12 @@ class KeptClusterTest {
     }
 
     @Test
-    void aSingleMasterGetsItsEndpointBeforeFurtherMasters() {
+    void aSingleMasterGetsItsEndpointAndFurtherMastersByOneApply() {
         given(Cluster.of("prod", c -> c.kubernetes("1.35.6")
                 .masters(masters.get(0))
                 .workers(workers.subList(0, 2))
                 .network(cluster.network())
                 .programs(cluster.programs())));
-        refuses(kha.plan(cluster), "add the endpoint and apply, then add the masters");
-        become(cluster.with(c -> c.masters(masters.get(0))));
         assertTrue(become(cluster)
                 .problems()
                 .toString()
