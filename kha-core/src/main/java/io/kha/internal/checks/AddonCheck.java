@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -46,7 +47,7 @@ final class AddonCheck implements Check {
                         && NetworkChart.named(network).isPresent()
                         && network.addons().contains(chart);
                 ChartCheck.check(where, chart, named, findings);
-                if (Cni.existing().equals(network)
+                if (Objects.equals(network, Cni.existing())
                         && ChartValues.json(chart.values()).contains("{podSubnet}")) {
                     findings.error(
                             where + ".values",
