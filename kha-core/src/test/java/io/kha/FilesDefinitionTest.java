@@ -211,7 +211,8 @@ class FilesDefinitionTest {
                         "/etc/apt/sources.list.d/other.list",
                         "/etc/kubernetes/cloud.conf")
                 .forEach(path -> cluster("1.34.3", with.apply(path)));
-        var warnings = cluster("1.34.3", with.apply("/etc/dnf/dnf.conf")).warnings().toString();
+        var warnings =
+                cluster("1.34.3", with.apply("/etc/dnf/dnf.conf")).warnings().toString();
         assertTrue(warnings.contains("cannot exclude Kubernetes' packages"), warnings);
     }
 

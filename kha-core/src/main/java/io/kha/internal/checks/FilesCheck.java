@@ -94,10 +94,13 @@ final class FilesCheck implements Check {
             } else if (files.keySet().stream().anyMatch(other -> other.startsWith(path + "/"))) {
                 findings.error(where, path + " is also the directory of another file", "remove one of the two");
             }
-            if (DNF.contains(path) && file.content() instanceof Content.Text it && !it.text().contains("kube")) {
+            if (DNF.contains(path)
+                    && file.content() instanceof Content.Text it
+                    && !it.text().contains("kube")) {
                 findings.warning(
                         where,
-                        "the definition has " + path + ", so kha cannot exclude Kubernetes' packages from updates there",
+                        "the definition has " + path
+                                + ", so kha cannot exclude Kubernetes' packages from updates there",
                         "if hosts have these packages, add exclude=kubeadm kubectl kubelet to the file");
             }
             content(where, file, findings);
