@@ -40,7 +40,7 @@ final class DnsSpread extends ApiStep {
     static final String DEPLOYMENT = "/apis/apps/v1/namespaces/kube-system/deployments/coredns";
     static final String PODS = Pods.PATH + "?labelSelector=k8s-app%3Dkube-dns";
     static final String LABEL = "io.kha/spread-over";
-    private static final Read.File MOVED = Read.text("/var/lib/kha/settings/endpoint");
+    static final Read.File MOVED = Read.text("/var/lib/kha/settings/endpoint");
     private static final String REST = "all DNS pods are Ready";
     private static final Duration ROLLOUT = Duration.ofMinutes(1); // one makes its first two pods at the same moment
 

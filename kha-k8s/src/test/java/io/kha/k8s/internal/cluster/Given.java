@@ -2,6 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.objects.DryRun;
 import io.kha.step.Cells;
 import io.kha.step.Check;
@@ -151,7 +152,7 @@ final class Given implements Fleet, Seen {
             if (read.equals(DnsLookup.read(cluster))) {
                 return (A) new CommandAnswer(0, "host 6b 68 85 80 00 01 00 01\npod 6b 68 85 80 00 01 00 01\n", "");
             }
-            if (read.equals(FlannelSubnets.SUBNETS)) {
+            if (read.equals(FlannelSubnets.SUBNETS) || read.equals(KubeletSkew.ADOPTED)) {
                 return (A) FileState.ABSENT;
             }
             if (read.equals(new Read.Sysctl("kernel.hostname"))) {

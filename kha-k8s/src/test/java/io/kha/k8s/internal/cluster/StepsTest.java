@@ -27,6 +27,7 @@ import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Content;
+import io.kha.transport.FileState;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -425,10 +426,16 @@ class StepsTest {
     void withoutANetworkOfKhasNothingWaitsForOne() {
         var without = Examples.ha().with(c -> c.network(Cni.none("10.244.0.0/16")));
         assertEquals(
-                List.of("network/flannel", "nodes/ready", "flannel/ready", "dns/ready", "dns/spread"),
+                List.of("network/flannel", "nodes/ready", "flannel/ready", "dns/ready"),
                 waits(Examples.ha()).stream()
                         .filter(id -> !waits(without).contains(id))
                         .toList());
+        // The DNS pods are spread only after a move of the endpoint.
+        var given = new Given(without).there(DnsSpread.DEPLOYMENT, "{}");
+        without.masters().forEach(master -> given.told(master.name(), DnsSpread.MOVED, FileState.ABSENT));
+        var unknown = new UnknownRead(Fleet.API, new Read.Api(DnsSpread.PODS), UnknownRead.Why.UNREACHABLE);
+        assertInstanceOf(Decision.Satisfied.class, new DnsSpread().bound(given, given, unknown));
+        assertInstanceOf(Decision.Satisfied.class, new DnsSpread().decideOnAnswers(given, given));
     }
 
     private static List<String> waits(Cluster cluster) {
