@@ -184,6 +184,7 @@ class OtherInstallersTest {
         assertEquals(
                 List.of(
                         "adopt/kube-proxy",
+                        "settings/stored",
                         "adopt/node",
                         "host/identity",
                         "host/sysctl",

@@ -72,10 +72,6 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
                 && nodes.stream().allMatch(node -> names(node).contains(plain(name)));
     }
 
-    public boolean hasField(String field) {
-        return nodes.stream().allMatch(node -> isIn(Documents.first(node.text(NodeFiles.KUBELET_PATH)), field));
-    }
-
     /** Whether a KubeletConfiguration has the definition's value of a field. */
     public boolean isIn(JsonNode document, String field) {
         var defined = leaves(JsonTrees.JSON.valueToTree(cluster.kubeadm().kubelet()), field);

@@ -170,7 +170,16 @@ public final class SettingsStored extends NamedStep implements MaintenanceStep {
     /** A kubelet takes its fields from the ConfigMap, so no node may be ahead of that. */
     private static boolean allKubeletsHave(String field, Fleet now) {
         var nodes = joined(Where.nodes(now.cluster()), now);
-        return isAtRest(SettingGroup.KUBELET, nodes) && new InForce(now.cluster(), nodes).hasField(field);
+        var running = new InForce(now.cluster(), nodes);
+        return isAtRest(SettingGroup.KUBELET, nodes)
+                && nodes.stream().allMatch(node -> running.isIn(kubeletDocument(node), field));
+    }
+
+    /** An installer's kubelet may read another file, which the adoption copies to kubeadm's. */
+    private static JsonNode kubeletDocument(Seen node) {
+        return node.get(Ownership.CLAIM).exists()
+                ? Documents.first(node.text(NodeFiles.KUBELET_PATH))
+                : new NodeFiles(node).kubeletDocument();
     }
 
     /** The notes for each group of a node whose changes its files all have already. */
