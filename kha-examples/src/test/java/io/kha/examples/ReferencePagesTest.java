@@ -28,6 +28,13 @@ class ReferencePagesTest {
     /** A name in kha's folder on the hosts. The transport's shell scripts have that folder in {@code $S}. */
     private static final Pattern IN_STATE = Pattern.compile("(?:" + STATE + "|\\$S/)(\\w(?:[\\w.-]*[\\w-])?)");
 
+    /** Only hosts that others have set up get these, and the sample has none. They count while a source names them. */
+    private static final List<String> ON_ADOPTED = List.of(
+            "/etc/dnf/dnf.conf",
+            "/etc/yum.conf",
+            "/etc/systemd/system/kubelet.service.d/05-installer.conf",
+            "/etc/kubernetes/kha-proxy");
+
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
     private static SampleOperations sample;
@@ -70,8 +77,12 @@ class ReferencePagesTest {
                 for (var source : sources.filter(Files::isRegularFile)
                         .filter(path -> !path.toString().matches(".*/io/kha/(testing|internal/simulation)/.*"))
                         .toList()) {
+                    var text = Files.readString(source);
+                    ON_ADOPTED.stream()
+                            .filter(text::contains)
+                            .forEach(path -> named.putIfAbsent(path, String.valueOf(source.getFileName())));
                     // A script may spell a name as a pattern, such as ca.cr[t].
-                    IN_STATE.matcher(Files.readString(source).replaceAll("\\[(\\w)]", "$1"))
+                    IN_STATE.matcher(text.replaceAll("\\[(\\w)]", "$1"))
                             .results()
                             .forEach(name ->
                                     named.putIfAbsent(STATE + name.group(1), String.valueOf(source.getFileName())));
