@@ -202,6 +202,37 @@ class ProvidersTest {
     }
 
     @Test
+    void anAddressThatMayMoveIsNotBoundToItsHolder() {
+        given(THREE, "10.0.0.80");
+        var m1 = fleet.host("m1");
+        m1.addAddress("10.0.0.80");
+        says(kha.plan(REPLACED).errors(), "would be down without m1", "finds nothing that would move");
+        tolerates(0, THREE);
+
+        service(m1, "pacemakerd");
+        var plan = kha.plan(REPLACED);
+        assertEquals(List.of(), plan.errors());
+        says(plan.problems(), "kha cannot tell who provides");
+        says(kha.status(THREE).health(), "kha cannot tell who provides");
+    }
+
+    @Test
+    void khasOwnKeepalivedProvidesAnExistingEndpoint() {
+        given(THREE.with(c -> c.endpoint(Endpoint.vip("10.0.0.80"))), "10.0.0.80");
+        withoutKha();
+        var found = kha.adopt(HOSTS.get(0));
+        assertTrue(found.endpoint().vip().isEmpty());
+        kha.apply(kha.plan(found)).orThrow();
+        tolerates(1, found);
+        var replaced = found.with(c -> c.masters(REPLACED.masters()).leaving(REPLACED.leaving()));
+        var plan = kha.plan(replaced);
+        assertEquals(List.of(), plan.errors());
+        says(plan.problems(), "will not provide the endpoint", "define the endpoint as kha's VIP");
+        Stream.of("m2", "m3").forEach(name -> fleet.host(name).stop("kha-keepalived.service"));
+        says(kha.plan(replaced).errors(), "would be down without m1");
+    }
+
+    @Test
     void restartsBeforeAMoveAreJudgedByTheEndpointInUse() {
         given(THREE, "10.0.0.11");
         var moved = THREE.with(c ->
@@ -241,11 +272,14 @@ class ProvidersTest {
                 "/etc/keepalived/keepalived.conf",
                 "vrrp_instance a {\n  virtual_ipaddress {\n    10.0.0.80/24\n  }\n}\n");
         host.write("/etc/haproxy/haproxy.cfg", "frontend api\n  bind *:6443\nbackend api\n" + servers);
-        for (var name : List.of("keepalived", "haproxy")) {
-            fleet.repository(name, "1.0-1", List.of("/usr/sbin/" + name), name + ".service", "/usr/sbin/" + name);
-            host.install(name, "1.0-1");
-            host.start(name + ".service");
-        }
+        service(host, "keepalived");
+        service(host, "haproxy");
+    }
+
+    private void service(SimulatedHost host, String name) {
+        fleet.repository(name, "1.0-1", List.of("/usr/sbin/" + name), name + ".service", "/usr/sbin/" + name);
+        host.install(name, "1.0-1");
+        host.start(name + ".service");
     }
 
     @Test

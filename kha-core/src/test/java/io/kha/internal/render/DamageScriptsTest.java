@@ -51,14 +51,15 @@ class DamageScriptsTest {
     @Test
     void neighboursAreListedWithoutPasswords() throws Exception {
         var host = """
-            mkdir -p proc/{1,2,3} etc/{keepalived,haproxy,kubernetes/manifests} var/log/pods/vip/kube-vip
-            echo kube-vip | tee proc/{1,2}/comm >/dev/null; echo keepalived >proc/3/comm
+            mkdir -p proc/{1,2,3,4} etc/{kha,keepalived,haproxy,kubernetes/manifests} var/log/pods/vip/kube-vip
+            echo kube-vip | tee proc/{1,2}/comm >/dev/null; echo keepalived >proc/3/comm; echo pacemakerd >proc/4/comm
             echo '1 1 /pods/a/containers/b/c /dev/termination-log rw' >proc/1/mountinfo
             echo '1 1 / /kubelet/pods/a/volumes/b rw' >proc/3/mountinfo
             printf 'address=10.0.0.80\\0cp_enable=true\\0' >proc/1/environ
             printf 'address=10.0.0.81\\0svc_enable=true\\0' >proc/2/environ
             echo 'error retrieving resource lock: Unauthorized' >var/log/pods/vip/kube-vip/0.log
             printf 'auth_pass a.b\\n# 10.0.0.9\\n10.0.0.80/24\\n' >etc/keepalived/keepalived.conf
+            printf '  10.0.0.12\\n}\\nvirtual_ipaddress {\\n  10.0.0.82/32\\n}\\n' >etc/kha/keepalived.conf
             printf 'stats auth a:b\\nbind *:8443\\nserver m1 10.0.0.11:6443 check\\n' >etc/haproxy/haproxy.cfg
             printf 'kind: Pod' | tee etc/kubernetes/manifests/{etcd,vip}.yaml >/dev/null
             """;
@@ -68,8 +69,10 @@ class DamageScriptsTest {
             kube-vip:10.0.0.80
             runs:kube-vip
             runs:keepalived
+            runs:pacemakerd
             rejected:kube-vip
             keepalived:10.0.0.80/24
+            kha-keepalived:10.0.0.82/32
             haproxy:bind *:8443
             haproxy:server m1 10.0.0.11:6443
             pod0:kind: Pod

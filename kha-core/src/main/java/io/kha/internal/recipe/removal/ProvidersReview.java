@@ -134,12 +134,21 @@ public final class ProvidersReview {
                 .filter(master ->
                         !going.contains(master) && providers.omitting(master).isEmpty());
         if (!last.isEmpty()) {
+            // A tool that kha does not know looks like an address that somebody has added by hand.
+            boolean added = last.stream().anyMatch(providers::hasAddedAddress);
             problems.add(Reported.error(
                     fleet,
                     "endpoint",
                     Statement.of(endpoint + " would be down without " + names(last))
-                            .detail(", ", "because no other host provides it"),
-                    Help.of("keep the host until a master that stays provides the endpoint")
+                            .detail(
+                                    ", ",
+                                    added
+                                            ? "as far as kha can tell: it finds nothing that would move the address"
+                                            : "because no other host provides it"),
+                    Help.of(
+                                    added
+                                            ? "first move the address to a master that stays"
+                                            : "keep the host until a master that stays provides the endpoint")
                             .or("or first move the cluster to another endpoint, such as ", Remedy.ANY_VIP.mention())));
         } else if (going.stream().anyMatch(host -> providers.omitting(host).isEmpty())
                 && !staying.isEmpty()
@@ -183,7 +192,6 @@ public final class ProvidersReview {
     private void joins(Host master, Providers providers, String endpoint) {
         var first = providers.all().stream().findFirst();
         if (first.isPresent() && providers.at(master).isEmpty()) {
-            var program = first.get().program();
             var daemonSet = providers.isDaemonSet(first.get());
             var hosts =
                     names(providers.all().stream().map(Providers.Provider::host).toList());
@@ -194,10 +202,7 @@ public final class ProvidersReview {
                             : "the new master will not provide " + endpoint + ", which depends on " + hosts,
                     daemonSet
                             ? "check the DaemonSet's node selector and tolerations"
-                            : program.isEmpty()
-                                    ? "move the cluster to an endpoint that survives the loss of a master"
-                                    : "set up " + program + " on it as on "
-                                            + first.get().host().name());
+                            : remedy(first.get()));
         }
         var omitting = providers.omitting(master).stream()
                 .map(Providers.Provider::host)
@@ -208,6 +213,15 @@ public final class ProvidersReview {
                     "HAProxy on " + names(omitting) + " does not list the new master",
                     "add " + master.address() + " to its servers, and reload it");
         }
+    }
+
+    private static String remedy(Providers.Provider other) {
+        return switch (other.program()) {
+            case "" -> "move the cluster to an endpoint that survives the loss of a master";
+            case Providers.KHAS_KEEPALIVED -> "define the endpoint as kha's VIP, which kha runs on every master";
+            default ->
+                "set up " + other.program() + " on it as on " + other.host().name();
+        };
     }
 
     private void pods() {

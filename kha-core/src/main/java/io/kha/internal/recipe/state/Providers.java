@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 public final class Providers {
     public static final String KUBE_VIP = "kube-vip";
     public static final String KEEPALIVED = "keepalived";
+    public static final String KHAS_KEEPALIVED = "kha-keepalived";
     private static final Read.Unit SERVICE = new Read.Unit("keepalived.service");
     private static final Read.Unit HAPROXY = new Read.Unit("haproxy.service");
     private static final Pattern SERVER = Pattern.compile("(?m)^\\s*server\\s+\\S+\\s+(\\S+)");
@@ -169,10 +170,19 @@ public final class Providers {
             boolean works = (holds || elects) && found.lines("rejected").isEmpty() && serves;
             return Optional.of(new Provider(host, KUBE_VIP, works, backends));
         }
-        if (found.lines(KEEPALIVED).stream().anyMatch(this::isEndpoint)) {
-            return Optional.of(new Provider(host, KEEPALIVED, runs.contains(KEEPALIVED) && serves, backends));
+        for (var program : List.of(KEEPALIVED, KHAS_KEEPALIVED)) {
+            if (found.lines(program).stream().anyMatch(this::isEndpoint)) {
+                return Optional.of(new Provider(host, program, runs.contains(KEEPALIVED) && serves, backends));
+            }
         }
-        return holds ? Optional.of(new Provider(host, "", serves, backends)) : Optional.empty();
+        return holds && !found.runsUnreadFailover()
+                ? Optional.of(new Provider(host, "", serves, backends))
+                : Optional.empty();
+    }
+
+    /** Whether a host has the endpoint beside its own address, without a program that kha knows. */
+    public boolean hasAddedAddress(Host host) {
+        return !owned && at(host).filter(it -> it.program().isEmpty()).isPresent();
     }
 
     private List<String> interfaces(Host host) {

@@ -1,5 +1,6 @@
 package io.kha.internal.simulation.kubernetes;
 
+import io.kha.internal.render.Keepalived;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Processes;
 import io.kha.internal.simulation.host.StaticPods;
@@ -14,7 +15,7 @@ public final class Neighbourhood {
 
     public static String of(SimulatedHost host) {
         var out = new StringBuilder();
-        for (var name : List.of("kube-vip", "keepalived", "haproxy")) {
+        for (var name : List.of("kube-vip", "keepalived", "haproxy", "pacemakerd")) {
             var pod = HostParts.of(host).pods.manifest(host, name);
             if (pod != null
                     && host.unit("kubelet.service").isActive()
@@ -31,6 +32,7 @@ public final class Neighbourhood {
             host.below("/etc/" + name)
                     .forEach(path -> print(name, host.text(path).lines(), out));
         }
+        print("kha-keepalived", host.text(Keepalived.CONFIG).lines(), out);
         host.below(StaticPods.FOLDER).stream()
                 .filter(path -> !path.matches(".*/(\\..*|(etcd|kube-(apiserver|controller-manager|scheduler))\\.yaml)"))
                 .forEach(path -> print("pod" + path, host.text(path).lines(), out));
