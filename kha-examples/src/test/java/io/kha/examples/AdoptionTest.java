@@ -36,6 +36,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AdoptionTest extends OnTheLab {
     private static final String KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf ";
+    private static final String KUBECONFIGS = "ls /etc/kubernetes/*.conf";
     private static final String PROCESSES =
             "ps -eo pid,comm | grep -E ' (kube-|kubelet|etcd(.real)?$|containerd|coredns|haproxy|pause)'";
 
@@ -87,6 +88,7 @@ class AdoptionTest extends OnTheLab {
                                 + "get nodes | grep NotReady; true")
                 .strip());
         var processes = everywhere(PROCESSES);
+        var kubeconfigs = everywhere(KUBECONFIGS);
         var found = read();
         System.out.println(Definition.toYaml(found) + found.warnings());
         assertEquals(cluster.hosts(), found.hosts());
@@ -123,6 +125,7 @@ class AdoptionTest extends OnTheLab {
             failures = api.failures();
         }
         assertEquals(processes, everywhere(PROCESSES));
+        assertEquals(kubeconfigs, everywhere(KUBECONFIGS));
         var second = kha.plan(defined);
         assertTrue(second.isEmpty() && second.problems().isEmpty(), second::diff);
         assertEquals(defined.hosts().size(), second.executions());

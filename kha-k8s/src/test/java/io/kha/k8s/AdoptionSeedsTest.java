@@ -110,13 +110,8 @@ class AdoptionSeedsTest {
         var running = running();
         var launches = launches();
         var paths = hosts().stream().map(host -> host.snapshot().keySet()).toList();
-        var announced = new HashSet<String>();
         try (var kha = Built.kha(site.fleet)) {
             var plan = kha.plan(site.definition);
-            // kha keeps this file only for a static pod, and the edit with such a pod checks that.
-            if (plan.summary().contains("deletes super-admin.conf")) {
-                announced.add("/etc/kubernetes/super-admin.conf");
-            }
             assertEquals(List.of(), plan.destroys());
             CrossingWitness.apply(kha, plan.orThrow(), site, (host, op) -> {}).orThrow();
         }
@@ -125,7 +120,6 @@ class AdoptionSeedsTest {
         for (int i = 0; i < paths.size(); i++) {
             var gone = new TreeSet<>(paths.get(i));
             gone.removeAll(hosts().get(i).snapshot().keySet());
-            gone.removeAll(announced);
             assertEquals(Set.of(), gone, "the first apply deletes files of " + hosts().get(i));
         }
         requireEdits("the first apply", "");

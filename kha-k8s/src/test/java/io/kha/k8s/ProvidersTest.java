@@ -14,6 +14,7 @@ import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Plan;
+import io.kha.PlannedStep;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.testing.SimulatedFleet;
@@ -102,29 +103,41 @@ class ProvidersTest {
     }
 
     @Test
-    void aMountedSuperAdminStaysAndIsRenewed() {
+    void superAdminStaysAndIsRenewedIfItIsAdoptedOrMounted() {
         given(THREE, "10.0.0.80");
         withoutKha();
         var m1 = fleet.host("m1");
-        Stream.of(m1, fleet.host("m2")).forEach(it -> it.write(SUPER_ADMIN, it.text("/etc/kubernetes/admin.conf")));
+        var m2 = fleet.host("m2");
+        var m3 = fleet.host("m3");
+        m3.delete(SUPER_ADMIN);
+        Stream.of(m1, m2).forEach(it -> it.write(SUPER_ADMIN, it.text("/etc/kubernetes/admin.conf")));
         kubeVip("m1", SUPER_ADMIN);
         var found = kha.adopt(HOSTS.get(0));
         says(found.warnings(), "kube-vip on m1", "keeps and renews super-admin.conf");
-        var plan = kha.plan(found);
-        says(plan.summary(), "deletes super-admin.conf, which bypasses RBAC, on m2");
-        kha.apply(plan).orThrow();
-        assertTrue(m1.file(SUPER_ADMIN).isFile());
-        assertFalse(fleet.host("m2").file(SUPER_ADMIN).exists());
+        kha.apply(kha.plan(found)).orThrow();
+        assertTrue(m1.file(SUPER_ADMIN).isFile() && m2.file(SUPER_ADMIN).isFile());
+        // A file that came later stays only for a pod.
+        m3.write(SUPER_ADMIN, m3.text("/etc/kubernetes/admin.conf"));
+        assertEquals(
+                List.of("m3"),
+                kha.plan(found).steps().stream()
+                        .filter(step -> !step.ops().isEmpty())
+                        .map(PlannedStep::host)
+                        .toList());
+        kubeVip("m3", SUPER_ADMIN);
+        assertTrue(kha.plan(found).isEmpty());
         says(ops(kha.rotate(found, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)), "kubeconfig-users kube-vip");
         says(ops(kha.plan(THREE.with(c -> c.kubernetes("1.35.6")))), "kubeconfig-users kube-vip");
 
         var old = m1.text(SUPER_ADMIN);
+        var unmounted = m2.text(SUPER_ADMIN);
         fleet.advance(Duration.ofDays(350));
         says(kha.verify(found).findings(), SUPER_ADMIN + " expires");
         var renewal = kha.renew(found);
         says(ops(renewal), "scheduler.conf super-admin.conf", "kubeconfig-users kube-vip");
         kha.apply(renewal).orThrow();
         assertNotEquals(old, m1.text(SUPER_ADMIN));
+        assertNotEquals(unmounted, m2.text(SUPER_ADMIN));
         m1.write(SUPER_ADMIN, old);
         says(ops(kha.renew(found)), "super-admin.conf");
     }

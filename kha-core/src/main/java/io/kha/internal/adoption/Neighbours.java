@@ -116,7 +116,7 @@ public final class Neighbours {
         if (!keeping.isEmpty()) {
             all.add(Statement.of("kha keeps and renews super-admin.conf, because a static pod mounts it")
                     .detail(". ", "The file's credentials bypass RBAC")
-                    .warning(Lists.few(keeping), "let the pod mount admin.conf; the next apply then deletes the file"));
+                    .warning(Lists.few(keeping), "let the pod mount admin.conf, then delete the file"));
         }
         return all;
     }

@@ -5,18 +5,15 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Highlight;
 import io.kha.NodeProxy;
-import io.kha.PlannedStep;
 import io.kha.Rotation;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.kubeadm.NodeAdopted;
 import io.kha.internal.recipe.restore.Restore;
-import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
-import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -55,15 +52,7 @@ final class Purpose {
             return said("restore", "finishes an interrupted restore");
         }
         if (steps.stream().anyMatch(step -> NodeAdopted.writes(step, Notes.CLUSTER))) {
-            var cleaned = steps.stream()
-                    .filter(step -> plan.ops().apply(step).contains(new Op.Remove(Roles.SUPER_ADMIN.path())))
-                    .map(PlannedStep::host)
-                    .toList();
-            return Lists.concat(
-                    said("adopt", "adopts a running cluster, which kha maintains from now on"),
-                    cleaned.isEmpty()
-                            ? List.of()
-                            : said("adopt", "deletes super-admin.conf, which bypasses RBAC, on " + Lists.few(cleaned)));
+            return said("adopt", "adopts a running cluster, which kha maintains from now on");
         }
         return !applies || cluster.hosts().stream().anyMatch(hosts::runs) ? List.of() : build(cluster);
     }

@@ -61,7 +61,8 @@ public final class KubeadmExpired extends NamedStep implements MaintenanceStep {
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Roles.reads());
         needed(scope.cluster()).forEach(reads::add);
-        reads.addAll(List.of(ADMIN, RotationNote.READ, UNFINISHED.read(), KubeadmRenewed.SUPER_ADMIN, Neighbours.READ));
+        reads.addAll(List.of(ADMIN, RotationNote.READ, UNFINISHED.read()));
+        reads.addAll(List.of(KubeadmRenewed.SUPER_ADMIN, MountedKubeconfigs.ADOPTED, Neighbours.READ));
         reads.addAll(Pending.MANIFESTS);
         return reads;
     }

@@ -94,7 +94,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<>(Roles.reads());
-        reads.addAll(Lists.with(CERTIFICATES, SUPER_ADMIN, Neighbours.READ));
+        reads.addAll(Lists.with(CERTIFICATES, SUPER_ADMIN, MountedKubeconfigs.ADOPTED, Neighbours.READ));
         reads.addAll(Providers.reads(scope.cluster()));
         StackedEtcd.certificates(scope.cluster()).forEach(reads::add);
         reads.add(UNFINISHED.read());

@@ -42,7 +42,7 @@ import java.util.regex.Pattern;
 /**
  * Makes the first control plane on one master; the other masters join it. At the end, removes super-admin.conf, a second
  * administrator's kubeconfig that no RBAC rule limits and nobody can revoke. Only kubeadm needs the file, and only until then. An
- * operator can make such a kubeconfig again with the cluster's CA. The file stays if a static pod mounts it.
+ * operator can make such a kubeconfig again with the cluster's CA. The file stays if a static pod mounts it, or if it was adopted.
  */
 public final class KubeadmInit extends NamedStep {
     private static final Pattern SERVER = Pattern.compile("(?m)^\\s*server: \"?https://([^\\s\"]+)");
@@ -61,7 +61,7 @@ public final class KubeadmInit extends NamedStep {
         reads.addAll(Providers.reads(scope.cluster())); // for the plan's reviews
         reads.add(Read.text(Notes.RESTORE_BEGUN));
         if (Release.of(scope.cluster()).leavesSuperAdmin(scope.cluster().programs())) {
-            reads.add(Roles.SUPER_ADMIN);
+            reads.addAll(List.of(Roles.SUPER_ADMIN, MountedKubeconfigs.ADOPTED));
             reads.add(Pending.UPGRADE.read()); // an upgrade needs the file, and removes it itself
         }
         return reads;

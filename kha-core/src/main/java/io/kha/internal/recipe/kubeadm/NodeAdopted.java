@@ -54,7 +54,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
         return Lists.concat(
                 NodeFiles.reads(cluster.masters().contains(scope.host())),
                 Ownership.READS,
-                List.of(KubeletSkew.ADOPTED),
+                List.of(KubeletSkew.ADOPTED, Roles.SUPER_ADMIN),
                 KubeletConversion.READS,
                 EndpointReached.isForeignProxy(cluster) ? List.of(EndpointReached.connecting(cluster)) : List.of());
     }
@@ -127,6 +127,9 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
                     "0600",
                     KubeadmDocuments.init(running, host, RuntimeReady.cgroupDriver(seen, cluster))));
             ops.add(write(cluster.etcd().isStacked() ? Notes.ETCD_FORMED : Names.EXISTING_ETCD, "0644", ""));
+            if (seen.get(Roles.SUPER_ADMIN).exists()) {
+                ops.add(write(Notes.OWN_SUPER_ADMIN, "0644", ""));
+            }
         } else {
             ops.add(write(Names.JOIN_DOCUMENT, "0600", KubeadmDocuments.join(cluster, host, KubeadmJoin.DISCOVERY)));
         }

@@ -3,23 +3,30 @@ package io.kha.internal.recipe.state;
 import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
+import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
 /** Keeps kubeadm's kubeconfigs working for others' static pods, such as kube-vip. Steps read {@link Neighbours#READ}. */
 public record MountedKubeconfigs(Seen seen, Fleet fleet) {
+    /** For {@link #keepsSuperAdmin}. */
+    public static final Read.File ADOPTED = Read.file(Notes.OWN_SUPER_ADMIN);
+
     private Neighbours neighbours() {
         return Neighbours.of(PlannedFleet.advisory(fleet).seen(seen.host()));
     }
 
-    /** True also if the host does not tell, which must not block its repair. */
+    /** Whether it was adopted or is mounted. True also if the host does not tell, which must not block its repair. */
     public boolean keepsSuperAdmin() {
-        return Known.asked(() -> !neighbours().withSuperAdmin().isEmpty()).orElse(true);
+        return Known.asked(() -> seen.get(ADOPTED).exists()
+                        || !neighbours().withSuperAdmin().isEmpty())
+                .orElse(true);
     }
 
     /** Only {@code kubeadm init} writes super-admin.conf, and only until then does admin.conf lack its rights. */

@@ -48,5 +48,6 @@ advice() {
 ! declare -F etcd_size >/dev/null || { size=$(etcd_size) && room "${size%%[!0-9]*}" /etc/kubernetes; } || exit
 guarded upgrade "$@"
 rm -rf --one-file-system /etc/kubernetes/tmp/kubeadm-backup-etcd-*
-# The file stays for a static pod that mounts it, or its directory.
-grep -qsE '^[^#]*/etc/kubernetes(/super-admin\.conf|/?([^-/.[:alnum:]]|$))' /etc/kubernetes/manifests/* || rm -f /etc/kubernetes/super-admin.conf
+# The file stays if it was adopted, and for a static pod that mounts it, or its directory.
+[ -e /var/lib/kha/settings/super-admin ] ||
+  grep -qsE '^[^#]*/etc/kubernetes(/super-admin\.conf|/?([^-/.[:alnum:]]|$))' /etc/kubernetes/manifests/* || rm -f /etc/kubernetes/super-admin.conf
