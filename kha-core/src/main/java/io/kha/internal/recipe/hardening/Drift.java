@@ -6,6 +6,7 @@ import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
+import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
@@ -29,13 +30,19 @@ record Drift(String what, List<String> mending) {
 
     static List<Read<?>> reads(Host host, Cluster cluster) {
         var reads = new ArrayList<Read<?>>();
-        HardenedFiles.of(cluster, host).forEach(path -> reads.add(Read.file(path)));
+        files(cluster, host).forEach(path -> reads.add(Read.file(path)));
         if (cluster.etcdMembers().contains(host)) {
             reads.addAll(
                     List.of(member(cluster), RESTORE, Read.file(cluster.etcd().dataDir()), foreignData(cluster)));
             EtcdUser.KEYS.forEach(key -> reads.add(Read.file(key)));
         }
         return reads;
+    }
+
+    /** kubeadm writes super-admin.conf for root alone, so the kubelet's drop-in need not have it. */
+    private static List<String> files(Cluster cluster, Host host) {
+        var files = HardenedFiles.of(cluster, host);
+        return cluster.masters().contains(host) ? Lists.with(files, Roles.SUPER_ADMIN.path()) : files;
     }
 
     /** The unit or the manifest of a member. */
@@ -60,7 +67,7 @@ record Drift(String what, List<String> mending) {
 
     static List<Drift> on(Seen seen, Cluster cluster) {
         var all = new ArrayList<Drift>();
-        for (var path : HardenedFiles.of(cluster, seen.host())) {
+        for (var path : files(cluster, seen.host())) {
             var file = seen.file(path);
             if (file.isFile() && (Integer.parseInt(file.mode(), 8) & ~0600) != 0) {
                 all.add(new Drift(
