@@ -163,8 +163,10 @@ class HiddenDriftTest {
         assertFalse(master.unit("kubelet.service").isActive());
         fleet.host("w1").delete(HandEdit.CONFIG);
         try (var kha = Built.kha(fleet)) {
-            says(drift(kha, CLUSTER), "config.yaml is not valid YAML");
-            var diff = kha.plan(CLUSTER).diff();
+            says(kha.verify(CLUSTER), "cause: m1: " + HandEdit.CONFIG + " is not valid YAML");
+            var plan = kha.plan(CLUSTER);
+            says(plan.problems(), "config.yaml is not valid YAML");
+            var diff = plan.diff();
             says(diff, "KubeletConfiguration");
             assertFalse(diff.contains("[200"), "w1 gets the file of another node");
             master.delete(HandEdit.CONFIG);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Finding;
@@ -13,11 +14,13 @@ import io.kha.Kubeadm;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -122,6 +125,30 @@ class LostFilesTest {
         master.write(SCHEDULER, master.text(SCHEDULER) + "\t- [\n");
         says(kha.verify(CLUSTER), "cause: m2: " + SCHEDULER + " is not a valid");
         says(kha.plan(CLUSTER).problems(), SCHEDULER + " is not a valid");
+    }
+
+    @Test
+    void aRestoreRefusesInvalidFiles_andWritesThemOnceTheyAreDeleted(@TempDir Path directory) {
+        var backup = Backup.at(directory.resolve("backup"));
+        kha.backup(CLUSTER, backup);
+        master.write(APISERVER, master.text(APISERVER) + "\t- [\n");
+        worker.write(HandEdit.CONFIG, worker.text(HandEdit.CONFIG) + "\t- [\n");
+        var errors = kha.restore(CLUSTER, backup).errors();
+        says(errors, APISERVER + " is not a valid", "config.yaml is not valid", "delete the file and plan again");
+        master.delete(APISERVER);
+        worker.delete(HandEdit.CONFIG);
+        kha.apply(kha.restore(CLUSTER, backup)).orThrow();
+        assertTrue(kha.verify(CLUSTER).healthy());
+    }
+
+    @Test
+    void aKubeletIsNotRestartedWithAnInvalidConfiguration() {
+        worker.write(HandEdit.CONFIG, worker.text(HandEdit.CONFIG) + "\t- [\n");
+        var changed = verbose(Kubeadm.Component.KUBELET);
+        says(kha.plan(changed).errors(), "config.yaml is not valid YAML", "delete the file");
+        assertEquals(List.of(), kha.plan(verbose(Kubeadm.Component.SCHEDULER)).errors());
+        worker.delete(HandEdit.CONFIG);
+        Converged.to(kha, changed);
     }
 
     @Test

@@ -57,6 +57,7 @@ public final class Reviews {
             new Review(Topic.REPAIR, LeftWork::review),
             new Review(Topic.REPAIR, ErrorCode.DRIFT, AddonsReview::keepChangesByHand),
             new Review(Topic.FILES_OF_FLAGS, ErrorCode.DRIFT, DriftReview::shadowed),
+            new Review(Topic.FILES_OF_FLAGS, ErrorCode.DRIFT, DriftReview::invalid),
             new Review(Topic.LEFTOVERS, ErrorCode.DRIFT, DriftReview::edited),
             new Review(Topic.LEFTOVERS, ErrorCode.DRIFT, NewHosts::warnings),
             new Review(

@@ -4,12 +4,15 @@ import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
+import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Patches;
+import io.kha.internal.step.Reboot;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -51,6 +54,25 @@ public final class DriftReview {
                         it.remedy().and(", and ", Remedy.RETRY))));
     }
 
+    /** Refuses a plan that would start a component from an invalid file. A restore starts all of them. */
+    public static List<Problem> invalid(Reviewer.Draft plan) {
+        var fleet = plan.fleet();
+        boolean restores = Trait.ENDS_RESTORE.isIn(plan.recipe());
+        var rewrite = restores ? Remedy.RETRY.as("plan again, which recreates it") : LostFiles.APPLY;
+        return each(plan, (seen, ops) -> InvalidFiles.on(seen, fleet, rewrite).stream()
+                .filter(any -> HostScript.subjects("rebuild", ops).isEmpty())
+                .map(it -> restores || (it.path().equals(NodeFile.CONFIG) && restartsKubelet(ops))
+                        ? Reported.error(fleet, seen.host().name(), it.sentence(), it.remedy())
+                        : Reported.warning(fleet, seen.host().name(), it.sentence(), it.remedy())));
+    }
+
+    private static boolean restartsKubelet(List<Op> ops) {
+        return changes("kubelet", ops)
+                || ops.stream().anyMatch(Reboot::is)
+                || Stream.of(Op.Unit.Action.RESTART, Op.Unit.Action.RESTART_NO_WAIT)
+                        .anyMatch(action -> ops.contains(new Op.Unit(Names.KUBELET, action)));
+    }
+
     private static boolean changes(String pod, List<Op> ops) {
         return !HostScript.subjects("upgrade", ops).isEmpty()
                 || (pod.equals("etcd")
@@ -85,9 +107,6 @@ public final class DriftReview {
     private static List<Drift> lasting(Seen seen, Fleet fleet) {
         return Lists.concat(
                 new Credentials().drift(seen, fleet),
-                Patches.TARGETS.stream()
-                        .flatMap(pod -> RunningFlags.unreadable(pod, seen).stream())
-                        .toList(),
                 Known.orElse(() -> KubeletOverrides.ofFields(seen, fleet), List.<Drift>of()),
                 Known.orElse(() -> KubeletOverrides.ofFlags(seen, fleet), List.<Drift>of()));
     }

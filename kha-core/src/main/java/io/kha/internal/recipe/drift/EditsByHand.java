@@ -13,7 +13,6 @@ import io.kha.internal.recipe.kubeadm.InitDocument;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.remedy.Help;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.FleetCache;
@@ -140,14 +139,6 @@ final class EditsByHand implements Comparison {
                         "is edited: " + edit.name() + " " + edit.verb(),
                         edit.howToKeep(fleet).or("otherwise undo the edit in the file")))
                 .toList();
-        var invalid = new Drift(
-                NodeFile.CONFIG,
-                Drift.Kind.EDITED,
-                "is not valid YAML",
-                Help.of("correct it", LostFiles.orAnew(seen.host(), NodeFile.CONFIG)));
-        return LostFiles.listed(seen, "whole").contains(NodeFile.CONFIG)
-                        && YamlTrees.ifReadable(seen.text(NodeFile.CONFIG)).isEmpty()
-                ? Lists.with(edits, invalid)
-                : edits;
+        return Lists.concat(InvalidFiles.on(seen, fleet, LostFiles.APPLY), edits);
     }
 }

@@ -163,7 +163,11 @@ final class LostFiles implements Comparison {
 
     /** The alternative of having a file written anew. */
     static Help orAnew(Host host, String path) {
+        return orAnew(host, path, APPLY);
+    }
+
+    static Help orAnew(Host host, String path, Help rewrite) {
         var deletion = Help.command(host, "rm " + Words.quote(path));
-        return Help.alternative("; ", deletion.as("or delete the file and "), APPLY);
+        return Help.alternative("; ", deletion.as("or delete the file and "), rewrite);
     }
 }

@@ -7,7 +7,6 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.remedy.Help;
-import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.Patches;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -45,25 +44,8 @@ final class RunningFlags implements Comparison {
     public List<Drift> drift(Seen seen, Fleet fleet) {
         return Patches.TARGETS.stream()
                 .filter(any -> applies(seen.host(), fleet.cluster()))
-                .flatMap(pod -> unreadable(pod, seen).or(() -> drift(pod, seen)).stream())
+                .flatMap(pod -> drift(pod, seen).stream())
                 .toList();
-    }
-
-    static Optional<Drift> unreadable(String pod, Seen seen) {
-        var path = Apiservers.manifest(pod).path();
-        return LostFiles.listed(seen, "whole").contains(path)
-                        && !StaticPod.of(seen, pod).spec().has("containers")
-                ? Optional.of(new Drift(
-                        path,
-                        Drift.Kind.BROKEN,
-                        "is not a valid pod manifest",
-                        seen.text(path).contains(EncryptionConfig.FLAG)
-                                ? Help.of("correct it")
-                                : Help.of(
-                                        "correct it",
-                                        LostFiles.orAnew(seen.host(), path),
-                                        " without any edits by hand")))
-                : Optional.empty();
     }
 
     private static Optional<Drift> drift(String pod, Seen seen) {
