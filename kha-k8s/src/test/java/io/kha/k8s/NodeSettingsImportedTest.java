@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Definition;
+import io.kha.Diagnostic;
 import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
@@ -21,6 +22,8 @@ import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -109,6 +112,12 @@ class NodeSettingsImportedTest {
 
         var both = kha.plan(found.with(c -> c.programs(built.programs()).workers(W1, W2, Host.of("w3", M2.address()))));
         says(both.summary(), "will lack settings of w1\n  --> w2, w3\n");
+        assertEquals(
+                Set.of(List.of("w2", "w3")),
+                both.diagnostics().stream()
+                        .filter(it -> it.what().contains("will lack"))
+                        .map(Diagnostic::hosts)
+                        .collect(Collectors.toSet()));
         assertEquals(2, both.problems().toString().split("max_concurrent_downloads", -1).length, both::summary);
 
         var extra = worker.text(EXTRA);

@@ -39,10 +39,7 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
 
     /** The settings that these warnings name. */
     public static Set<String> named(Reviewer.Draft plan) {
-        return of(plan).flatMap(
-                        alike -> alike.siblings().stream().flatMap(it -> Known.asked(() -> alike.lacking(it)).stream()))
-                .flatMap(settings -> settings.keySet().stream())
-                .collect(Collectors.toSet());
+        return of(plan).flatMap(alike -> alike.lacks().keySet().stream()).collect(Collectors.toSet());
     }
 
     private static Stream<NewHosts> of(Reviewer.Draft plan) {
@@ -85,27 +82,34 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
                 .toList();
     }
 
-    private List<Problem> warnings() {
-        var owners = new LinkedHashMap<String, List<String>>();
-        var remedies = new LinkedHashMap<String, Help>();
+    /** Settings that are alike in this share a warning. */
+    private record Lack(List<String> owners, Help help) {}
+
+    /** By the names of the settings. */
+    private Map<String, Lack> lacks() {
+        var all = new LinkedHashMap<String, Lack>();
         for (var sibling : siblings()) {
-            Known.asked(() -> lacking(sibling)).orElse(Map.of()).forEach((name, help) -> {
-                owners.computeIfAbsent(name, any -> new ArrayList<>()).add(sibling.name());
-                remedies.putIfAbsent(name, help);
-            });
+            Known.asked(() -> lacking(sibling))
+                    .orElse(Map.of())
+                    .forEach((name, help) -> all.computeIfAbsent(name, any -> new Lack(new ArrayList<>(), help))
+                            .owners()
+                            .add(sibling.name()));
         }
-        var wording = fleet.cluster().wording();
-        var groups = Lists.grouped(
-                remedies.entrySet(),
-                it -> List.of(it.getValue().text(wording), Lists.few(owners.getOrDefault(it.getKey(), List.of()))));
+        return all;
+    }
+
+    private List<Problem> warnings() {
+        var names = hosts.stream().map(Host::name).toList();
+        var where = Lists.few(names);
         var problems = new ArrayList<Problem>();
-        var names = Lists.few(hosts.stream().map(Host::name).toList());
-        groups.forEach((key, settings) -> problems.add(Reported.warning(
-                fleet,
-                names,
-                Statement.of(names + " will lack settings of " + key.get(1))
-                        .detail(": ", settings.stream().map(Map.Entry::getKey).collect(Collectors.joining(", "))),
-                settings.get(0).getValue())));
+        Lists.grouped(lacks().entrySet(), Map.Entry::getValue).forEach((lack, settings) -> {
+            var warning = Statement.of(where + " will lack settings of " + Lists.few(lack.owners()))
+                    .detail(": ", settings.stream().map(Map.Entry::getKey).collect(Collectors.joining(", ")))
+                    .warning(where, "")
+                    .withHosts(names);
+            problems.add(Reported.problem(
+                    fleet, lack.help().to(warning, fleet.cluster().wording())));
+        });
         return problems;
     }
 
