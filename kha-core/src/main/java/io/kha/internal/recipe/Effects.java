@@ -27,9 +27,7 @@ import io.kha.step.Placement;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -354,8 +352,9 @@ final class Effects {
     }
 
     private String remark(Act act) {
-        var away =
-                apiDown || !Collections.disjoint(outages, EnumSet.range(Outage.APISERVER_RESTART, Outage.ETCD_RESTART));
+        var away = apiDown
+                || Stream.of(Outage.APISERVER_RESTART, Outage.ENDPOINT_RESTART, Outage.ETCD_RESTART)
+                        .anyMatch(outages::contains);
         var stays = !away && atOnce.getOrDefault(act, 1) == 1 ? "; the API stays available" : "";
         return switch (act.verb().equals("restart") ? act.object() : act.verb()) {
             case "apply" -> newWorkloads.contains(act.object()) ? "" : "; pods are replaced if their template changes";
