@@ -218,7 +218,10 @@ class EditsImportedTest {
             host(i).write(HandEdit.FLAGS, host(i).text(HandEdit.FLAGS).replace("ARGS=\"", "ARGS=\"--v=3 "));
         }
         edit(host(1), "kube-controller-manager", "--bind-address=10.0.0.12");
-        says(kha.verify(CLUSTER), "the SAN " + SAN, "http://{address}:2381", "{bind-address: \"0.0.0.0\"}");
+        var report = kha.verify(CLUSTER);
+        says(report, "the SAN " + SAN, "http://{address}:2381", "{bind-address: \"0.0.0.0\"}");
+        var advice = report + kha.plan(CLUSTER.with(c -> c.kubernetes("1.35.6"))).summary();
+        assertFalse(advice.matches("(?s).*listen-metrics-urls: \\S*//10\\..*"), advice);
 
         var file = Files.writeString(folder.resolve("cluster.yaml"), "# ours\n" + Definition.toYaml(CLUSTER));
         var edited = kha.adoptEdits(Definition.read(file));

@@ -135,6 +135,7 @@ class OrdinaryClustersTest {
     void anEditBeforeTheFirstApplyIsMadeOrIsTheOnlyRefusal() {
         install(host(1), "1.33.4");
         var found = kha.adopt(hosts.get(0));
+        says(found.warnings(), "add two masters and an endpoint");
         var errors = kha.plan(found.with(c -> c.kubernetes("1.34.1"))).problems();
         assertEquals(1, errors.size(), errors::toString);
         says(errors, "kubernetes is 1.34.3 in the cluster");
