@@ -148,6 +148,8 @@ class ProvidersTest {
         says(kha.verify(THREE).health(), "can take no failure: it has 1 master as its endpoint");
         says(kha.plan(REPLACED).errors(), "would be down without m1");
         says(kha.plan(THREE.with(c -> c.outForRepair("m1"))).errors(), "would be down without m1");
+        var direct = REPLACED.with(c -> c.endpoint(Endpoint.existing("10.0.0.11", 6443)));
+        says(kha.plan(direct).errors(), "10.0.0.11:6443 would be down without m1");
         var update = kha.plan(UPDATED).summary();
         says(update, "the endpoint is unavailable");
         assertFalse(update.contains(STAYS), update);
@@ -248,8 +250,7 @@ class ProvidersTest {
     @Test
     void restartsBeforeAMoveAreJudgedByTheEndpointInUse() {
         given(THREE, "10.0.0.11");
-        var moved = THREE.with(c ->
-                c.endpoint(Endpoint.vip("10.0.0.80")).system(s -> s.hosts(Map.of("api.example.org", "10.0.0.11"))));
+        var moved = THREE.with(c -> c.endpoint(Endpoint.vip("10.0.0.80")));
         says(kha.plan(moved).problems(), "the endpoint is unavailable", "keep using one master's address");
     }
 

@@ -21,6 +21,7 @@ public final class Outages {
     private Outages() {}
 
     public static List<Problem> warnings(Draft plan) {
+        Providers.ofFormer(plan.fleet()).ifPresent(Providers::ask); // steps read only for the definition's endpoint
         return felt(plan).stream()
                 .map(outage -> Reported.problem(
                         plan.fleet(), outage.warning(plan.fleet().cluster())))

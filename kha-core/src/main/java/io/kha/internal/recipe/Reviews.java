@@ -66,7 +66,7 @@ public final class Reviews {
             new Review(Topic.OTHER_INSTALLERS, plan -> OtherInstallers.problems(plan.fleet(), plan.steps())),
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, RemovedHosts::besideSilentHosts),
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, ProvidersReview::refusals),
-            new Review(Topic.LEFTOVERS, ProvidersReview::problems),
+            new Review(Topic.LEFTOVERS, ProvidersReview::warnings),
             new Review(Topic.LEFTOVERS, RemovedHosts::problems),
             new Review(Topic.IMAGES, plan -> PulledImages.warnings(plan.fleet())),
             new Review(Topic.UPGRADE, ErrorCode.UNSAFE_CHANGE, LostEdits::refusals),

@@ -3,7 +3,6 @@ package io.kha.internal.recipe.removal;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.adoption.Neighbours;
-import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
@@ -31,6 +30,8 @@ public final class ProvidersReview {
     private static final Read.Api PODS = new Read.Api("/api/v1/namespaces/kube-system/pods");
 
     private final Fleet fleet;
+    private final Providers providers;
+    private final String endpoint;
     private final List<Host> wiped;
     private final List<Host> going;
     private final List<Host> joining;
@@ -38,6 +39,8 @@ public final class ProvidersReview {
 
     private ProvidersReview(Draft plan) {
         fleet = plan.fleet();
+        providers = Providers.of(fleet);
+        endpoint = "the endpoint " + fleet.cluster().endpoint().hostPort();
         wiped = hosts(plan, id -> Trait.RESETS_HOST.isOf(id) && !Trait.DESTROYS_CLUSTER.isOf(id));
         going = Lists.concat(wiped, StepId.REPAIR_DRAINED.isAmong(plan.steps()) ? Repairs.toDrain(fleet) : List.of());
         boolean runs = fleet.cluster().masters().stream().anyMatch(this::isNode);
@@ -61,25 +64,34 @@ public final class ProvidersReview {
     }
 
     public static List<Problem> refusals(Draft plan) {
-        return problems(plan).stream()
-                .filter(it -> it.severity() == Problem.Severity.ERROR)
-                .toList();
-    }
-
-    /** All problems, which are warnings in a plan that {@link #refusals} has let pass. */
-    public static List<Problem> problems(Draft plan) {
         var review = new ProvidersReview(plan);
-        if (!review.going.isEmpty() || !review.joining.isEmpty()) {
-            review.endpoint();
-            review.pods();
+        if (review.changesHosts() && Providers.isForeign(plan.fleet().cluster())) {
+            review.providers.ask();
+            review.lastProviders();
         }
-        review.rebuilds(Providers.of(plan.fleet()), plan);
-        review.reboots(Providers.of(plan.fleet()), review.hosts(plan, StepId.UPGRADE_HOST.id()::equals));
+        review.rebuilds(plan);
         return review.problems;
     }
 
+    /** For a plan that {@link #refusals} has read the masters for, and has let pass. */
+    public static List<Problem> warnings(Draft plan) {
+        var review = new ProvidersReview(plan);
+        if (review.changesHosts()) {
+            if (Providers.isForeign(plan.fleet().cluster())) {
+                review.changedProviders();
+            }
+            review.pods();
+        }
+        review.reboots(review.hosts(plan, StepId.UPGRADE_HOST.id()::equals));
+        return review.problems;
+    }
+
+    private boolean changesHosts() {
+        return !going.isEmpty() || !joining.isEmpty();
+    }
+
     /** A rebuilt master needs the endpoint to get its API back, and a DaemonSet needs that API. */
-    private void rebuilds(Providers providers, Draft plan) {
+    private void rebuilds(Draft plan) {
         var rebuilt = plan.steps().stream()
                 .filter(step ->
                         !HostScript.subjects("rebuild", plan.ops().apply(step)).isEmpty())
@@ -98,7 +110,7 @@ public final class ProvidersReview {
         }
     }
 
-    private void reboots(Providers providers, List<Host> updated) {
+    private void reboots(List<Host> updated) {
         for (var host : updated) {
             providers
                     .at(host)
@@ -111,24 +123,13 @@ public final class ProvidersReview {
         }
     }
 
-    private void endpoint() {
+    private void lastProviders() {
         var cluster = fleet.cluster();
-        if (!Providers.isForeign(cluster)) {
-            return;
-        }
-        for (var master : fleet.answering(cluster.masters())) {
-            Known.asked(() -> {
-                LiveObjects.ask(Providers.reads(cluster), fleet.seen(master));
-                return master;
-            });
-        }
-        var providers = Providers.of(fleet);
-        var endpoint = "the endpoint " + cluster.endpoint().hostPort();
         var staying = providers.working().stream()
                 .filter(it -> !going.contains(it.host()))
                 .toList();
         var last = going.stream()
-                .filter(host -> staying.isEmpty() && provides(host, providers))
+                .filter(host -> staying.isEmpty() && provides(host))
                 .toList();
         var listed = fleet.answering(cluster.masters()).stream()
                 .filter(master ->
@@ -158,15 +159,18 @@ public final class ProvidersReview {
                     "endpoint",
                     "HAProxy at " + endpoint + " lists no master that stays",
                     Help.of("first add the masters to HAProxy's configuration, and reload it")));
-        } else if (providers.all().isEmpty()
-                && (!joining.isEmpty()
-                        || going.stream().anyMatch(host -> !cluster.workers().contains(host)))) {
+        }
+    }
+
+    private void changedProviders() {
+        var workers = fleet.cluster().workers();
+        if (providers.all().isEmpty() && (!joining.isEmpty() || !workers.containsAll(going))) {
             warn(
                     "endpoint",
                     "kha cannot tell who provides " + endpoint + ", or which masters it reaches",
                     "check that its load balancer runs on no host that goes, and lists the masters of the definition");
         }
-        joining.forEach(master -> joins(master, providers, endpoint));
+        joining.forEach(this::joins);
         for (var host : wiped) {
             if (!Known.orElse(() -> providers.serviceStopped(fleet.seen(host)), List.of())
                     .isEmpty()) {
@@ -179,7 +183,7 @@ public final class ProvidersReview {
     }
 
     /** kha does not connect to a host that is out for repair, so the API has to tell. */
-    private boolean provides(Host host, Providers providers) {
+    private boolean provides(Host host) {
         if (fleet.answers(host)) {
             return providers.at(host).filter(Providers.Provider::works).isPresent();
         }
@@ -189,7 +193,7 @@ public final class ProvidersReview {
                                 pod.at("/spec/nodeName").asText().equals(host.name()) && providers.isKubeVip(pod));
     }
 
-    private void joins(Host master, Providers providers, String endpoint) {
+    private void joins(Host master) {
         var first = providers.all().stream().findFirst();
         if (first.isPresent() && providers.at(master).isEmpty()) {
             var daemonSet = providers.isDaemonSet(first.get());

@@ -5,6 +5,7 @@ import io.kha.Cluster;
 import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.internal.adoption.Neighbours;
+import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
@@ -57,7 +58,7 @@ public final class Providers {
         this.fleet = PlannedFleet.advisory(fleet);
         this.endpoint = endpoint;
         cluster = fleet.cluster();
-        addresses = endpoint.vip().isEmpty() && !endpoint.isLocal() ? addresses() : Set.of();
+        addresses = isForeign(endpoint) ? addresses() : Set.of();
         owned = Where.withLeaving(cluster).stream().anyMatch(this::owns);
     }
 
@@ -90,14 +91,31 @@ public final class Providers {
 
     /** Whether the endpoint is neither kha's VIP nor a proxy on each node. */
     public static boolean isForeign(Cluster cluster) {
-        return cluster.endpoint().vip().isEmpty() && !cluster.endpoint().isLocal();
+        return isForeign(cluster.endpoint());
+    }
+
+    private static boolean isForeign(Endpoint endpoint) {
+        return endpoint.vip().isEmpty() && !endpoint.isLocal();
     }
 
     public static List<Read<?>> reads(Cluster cluster) {
-        return isForeign(cluster)
-                ? Lists.concat(
-                        List.of(Neighbours.READ, HostAddresses.READ, SERVICE, HAPROXY), lookup(cluster.endpoint()))
+        return reads(cluster.endpoint());
+    }
+
+    private static List<Read<?>> reads(Endpoint endpoint) {
+        return isForeign(endpoint)
+                ? Lists.concat(List.of(Neighbours.READ, HostAddresses.READ, SERVICE, HAPROXY), lookup(endpoint))
                 : List.of();
+    }
+
+    /** Lets a review read what no step has read of the masters. */
+    public void ask() {
+        for (var master : fleet.answering(cluster.masters())) {
+            Known.asked(() -> {
+                LiveObjects.ask(reads(endpoint), fleet.seen(master));
+                return master;
+            });
+        }
     }
 
     private static List<Read.Command> lookup(Endpoint endpoint) {
