@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.Kubeadm.Component;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.CheckReturnValue;
@@ -115,6 +116,7 @@ public final class Kubeadm {
     /**
      * Sets further flags of a component, with names without dashes.
      * Replaces all flags that were set for this component before; {@link #mergeExtraArgs} keeps them.
+     * The {@code bind-address} of a control plane component may be {@code {address}}, for each master's own address.
      */
     public Kubeadm extraArgs(Component component, Map<String, String> args) {
         Objects.requireNonNull(component, "component");

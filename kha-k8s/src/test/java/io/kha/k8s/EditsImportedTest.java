@@ -36,6 +36,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -102,14 +103,18 @@ class EditsImportedTest {
     /** Builds the cluster with a SAN that only its certificates tell of. */
     private void build() {
         kha.apply(kha.plan(CLUSTER.with(c -> c.kubeadm(k -> k.certSans(SAN))))).orThrow();
+        editStored(EditsImportedTest::withoutSan);
+        host(0).write(Names.INIT_DOCUMENT, withoutSan(host(0).text(Names.INIT_DOCUMENT)));
+    }
+
+    private void editStored(UnaryOperator<String> edit) {
         var stored = Documents.first(fleet.ask("GET", CONFIG, "", "").body())
                 .at("/data/ClusterConfiguration")
                 .asText();
-        var patch = Map.of("data", Map.of("ClusterConfiguration", withoutSan(stored)));
+        var patch = Map.of("data", Map.of("ClusterConfiguration", edit.apply(stored)));
         var body = JsonTrees.JSON.valueToTree(patch).toString();
         assertTrue(
                 fleet.ask("PATCH", CONFIG, "application/merge-patch+json", body).found());
-        host(0).write(Names.INIT_DOCUMENT, withoutSan(host(0).text(Names.INIT_DOCUMENT)));
     }
 
     private static String withoutSan(String text) {
@@ -143,9 +148,20 @@ class EditsImportedTest {
                 .reduce("", (earlier, last) -> last);
     }
 
+    /** The last address in the command, where kubeadm too looks for it. */
+    private static String bound(SimulatedHost master, String program) {
+        return Lists.stream(Documents.first(master.text(manifest(program))).at("/spec/containers/0/command"))
+                .map(word -> word.asText().split("=", 2))
+                .filter(flag -> flag[0].equals("--bind-address"))
+                .map(flag -> flag[1])
+                .reduce("", (earlier, last) -> last);
+    }
+
     private void hasTheEdits(SimulatedHost master) {
         says(master.text(manifest("kube-apiserver")), "https://10.0.0.11:9443", KEYS, "/etc/kubernetes/enc");
         says(master.text(manifest("kube-scheduler")), "--bind-address=0.0.0.0");
+        assertEquals(master.address(), bound(master, "kube-apiserver"));
+        assertEquals(master.address(), bound(master, "kube-controller-manager"));
         says(master.text(manifest("etcd")), "--heartbeat-interval=200");
         assertEquals(metrics(master), running(master, "--listen-metrics-urls="));
         says(master.text(KEYS), KEY);
@@ -164,6 +180,9 @@ class EditsImportedTest {
                     "--oidc-ca-file=" + CA,
                     "--encryption-provider-config=" + KEYS);
             edit(host(i), "kube-scheduler", "--bind-address=0.0.0.0");
+            for (var program : List.of("kube-apiserver", "kube-controller-manager")) {
+                edit(host(i), program, "--bind-address=" + host(i).address());
+            }
             edit(host(i), "etcd", "--heartbeat-interval=200", metrics(host(i)));
         }
         fleet.advance(Duration.ofMinutes(2));
@@ -175,11 +194,17 @@ class EditsImportedTest {
         fleet.hosts().forEach(host -> List.of("/var/lib/kha", Names.INIT_DOCUMENT, Names.JOIN_DOCUMENT)
                 .forEach(host::delete));
         editMasters();
+        editStored(text -> {
+            var stored = (ObjectNode) Documents.first(text);
+            var flag = stored.withArray("/controllerManager/extraArgs").addObject();
+            flag.put("name", "bind-address").put("value", host(0).address());
+            return KubeadmSettings.text(stored);
+        });
         edit(host(1), "kube-scheduler", "--v=4");
         var found = kha.adopt(HOSTS.get(0));
         says(found.warnings(), "kube-scheduler", "--v");
         assertFalse(
-                found.warnings().toString().matches(".*(oidc|/enc|metrics|" + SAN + ").*"), found.warnings()::toString);
+                found.warnings().toString().matches(".*(oidc|/enc|metrics|bind|" + SAN + ").*"), found.warnings()::toString);
 
         var file = folder.resolve("cluster.yaml");
         assertFalse((Definition.write(file, found) + Files.readString(file)).contains(KEY));
@@ -189,6 +214,8 @@ class EditsImportedTest {
         assertEquals(found, cluster);
         applyWithoutRestarts(cluster);
         assertFalse(host(4).file(KEYS).exists());
+        var stored = fleet.ask("GET", CONFIG, "", "").body();
+        assertFalse(stored.matches("(?s).*bind-address\\W+(n\\W+)?value\\W+10\\..*"), stored);
 
         var replaced = cluster.with(c -> c.masters(HOSTS.subList(1, 4)).leaving(HOSTS.subList(0, 1)));
         kha.apply(kha.plan(replaced)).orThrow();
@@ -217,21 +244,21 @@ class EditsImportedTest {
             host(i).write(HandEdit.CONFIG, host(i).text(HandEdit.CONFIG) + "maxPods: 77\n");
             host(i).write(HandEdit.FLAGS, host(i).text(HandEdit.FLAGS).replace("ARGS=\"", "ARGS=\"--v=3 "));
         }
-        edit(host(1), "kube-controller-manager", "--bind-address=10.0.0.12");
+        edit(host(1), "etcd", "--listen-client-http-urls=https://10.0.0.12:2382");
         var report = kha.verify(CLUSTER);
-        says(report, "the SAN " + SAN, "http://{address}:2381", "{bind-address: \"0.0.0.0\"}");
+        says(report, "the SAN " + SAN, "http://{address}:2381", "{bind-address: \"{address}\"}", "//0.0.0.0:2382");
         var advice = report + kha.plan(CLUSTER.with(c -> c.kubernetes("1.35.6"))).summary();
         assertFalse(advice.matches("(?s).*listen-metrics-urls: \\S*//10\\..*"), advice);
 
         var file = Files.writeString(folder.resolve("cluster.yaml"), "# ours\n" + Definition.toYaml(CLUSTER));
         var edited = kha.adoptEdits(Definition.read(file));
         assertEquals(1, edited.warnings().size(), edited.warnings()::toString);
-        says(edited.warnings(), "not imported: --bind-address");
+        says(edited.warnings(), "not imported: --listen-client-http-urls");
         says(Definition.write(file, edited), "+", "oidc-client-id", "keys.yaml.secret");
         says(Files.readString(file), "# ours\n");
         assertFalse(Files.readString(file).contains(KEY));
 
-        edit(host(1), "kube-controller-manager", "--bind-address=127.0.0.1");
+        host(1).write(manifest("etcd"), host(1).text(manifest("etcd")).replaceAll(".*:2382.*\n", ""));
         var cluster = Definition.read(file);
         assertFalse(kha.verify(cluster).toString().contains("by hand"));
         applyWithoutRestarts(cluster);
@@ -240,9 +267,18 @@ class EditsImportedTest {
         hasTheEdits(host(3));
         says(host(3).text(HandEdit.CONFIG), "maxPods: 77");
 
-        var four = cluster.with(c -> c.masters(HOSTS.subList(0, 4)).etcd(Etcd.stacked()));
+        edit(host(3), "kube-controller-manager", "--bind-address=0.0.0.0");
+        says(kha.verify(cluster.with(c -> c.masters(HOSTS.subList(0, 4)))), "--bind-address was set by hand");
+
+        // kubeadm's configuration is the same for both values.
+        var four = cluster.with(c -> c.masters(HOSTS.subList(0, 4))
+                .etcd(Etcd.stacked())
+                .kubeadm(k -> k.extraArgs(Component.CONTROLLER_MANAGER, Map.of("bind-address", "0.0.0.0"))
+                        .extraArgs(Component.SCHEDULER, Map.of("bind-address", "{address}"))));
         Converged.to(kha, four);
         for (int i : List.of(0, 3)) {
+            assertEquals("0.0.0.0", bound(host(i), "kube-controller-manager"));
+            assertEquals(host(i).address(), bound(host(i), "kube-scheduler"));
             assertEquals("", running(host(i), "--heartbeat-interval="));
             assertFalse(host(i).text(manifest("etcd")).contains(host(i).address() + ":2381"));
         }
@@ -266,6 +302,12 @@ class EditsImportedTest {
                 "use http://0.0.0.0:2381");
         var first = Etcd.stacked().extraArgs(Map.of("listen-metrics-urls", "http://{address}:2381"));
         says(assertThrows(InvalidClusterException.class, () -> alone.with(c -> c.etcd(first))), "not of the first");
+        says(
+                assertThrows(
+                        InvalidClusterException.class,
+                        () -> alone.with(
+                                c -> c.kubeadm(k -> k.extraArgs(Component.KUBELET, Map.of("address", "{address}"))))),
+                "only be the whole bind-address");
     }
 
     @Test

@@ -182,7 +182,7 @@ public final class Disagreements {
                 "kubeadm.patches", kubeadm.patches().keySet()));
         for (var component : List.of(Component.APISERVER, Component.CONTROLLER_MANAGER, Component.SCHEDULER)) {
             var name = component.name().toLowerCase(Locale.ROOT);
-            all.put("kubeadm.extraArgs." + name, kubeadm.extraArgs(component));
+            all.put("kubeadm.extraArgs." + name, OwnUrls.common(kubeadm.extraArgs(component)));
             all.put("kubeadm.files." + name, kubeadm.files(component).keySet());
             all.put("kubeadm.extraVolumes." + name, kubeadm.extraVolumes(component));
         }

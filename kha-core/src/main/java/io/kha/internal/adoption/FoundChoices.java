@@ -5,9 +5,7 @@ import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
 import io.kha.ServiceProxy;
 import io.kha.internal.model.KubeletServing;
-import io.kha.internal.releases.Release;
 import io.kha.internal.render.CloudFlags;
-import io.kha.internal.render.OwnUrls;
 import io.kha.transport.Read;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -21,17 +19,7 @@ public final class FoundChoices {
     private FoundChoices() {}
 
     public static Cluster added(Cluster cluster, FoundCluster found) {
-        return withOwnUrls(withCloud(found.hasKubeProxy() ? cluster : withoutKubeProxy(cluster), found));
-    }
-
-    /** The ConfigMap of a single master may have that master's address. */
-    private static Cluster withOwnUrls(Cluster cluster) {
-        var flags = new TreeMap<>(cluster.etcd().extraArgs());
-        flags.replaceAll(
-                (flag, value) -> OwnUrls.portable(value, cluster.masters().get(0)));
-        return cluster.masters().size() == 1 && Release.of(cluster).takesPatches()
-                ? cluster.with(c -> c.etcd(cluster.etcd().extraArgs(flags)))
-                : cluster;
+        return withCloud(found.hasKubeProxy() ? cluster : withoutKubeProxy(cluster), found);
     }
 
     /** What was found, without the fields of a ConfigMap that kube-proxy has left behind, if the definition has no kube-proxy. */

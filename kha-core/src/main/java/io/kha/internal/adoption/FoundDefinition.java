@@ -10,9 +10,12 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Programs;
+import io.kha.Version;
 import io.kha.Wording;
+import io.kha.internal.releases.Release;
 import io.kha.internal.render.ApiNames;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.render.OwnUrls;
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Locale;
@@ -102,8 +105,13 @@ public final class FoundDefinition {
                         .extraArgs(flags(found, "etcd"));
     }
 
+    /** The ConfigMap may say where to listen with the address of the master that wrote it. */
     private static Map<String, String> flags(FoundCluster found, String program) {
-        return KubeadmSettings.arguments(found.section(program).path("extraArgs"));
+        var flags = KubeadmSettings.arguments(found.section(program).path("extraArgs"));
+        if (new Release(Version.parse(found.version())).takesPatches()) {
+            found.hosts(true).forEach(host -> flags.replaceAll((flag, value) -> OwnUrls.portable(flag, value, host)));
+        }
+        return flags;
     }
 
     private static List<Kubeadm.Volume> volumes(FoundCluster found, String program) {

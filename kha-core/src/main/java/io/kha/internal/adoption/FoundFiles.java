@@ -160,7 +160,7 @@ public final class FoundFiles {
                 .toList()) {
             var patches = new TreeMap<String, String>();
             names(folder).stream()
-                    .filter(name -> !name.endsWith(Patches.OWN))
+                    .filter(name -> !Patches.isOwn(name))
                     .forEach(name -> patches.put(name, text(folder + "/" + name)));
             boolean proxy = names(folder).contains(ApiserverProxy.PATCH)
                     && found.system()

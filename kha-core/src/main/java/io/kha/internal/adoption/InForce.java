@@ -44,10 +44,9 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
         for (var node : nodes) {
             flags.entrySet().removeIf(it -> !StaticPod.of(node, program)
                     .values(it.getKey())
-                    .equals(List.of(component == null ? OwnUrls.on(node.host(), it.getValue()) : it.getValue())));
+                    .equals(List.of(OwnUrls.on(node.host(), it.getValue()))));
         }
-        flags.replaceAll((flag, value) -> component == null ? OwnUrls.common(value) : value);
-        return flags;
+        return OwnUrls.common(flags);
     }
 
     private List<Volume> volumes(String program) {

@@ -3,6 +3,7 @@ package io.kha.internal.adoption;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Kubeadm.Volume;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.render.OwnUrls;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ParseCache;
 import io.kha.internal.util.JsonTrees;
@@ -132,13 +133,15 @@ public record StaticPod(String program, JsonNode spec) {
         return new StaticPod(program, spec);
     }
 
-    /** All values of a flag. */
+    /** All values of a flag; of the one that {@link OwnUrls} repeats, only the last. */
     public List<String> values(String flag) {
         var all = words().stream()
                 .filter(word -> word.startsWith("--" + flag + "="))
                 .map(word -> word.substring(flag.length() + 3))
                 .toList();
-        return all.isEmpty() ? Stream.ofNullable(flags().get(flag)).toList() : all;
+        return all.isEmpty() || flag.equals(OwnUrls.BIND)
+                ? Stream.ofNullable(flags().get(flag)).toList()
+                : all;
     }
 
     /** The flags, volumes, variables, resources, probes, further containers and further fields. */

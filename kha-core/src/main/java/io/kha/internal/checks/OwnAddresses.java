@@ -18,12 +18,12 @@ import java.util.stream.Stream;
 
 /** Finds a host's own address in the settings that say where a program listens. A client's setting may well name a host. */
 public final class OwnAddresses implements Check {
+    private static final Pattern LISTENS = Pattern.compile("(?i).*(bind-?address|listen|advertise).*|address");
+    private static final Pattern BETWEEN = Pattern.compile("[/,\\[\\]]|(?<=\\.\\d{1,3}):");
+
     /** Whether a flag or field tells a program to listen at this address, or to advertise it. */
     public static boolean has(String name, String value, String address) {
-        return name.matches("(?i).*(bind-?address|listen|advertise).*|address")
-                && Pattern.compile("(^|[/,\\[])" + Pattern.quote(address) + "($|[,\\]/]|(?<=\\.\\d{1,3}):)")
-                        .matcher(value)
-                        .find();
+        return LISTENS.matcher(name).matches() && BETWEEN.splitAsStream(value).anyMatch(address::equals);
     }
 
     /** The value that listens on any host. Empty where a program also tells others that address. */
@@ -48,6 +48,7 @@ public final class OwnAddresses implements Check {
                     draft.kubeadm().extraArgs(program),
                     program == Component.KUBELET ? nodes : draft.masters(),
                     findings);
+            draft.kubeadm().extraArgs(program).forEach((name, value) -> bind(program, name, value, draft, findings));
         }
         if (draft.masters().size() > 1 && draft.binaries() == null) {
             forOneMaster(draft, findings);
@@ -76,6 +77,21 @@ public final class OwnAddresses implements Check {
         }
     }
 
+    private static void bind(Component program, String name, String value, Draft draft, Findings findings) {
+        if (!value.contains(OwnUrls.ADDRESS)) {
+            return;
+        }
+        var where = "kubeadm.extraArgs." + key(program) + "." + Shown.plain(name);
+        if (program == Component.KUBELET || !name.equals(OwnUrls.BIND) || !value.equals(OwnUrls.ADDRESS)) {
+            findings.error(
+                    where,
+                    "{address} can only be the whole bind-address of a control plane component",
+                    "use a value that suits all hosts");
+        } else if (draft.binaries() != null || VersionCheck.lacks(draft, Release::takesPatches)) {
+            findings.error(where, "{address} needs kubeadm, and Kubernetes 1.22 or later", "listen on 0.0.0.0");
+        }
+    }
+
     private static void ownUrls(String name, String value, Draft draft, Findings findings) {
         if (!value.contains(OwnUrls.ADDRESS)) {
             return;
@@ -83,7 +99,7 @@ public final class OwnAddresses implements Check {
         var where = "etcd.extraArgs." + Shown.plain(name);
         if (!draft.etcd().isStacked() || VersionCheck.lacks(draft, Release::takesPatches)) {
             findings.error(where, "{address} needs a stacked etcd, and Kubernetes 1.22 or later", "listen on 0.0.0.0");
-        } else if (OwnUrls.common(value).contains(OwnUrls.ADDRESS)) {
+        } else if (value.equals(OwnUrls.ADDRESS) || OwnUrls.common(value).contains(OwnUrls.ADDRESS)) {
             findings.error(
                     where,
                     "{address} can only be the host of a URL with a port, and not of the first one",

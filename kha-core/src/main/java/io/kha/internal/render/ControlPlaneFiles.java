@@ -53,9 +53,10 @@ public final class ControlPlaneFiles {
     /** The same files with the content that one master gets. */
     public static Map<String, ConfigFile> on(Host master, Cluster cluster) {
         var all = all(cluster);
-        Patches.folder(cluster).ifPresent(folder -> OwnUrls.patch(cluster)
-                .map(text -> ConfigFile.text(OwnUrls.on(master, text)).mode("0600"))
-                .ifPresent(file -> all.put(folder + "/" + OwnUrls.PATCH, file)));
+        Patches.folder(cluster).ifPresent(folder -> OwnUrls.patches(cluster)
+                .forEach((name, text) -> all.put(
+                        folder + "/" + name,
+                        ConfigFile.text(OwnUrls.on(master, text)).mode("0600"))));
         return all;
     }
 

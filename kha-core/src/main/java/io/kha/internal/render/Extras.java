@@ -37,7 +37,7 @@ public final class Extras {
                 flags.put(EncryptionConfig.FLAG, EncryptionConfig.PATH);
             }
         }
-        flags.putAll(cluster.kubeadm().extraArgs(component));
+        flags.putAll(OwnUrls.common(cluster.kubeadm().extraArgs(component)));
         flags.replaceAll((flag, value) -> ControlPlaneFiles.resolved(value, cluster, component));
         return flags;
     }

@@ -64,15 +64,16 @@ final class KubeadmDefaults {
         return component + "/" + flag;
     }
 
-    /** The comment that lists which settings of a host's documents are kha's defaults. */
+    /** The comment that lists which settings of a host's documents are kha's defaults, or stand in for {@link OwnUrls#ADDRESS}. */
     static String note(Cluster cluster, Host host) {
         var flags = Stream.of(Component.values()).flatMap(component -> flags(cluster, host, component).keySet().stream()
                 .map(flag -> name(component, flag)));
+        var bound = OwnUrls.bound(cluster).stream().map(component -> name(component, OwnUrls.ADDRESS));
         var fields = Stream.concat(
                 unsaid(KUBELET, kubelet(cluster, ""), cluster.kubeadm().kubelet()),
                 unsaid(KUBE_PROXY, kubeProxy(cluster), cluster.kubeadm().kubeProxy()));
         return "# chosen by kha, not by the definition: "
-                + Stream.concat(flags, fields).sorted().collect(Collectors.joining(" ")) + "\n";
+                + Stream.concat(Stream.concat(flags, bound), fields).sorted().collect(Collectors.joining(" ")) + "\n";
     }
 
     private static Stream<String> unsaid(String at, Map<?, ?> chosen, Map<?, ?> said) {

@@ -2,54 +2,85 @@ package io.kha.internal.render;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Kubeadm.Component;
 import io.kha.internal.util.Ip;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * URLs with each master's own address in the flags of a stacked etcd. kubeadm's configuration is for all masters, so it has these flags
- * without such URLs. A patch repeats them in full, and etcd takes the last. So etcd also starts if kubeadm was not given the patch.
+ * Flags with each master's own address: URLs of a stacked etcd, and where the control plane listens. kubeadm's configuration is for all
+ * masters, so it has these flags without the address. A patch repeats them in full, and a component takes the last. So it also starts if
+ * kubeadm was not given the patch.
  */
 public final class OwnUrls {
     public static final String ADDRESS = "{address}";
+    public static final String BIND = "bind-address";
 
-    static final String PATCH = "etcd-address" + Patches.OWN;
+    /** With this value kubeadm has the kubelet probe the node's address, and not loopback. */
+    public static final String ANY = "0.0.0.0";
 
     private OwnUrls() {}
 
-    /** A value with {@link #ADDRESS} for a master's address. The first URL stays, because kubeadm makes the probes from it. */
-    public static String portable(String value, Host master) {
-        return value.replaceAll("(,https?://)\\Q" + Ip.bracketed(master.address()) + "\\E:", "$1" + ADDRESS + ":");
+    /** A flag's value with {@link #ADDRESS} for a master's address. A first URL stays, because kubeadm makes the probes from it. */
+    public static String portable(String flag, String value, Host master) {
+        if (flag.equals(BIND)) {
+            return value.equals(master.address()) ? ADDRESS : value;
+        }
+        var url = "(,https?://)\\Q" + Ip.bracketed(master.address()) + "\\E:";
+        return flag.endsWith("-urls") ? value.replaceAll(url, "$1" + ADDRESS + ":") : value;
     }
 
-    /** A value without the URLs that have {@link #ADDRESS}. */
+    /** A value without {@link #ADDRESS}, for all masters. */
     public static String common(String value) {
-        return value.replaceAll(",https?://\\Q" + ADDRESS + "\\E:\\d+", "");
+        return value.equals(ADDRESS) ? ANY : value.replaceAll(",https?://\\Q" + ADDRESS + "\\E:\\d+", "");
     }
 
-    /** etcd's flags for kubeadm's configuration. */
-    public static Map<String, String> common(Cluster cluster) {
-        var flags = new TreeMap<>(cluster.etcd().extraArgs());
+    /** Flags for kubeadm's configuration. */
+    public static Map<String, String> common(Map<String, String> given) {
+        var flags = new TreeMap<>(given);
         flags.replaceAll((flag, value) -> common(value));
         return flags;
     }
 
-    /** A value as a master has it. */
-    public static String on(Host master, String value) {
-        return value.replace(ADDRESS, Ip.bracketed(master.address()));
+    /** The same for etcd's. */
+    public static Map<String, String> common(Cluster cluster) {
+        return common(cluster.etcd().extraArgs());
     }
 
-    static Optional<String> patch(Cluster cluster) {
+    /** A value as a master has it. */
+    public static String on(Host master, String value) {
+        return value.replace("//" + ADDRESS, "//" + Ip.bracketed(master.address()))
+                .replace(ADDRESS, master.address());
+    }
+
+    /** The components that listen on each master's own address. */
+    public static List<Component> bound(Cluster cluster) {
+        return ControlPlaneFiles.PROGRAMS.stream()
+                .filter(it -> ADDRESS.equals(cluster.kubeadm().extraArgs(it).get(BIND)))
+                .toList();
+    }
+
+    /** The texts of the patches, by their names. */
+    static Map<String, String> patches(Cluster cluster) {
+        var patches = new TreeMap<String, String>();
         var args = new TreeMap<>(cluster.etcd().extraArgs())
                 .entrySet().stream()
                         .filter(flag -> flag.getValue().contains(ADDRESS))
                         .map(flag -> "--" + flag.getKey() + "=" + flag.getValue())
                         .toList();
-        var container = new Tree().set("name", "etcd").set("args", args).fields();
-        return args.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Yaml.write(Map.of("spec", Map.of("containers", List.of(container)))));
+        if (!args.isEmpty()) {
+            var container = new Tree().set("name", "etcd").set("args", args).fields();
+            patches.put(
+                    "etcd-address" + Patches.OWN, Yaml.write(Map.of("spec", Map.of("containers", List.of(container)))));
+        }
+        // kubeadm waits for a component at the address in its command, and ignores its args.
+        // The % sorts the patch first, before another can add a container.
+        bound(cluster)
+                .forEach(component -> patches.put(
+                        UnitProgram.valueOf(component.name()) + "%address~kha+json.yaml",
+                        "- {op: add, path: /spec/containers/0/command/-, value: \"--" + BIND + "=" + ADDRESS
+                                + "\"}\n"));
+        return patches;
     }
 }

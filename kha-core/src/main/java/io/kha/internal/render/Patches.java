@@ -18,13 +18,18 @@ public final class Patches {
     public static final List<String> TARGETS =
             List.of("etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler");
 
-    /** Ends the name of a patch of kha's own. */
-    public static final String OWN = "~kha.yaml";
+    /** Ends the name of a strategic patch of kha's own. */
+    static final String OWN = "~kha.yaml";
 
     private static final String ANNOTATION = "io.kha/patches";
     private static final Pattern NOTED = Pattern.compile(Pattern.quote(ANNOTATION) + "\"?: *\"?sha256-([0-9a-f]+)");
 
     private Patches() {}
+
+    /** Whether a patch is kha's own. A definition's names cannot have a tilde. */
+    public static boolean isOwn(String name) {
+        return name.contains("~");
+    }
 
     /** The patches of a static pod, by their names. */
     private static Map<String, ConfigFile> of(Cluster cluster, String target) {
@@ -76,8 +81,8 @@ public final class Patches {
             }
         }
         // Not in the annotation: the flags themselves tell whether a manifest has them.
-        OwnUrls.patch(cluster)
-                .ifPresent(text -> all.put(OwnUrls.PATCH, ConfigFile.text(text).mode("0600")));
+        OwnUrls.patches(cluster)
+                .forEach((name, text) -> all.put(name, ConfigFile.text(text).mode("0600")));
         return all;
     }
 
@@ -92,7 +97,12 @@ public final class Patches {
     public static Cluster without(Cluster cluster) {
         return folder(cluster).isEmpty()
                 ? cluster
-                : cluster.with(c -> c.kubeadm(k -> k.patches(Map.of()).apiserverProxy(false))
+                : cluster.with(c -> c.kubeadm(k -> {
+                            for (var component : OwnUrls.bound(cluster)) {
+                                k = k.extraArgs(component, OwnUrls.common(k.extraArgs(component)));
+                            }
+                            return k.patches(Map.of()).apiserverProxy(false);
+                        })
                         .etcd(cluster.etcd().extraArgs(OwnUrls.common(cluster))));
     }
 

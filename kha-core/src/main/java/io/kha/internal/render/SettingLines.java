@@ -128,7 +128,11 @@ public final class SettingLines {
     }
 
     private Stream<String> flags(Component component, JsonNode flags) {
-        return KubeadmSettings.arguments(flags).entrySet().stream()
+        var given = KubeadmSettings.arguments(flags);
+        if (defaults.contains(KubeadmDefaults.name(component, OwnUrls.ADDRESS))) {
+            given.put(OwnUrls.BIND, OwnUrls.ADDRESS);
+        }
+        return given.entrySet().stream()
                 .filter(flag -> !defaults.contains(KubeadmDefaults.name(component, flag.getKey()))
                         && !NodeShares.FLAGS.contains(flag.getKey()))
                 .map(flag -> "--" + flag);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Host;
+import io.kha.internal.adoption.InForce;
 import io.kha.internal.adoption.SettingValues;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.model.KubeletServing;
@@ -164,10 +165,17 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
                 .path("mountPath")
                 .asText(PkiFiles.USUAL)
                 .replaceFirst("/(etcd)?$", "");
-        Function<JsonNode, Map<String, String>> given = document ->
-                StaticPod.given(pod.program(), document).settings(folder).values();
+        var bound = OwnUrls.bound(fleet.cluster()).stream().anyMatch(it -> it == InForce.COMPONENTS.get(pod.program()));
+        Function<JsonNode, Map<String, String>> given = document -> {
+            var values = new TreeMap<>(
+                    StaticPod.given(pod.program(), document).settings(folder).values());
+            if (bound) {
+                values.replace("--" + OwnUrls.BIND, OwnUrls.ANY, seen.host().address());
+            }
+            return values;
+        };
         var baseline = new Baseline(
-                noted.map(ManifestEdits::renamed),
+                noted.map(this::renamed),
                 given.apply(Baseline.document("ClusterConfiguration", fleet)),
                 () -> Baseline.document(() -> ApiLists.clusterConfiguration(fleet))
                         .map(given));
@@ -188,10 +196,11 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
                 .toList();
     }
 
-    private static Map<String, String> renamed(Map<String, String> note) {
+    private Map<String, String> renamed(Map<String, String> note) {
         var values = new TreeMap<String, String>();
-        note.forEach((name, value) ->
-                values.put(name.replaceFirst("^volume ", StaticPod.VOLUME), value.replaceFirst(" read-only$", "")));
+        note.forEach((name, value) -> values.put(
+                name.replaceFirst("^volume ", StaticPod.VOLUME),
+                OwnUrls.on(seen.host(), value.replaceFirst(" read-only$", ""))));
         return values;
     }
 
@@ -242,8 +251,8 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         var key = group().map(group -> group.toString().replace("-m", "M"));
         if (name.startsWith("--")) {
             var values = pod.values(name.substring(2));
-            var portable = key.isEmpty() && Release.of(fleet.cluster()).takesPatches();
-            var value = portable ? OwnUrls.portable(values.get(0), seen.host()) : values.get(0);
+            var portable = Release.of(fleet.cluster()).takesPatches();
+            var value = portable ? OwnUrls.portable(name.substring(2), values.get(0), seen.host()) : values.get(0);
             var flag = SecretRule.maskedTree(Edit.below(value, name.substring(2)));
             return Optional.of(key.map(it -> Edit.below(flag, "kubeadm", "extraArgs", it))
                             .orElse(Edit.below(flag, "etcd", "extraArgs")))

@@ -8,6 +8,7 @@ import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.EncryptionConfig;
+import io.kha.internal.render.OwnUrls;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
@@ -55,7 +56,8 @@ record MissedSettings(SettingGroup group, Fleet fleet) {
             return false;
         }
         var pod = StaticPod.of(node, "kube-" + group);
-        return !pod.flags().isEmpty() && !pod.values(name.substring(2)).contains(line.substring(name.length() + 1));
+        var value = OwnUrls.on(node.host(), line.substring(name.length() + 1));
+        return !pod.flags().isEmpty() && !pod.values(name.substring(2)).contains(value);
     }
 
     /** A line with the endpoint that a node still uses. kube-proxy's endpoint is compared by a step on the API. */

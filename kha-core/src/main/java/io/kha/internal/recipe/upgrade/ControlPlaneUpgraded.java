@@ -3,6 +3,7 @@ package io.kha.internal.recipe.upgrade;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
+import io.kha.Kubeadm.Component;
 import io.kha.Version;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.recipe.base.AddonScripts;
@@ -28,6 +29,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.FeatureGates;
+import io.kha.internal.render.OwnUrls;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -175,7 +177,9 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
 
     private static HostScript question(String program, Map<String, String> flags, Cluster cluster) {
         return HostScript.of("check-flags", cluster.runtime().toString(), program, "v" + cluster.kubernetes())
-                .with(flags.entrySet().stream().map(flag -> "--" + flag).toList());
+                .with(flags.entrySet().stream()
+                        .map(flag -> "--" + flag.getKey() + "=" + OwnUrls.common(flag.getValue()))
+                        .toList());
     }
 
     /** The gates of kubelets and kube-proxy, from the definition and from the nodes' files. */

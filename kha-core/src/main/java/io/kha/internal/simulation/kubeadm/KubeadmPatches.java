@@ -1,12 +1,14 @@
 package io.kha.internal.simulation.kubeadm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.render.Patches;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.StaticPods;
 import io.kha.internal.simulation.objects.Merges;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.YamlTrees;
 import io.kha.testing.SimulatedHost;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -39,13 +41,14 @@ public record KubeadmPatches(SimulatedHost host, String folder) {
     }
 
     private void apply(String pod) {
-        var merged = Json.object();
-        (folder.isEmpty() ? List.<String>of() : host.below(folder))
+        var patches = (folder.isEmpty() ? List.<String>of() : host.below(folder))
                 .stream()
-                        .filter(path -> path.startsWith(folder + "/" + pod) && !path.contains("+json."))
+                        .filter(path -> path.startsWith(folder + "/" + pod))
                         .sorted()
-                        .flatMap(path -> Json.readAll(host.text(path)).stream())
-                        .forEach(patch -> Merges.apply(merged, patch));
+                        .flatMap(path -> YamlTrees.read(host.text(path)).stream())
+                        .toList();
+        var merged = Json.object();
+        patches.stream().filter(JsonNode::isObject).forEach(patch -> Merges.apply(merged, (ObjectNode) patch));
         var annotations = merged.at("/metadata/annotations");
         var path = StaticPods.FOLDER + "/" + pod + ".yaml";
         var was = host.text(path);
@@ -56,6 +59,13 @@ public record KubeadmPatches(SimulatedHost host, String folder) {
         for (var each : annotations.properties()) {
             var line = "    " + each.getKey() + ": " + each.getValue() + PATCHED;
             text = text.replaceFirst("\n  annotations:.*\n", "$0" + Matcher.quoteReplacement(line));
+        }
+        for (var operation :
+                patches.stream().filter(JsonNode::isArray).flatMap(Lists::stream).toList()) {
+            var line = "        - " + operation.path("value").asText() + "\n";
+            if (operation.path("path").asText().equals("/spec/containers/0/command/-") && !text.contains(line)) {
+                text = text.replaceFirst("\n      command:\n( {8}.*\n)++", "$0" + Matcher.quoteReplacement(line));
+            }
         }
         for (var container : merged.at("/spec/containers")) {
             var name = "\n    - name: " + container.path("name").asText() + "\n";

@@ -74,7 +74,7 @@ final class LeadersPart extends ApiPart implements AsksFurther {
         boolean scheduler = component.equals("kube-scheduler");
         var flags = cluster.kubeadm().extraArgs(scheduler ? Component.SCHEDULER : Component.CONTROLLER_MANAGER);
         var bound = flags.getOrDefault("bind-address", cluster.binaries().isPresent() ? master.address() : "127.0.0.1");
-        var address = List.of("0.0.0.0", "::").contains(bound) ? master.address() : bound;
+        var address = List.of("0.0.0.0", "::", "{address}").contains(bound) ? master.address() : bound;
         var port = flags.getOrDefault("secure-port", scheduler ? "10259" : "10257");
         return Read.passing(
                 "bash",
