@@ -201,6 +201,11 @@ class EditsImportedTest {
             return KubeadmSettings.text(stored);
         });
         edit(host(1), "kube-scheduler", "--v=4");
+        var serving = "/etc/kubernetes/pki/apiserver.crt";
+        var certificate = host(2).text(serving);
+        host(2).write(serving, certificate.replaceFirst("\n.*\n", "\n"));
+        says(kha.adopt(HOSTS.get(0)).warnings(), "the names in " + serving + " are unknown");
+        host(2).write(serving, certificate);
         var found = kha.adopt(HOSTS.get(0));
         says(found.warnings(), "kube-scheduler", "--v");
         assertFalse(

@@ -68,7 +68,9 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
     /** Whether it is one of the definition's SANs, and in the certificates. */
     public boolean hasName(String name) {
         return cluster.kubeadm().certSans().stream().anyMatch(name::equalsIgnoreCase)
-                && nodes.stream().allMatch(node -> names(node).contains(plain(name)));
+                && nodes.stream()
+                        .allMatch(
+                                node -> names(node).stream().map(InForce::plain).anyMatch(plain(name)::equals));
     }
 
     /** Whether a KubeletConfiguration has the definition's value of a field. */
@@ -86,25 +88,27 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
         return Ip.canonical(name).toLowerCase(Locale.ROOT);
     }
 
-    private static List<String> names(Seen master) {
+    /** The names in a master's certificate; none if it is unreadable, of which verify and {@link Losses} warn. */
+    public static List<String> names(Seen master) {
         try {
-            return LeafCheck.names(master.get(CERTIFICATE)).stream()
-                    .map(InForce::plain)
-                    .toList();
-        } catch (BadPemException reportedByTheCheckOfCertificates) {
+            return LeafCheck.names(master.get(CERTIFICATE));
+        } catch (BadPemException reportedThere) {
             return List.of();
         }
     }
 
-    /** The names in a master's certificate that kubeadm would not give it for the definition. */
-    public static List<String> furtherNames(Seen master, Cluster cluster) {
+    /** Those of a certificate's names that kubeadm would not give it for the definition. */
+    public static List<String> furtherNames(List<String> names, Cluster cluster) {
         var known = new ArrayList<>(ApiNames.of(cluster));
         var service = "kubernetes.default.svc";
         known.addAll(List.of("kubernetes", "kubernetes.default", service, service + "." + cluster.dnsDomain()));
         Ip.address(cluster.clusterDns())
                 .ifPresent(tenth -> known.add(tenth.increment(-9).toString()));
         known.replaceAll(InForce::plain);
-        return names(master).stream().filter(name -> !known.contains(name)).toList();
+        return names.stream()
+                .map(InForce::plain)
+                .filter(name -> !known.contains(name))
+                .toList();
     }
 
     /** Adds a static pod's flags and volumes to a ClusterConfiguration that lacks them. */

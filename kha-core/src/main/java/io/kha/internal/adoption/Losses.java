@@ -5,6 +5,8 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.IpFamily;
+import io.kha.internal.pki.BadPemException;
+import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.CloudFlags;
 import io.kha.internal.render.ControlPlaneFiles;
@@ -242,11 +244,17 @@ public final class Losses {
     }
 
     private void names(Seen master) {
-        warn(
-                master.host().name(),
-                Statement.of("these names are only in the apiserver's certificate")
-                        .detail(". ", "They are lost when it is regenerated"),
-                InForce.furtherNames(master, cluster),
-                "to give them to all masters, add them to kubeadm.certSans");
+        try {
+            warn(
+                    master.host().name(),
+                    Statement.of("these names are only in the apiserver's certificate")
+                            .detail(". ", "They are lost when it is regenerated"),
+                    InForce.furtherNames(LeafCheck.names(master.get(InForce.CERTIFICATE)), cluster),
+                    "to give them to all masters, add them to kubeadm.certSans");
+        } catch (BadPemException e) {
+            all.add(Statement.of("the names in " + InForce.CERTIFICATE.path() + " are unknown")
+                    .detail(": ", String.valueOf(e.getMessage()))
+                    .warning(master.host().name(), "check the file on the host"));
+        }
     }
 }

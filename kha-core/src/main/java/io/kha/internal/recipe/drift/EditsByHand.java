@@ -76,7 +76,7 @@ final class EditsByHand implements Comparison {
         if (!cluster.masters().contains(seen.host()) || Baseline.isChanging(group, seen)) {
             return List.of();
         }
-        var names = new ArrayList<>(InForce.furtherNames(seen, cluster));
+        var names = new ArrayList<>(InForce.furtherNames(InForce.names(seen), cluster));
         if (!names.isEmpty() && seen.get(Ownership.CLAIM).exists()) {
             var first = YamlTrees.ifReadable(InitDocument.text(fleet)).stream()
                     .flatMap(document -> Lists.stream(document.at("/apiServer/certSANs")))
