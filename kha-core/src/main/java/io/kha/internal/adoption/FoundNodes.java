@@ -8,6 +8,7 @@ import io.kha.internal.util.Ip;
 import io.kha.transport.Engine;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,14 +22,15 @@ public final class FoundNodes {
         if (nodes.size() == found.masters().size() + found.workers().size()) { // a silent node may have other fields
             var fields = new TreeMap<>(found.kubeadm().kubelet());
             fields.putAll(fields(nodes));
-            cluster = ifValid(cluster, c -> c.kubeadm(k -> k.kubelet(fields)));
+            cluster = ifValid(cluster, c -> c.kubeadm(k -> k.kubelet(fields))).orElse(cluster);
         }
         if (found.runtime().engine() == Engine.CONTAINERD) {
             for (var mirror : shared(nodes, node -> new HostSettings(node.seen()).mirrors())
                     .entrySet()) {
                 if (ExtraArgs.isPortable("", mirror.getValue(), nodes.get(0).seen()) || nodes.size() > 1) {
                     var addresses = mirror.getValue().toArray(String[]::new);
-                    cluster = ifValid(cluster, c -> c.images(i -> i.mirror(mirror.getKey(), addresses)));
+                    cluster = ifValid(cluster, c -> c.images(i -> i.mirror(mirror.getKey(), addresses)))
+                            .orElse(cluster);
                 }
             }
         }
@@ -44,7 +46,8 @@ public final class FoundNodes {
         for (var name : names.entrySet()) {
             var address = name.getValue().get(0);
             if (name.getValue().size() == 1 && !Ip.isLoopback(address)) {
-                cluster = ifValid(cluster, c -> c.system(s -> s.mergeHosts(Map.of(name.getKey(), address))));
+                cluster = ifValid(cluster, c -> c.system(s -> s.mergeHosts(Map.of(name.getKey(), address))))
+                        .orElse(cluster);
             }
         }
         return cluster;
@@ -67,12 +70,12 @@ public final class FoundNodes {
         return shared;
     }
 
-    /** A setting that no definition may have stays on its hosts, and {@link Losses} names it. */
-    private static Cluster ifValid(Cluster cluster, Consumer<Cluster.Builder> change) {
+    /** Empty for a setting that no definition may have. It stays on its hosts, and a warning names it. */
+    public static Optional<Cluster> ifValid(Cluster cluster, Consumer<Cluster.Builder> change) {
         try {
-            return cluster.with(change);
+            return Optional.of(cluster.with(change));
         } catch (InvalidClusterException notImported) {
-            return cluster;
+            return Optional.empty();
         }
     }
 }

@@ -5,6 +5,7 @@ import io.kha.ConfigFile;
 import io.kha.Diagnostic;
 import io.kha.KhaException;
 import io.kha.Secret;
+import io.kha.internal.adoption.FoundNodes;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.drift.EditsImport;
@@ -122,7 +123,7 @@ public record EditsRun(Engine engine, Cluster given, Cluster resolved) {
         var added = Optional.ofNullable(first.secret())
                 .filter(any -> alike)
                 .map(it -> file(it).mode(first.mode()).mastersOnly(true))
-                .flatMap(file -> EditsImport.ifValid(cluster, c -> c.system(s -> s.file(path, file))));
+                .flatMap(file -> FoundNodes.ifValid(cluster, c -> c.system(s -> s.file(path, file))));
         if (added.isEmpty()) {
             var why = alike ? "system.files cannot have it" : "it differs between the masters, or is not root's";
             warnings.accept(Statement.of("not imported: " + path)

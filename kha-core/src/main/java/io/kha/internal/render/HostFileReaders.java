@@ -1,6 +1,7 @@
 package io.kha.internal.render;
 
 import io.kha.Cluster;
+import io.kha.ConfigFile;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.Kubeadm.Volume;
@@ -8,20 +9,25 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Which of the files that the definition gives to hosts a program of Kubernetes reads, as far as its settings tell. */
 public final class HostFileReaders {
     private HostFileReaders() {}
 
+    /** Those of {@code system.files} that are for a host. */
+    public static Map<String, ConfigFile> files(Host host, Cluster cluster) {
+        var files = new TreeMap<>(cluster.system().files());
+        files.values()
+                .removeIf(file -> file.isMastersOnly() && !cluster.masters().contains(host));
+        return files;
+    }
+
     /** The paths that the program's flags or fields name, or that its volumes show it. None where the program does not run. */
     public static List<String> paths(Cluster cluster, Host host, Component program) {
-        var runs = runs(cluster, host, program);
-        return cluster.system().files().entrySet().stream()
-                .filter(file ->
-                        !file.getValue().isMastersOnly() || cluster.masters().contains(host))
-                .map(Map.Entry::getKey)
-                .filter(path -> runs && reads(path, cluster, host, program))
+        return files(host, cluster).keySet().stream()
+                .filter(path -> runs(cluster, host, program) && reads(path, cluster, host, program))
                 .toList();
     }
 

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
-import io.kha.InvalidClusterException;
 import io.kha.Kubeadm.Component;
 import io.kha.Kubeadm.Volume;
 import io.kha.Problem;
 import io.kha.internal.adoption.Documents;
+import io.kha.internal.adoption.FoundNodes;
 import io.kha.internal.checks.OwnAddresses;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NamedCheck;
@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /** Puts the edits that {@link DriftCheck} reports into a definition. It is a check, so that the engine reads what it asks for. */
 public final class EditsImport extends NamedCheck implements SymptomCheck {
@@ -53,14 +52,6 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
     /** Empty until the check has read all its hosts. */
     public Optional<Result> result() {
         return result;
-    }
-
-    public static Optional<Cluster> ifValid(Cluster cluster, Consumer<Cluster.Builder> change) {
-        try {
-            return Optional.of(cluster.with(change));
-        } catch (InvalidClusterException listedAsNotImported) {
-            return Optional.empty();
-        }
     }
 
     @Override
@@ -177,7 +168,7 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
         var settings = edits.stream().map(edit -> edit.keptBy().orElseThrow()).toList();
         var etcd = new TreeMap<String, String>();
         settings.forEach(kept -> etcd.putAll(KubeadmSettings.arguments(kept.at("/etcd/extraArgs"))));
-        return ifValid(cluster, c -> {
+        return FoundNodes.ifValid(cluster, c -> {
             settings.forEach(kept -> merge(kept, c));
             if (!etcd.isEmpty()) {
                 c.etcd(cluster.etcd().mergeExtraArgs(etcd));

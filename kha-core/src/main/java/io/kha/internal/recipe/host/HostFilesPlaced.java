@@ -54,7 +54,7 @@ public final class HostFilesPlaced extends NamedStep implements Destructive {
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
                 Roles.reads(),
-                DefinedFiles.reads(DefinedFiles.ofSystem(scope.host(), scope.cluster())),
+                DefinedFiles.reads(HostFileReaders.files(scope.host(), scope.cluster())),
                 FilesInTurn.reads(scope),
                 OwnEncryption.reads(scope));
     }
@@ -75,7 +75,7 @@ public final class HostFilesPlaced extends NamedStep implements Destructive {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var files = DefinedFiles.ofSystem(seen.host(), fleet.cluster());
+        var files = HostFileReaders.files(seen.host(), fleet.cluster());
         var noted = DefinedFiles.noted(seen);
         var changed = new ArrayList<String>();
         var foreign = new ArrayList<String>();
@@ -115,7 +115,7 @@ public final class HostFilesPlaced extends NamedStep implements Destructive {
 
     /** A containerd that runs gets its drop-ins from the steps that restart it, which take back what it refuses. */
     private static Map<String, ConfigFile> own(Seen seen, Cluster cluster) {
-        var files = DefinedFiles.ofSystem(seen.host(), cluster);
+        var files = HostFileReaders.files(seen.host(), cluster);
         files.keySet()
                 .removeIf(path -> ContainerdConfig.isDropIn(path)
                         && cluster.runtime().engine() == Engine.CONTAINERD

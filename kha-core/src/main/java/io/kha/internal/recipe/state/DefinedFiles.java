@@ -9,6 +9,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.PasswordFiles;
 import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
@@ -41,18 +42,10 @@ public final class DefinedFiles {
 
     /** All files of a host, by their paths. */
     public static Map<String, ConfigFile> of(Host host, Cluster cluster) {
-        var files = ofSystem(host, cluster);
+        var files = HostFileReaders.files(host, cluster);
         if (cluster.masters().contains(host)) {
             files.putAll(ControlPlaneFiles.on(host, cluster));
         }
-        return files;
-    }
-
-    /** Those of {@code system.files} that are for a host. */
-    public static Map<String, ConfigFile> ofSystem(Host host, Cluster cluster) {
-        var files = new TreeMap<>(cluster.system().files());
-        files.values()
-                .removeIf(file -> file.isMastersOnly() && !cluster.masters().contains(host));
         return files;
     }
 
