@@ -119,12 +119,14 @@ class HardenedClusterTest extends WithSnapshots {
         build("units");
         var manifest = host(0).text(APISERVER);
         host(0).write(APISERVER, manifest.replace("--profiling=false", "--profiling=true"));
+        host(0).write("/etc/kubernetes/super-admin.conf", "kind: Config\n");
         set(host(0), DATA, "0600", "root:root");
         set(host(0), KEY, "0600", "root:root");
         set(host(5), KUBELET, "0644", "nobody:nogroup");
         assertEquals(
                 List.of(
                         APISERVER + " has the mode 0644, not 0600",
+                        "/etc/kubernetes/super-admin.conf has the mode 0644, not 0600",
                         "etcd's data in /var/lib/etcd does not all belong to etcd:etcd",
                         "the user etcd cannot read " + KEY,
                         "kube-apiserver's flag profiling should be false (CIS 1.2.15)",
