@@ -21,6 +21,7 @@ import io.kha.Kubeadm;
 import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.internal.simulation.kubeadm.PlainKubeadm;
+import io.kha.internal.render.KubeletUnit;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import java.nio.file.Path;
@@ -119,6 +120,40 @@ class OrdinaryClustersTest {
                 .forEach(it -> assertEquals("v1.35.6", it.kubelet().orElseThrow()));
         assertTrue(host(0).installed("kubernetes-cni").held());
         says(host(1).text("/etc" + DROP_INS + "05-installer.conf"), sysconfig);
+    }
+
+    @Test
+    void flagsInAnEditedDropInOutlastItsReplacement() {
+        var dropIn = "/etc" + DROP_INS + "10-kubeadm.conf";
+        var edited = KubeletUnit.dropIn()
+                .replace("config.yaml", "config.yaml --max-pods=200 --cgroup-driver=systemd")
+                .replace("ExecStart=\n", "Environment=A=b \"MINE=--resolv-conf /etc/mine\"\nExecStart=\n")
+                .replace("$KUBELET_EXTRA_ARGS", "$KUBELET_EXTRA_ARGS $MINE \\\n  --v=2");
+        host(0).write(dropIn, edited);
+        host(1).write(dropIn, edited.replace("--v=2", "--v=2 --provider-id=metal://%H"));
+
+        var found = kha.adopt(hosts.get(0));
+        var kubelet = Kubeadm.Component.KUBELET;
+        assertEquals(Map.of("max-pods", "200", "v", "2"), found.kubeadm().extraArgs(kubelet));
+        says(found.warnings(), "--resolv-conf in the kubelet's unit");
+        kha.apply(kha.plan(found)).orThrow();
+        assertTrue(kha.plan(found).isUpToDate());
+
+        var changed = found.with(c -> c.kubeadm(k -> k.extraArgs(kubelet, Map.of("max-pods", "150", "v", "3"))));
+        var overridden = kha.plan(changed).problems().toString();
+        says(overridden, "--v into effect, because the kubelet's unit overrides it");
+        assertFalse(overridden.contains("--max-pods into effect"), overridden);
+
+        var newer = found.with(c -> c.kubernetes("1.35.6"));
+        var errors = kha.plan(newer).errors();
+        assertEquals(1, errors.size(), errors::toString);
+        assertTrue(errors.get(0).what().endsWith(": --provider-id"), errors::toString);
+        host(1).write("/etc/default/kubelet", "KUBELET_EXTRA_ARGS=--provider-id=metal://two\n");
+        host(1).write(dropIn, edited);
+        kha.apply(kha.plan(newer)).orThrow();
+        assertEquals(KubeletUnit.dropIn(), host(1).text(dropIn));
+        Stream.of("--max-pods=200", "--v=2", "--resolv-conf=/etc/mine")
+                .forEach(flag -> says(host(1).text("/var/lib/kubelet/kubeadm-flags.env"), flag));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.kha.internal.adoption;
 
 import io.kha.internal.render.PoolKubelet;
-import io.kha.internal.util.Matches;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
@@ -10,18 +9,15 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-/** A kubelet's {@code KUBELET_EXTRA_ARGS}. They come after kubeadm's flags, and so override the definition's. */
+/** A kubelet's flags beside kubeadm's file: {@code KUBELET_EXTRA_ARGS}, and those that somebody has added to its unit. */
 public record ExtraArgs(Seen seen) {
-    public static final String NAME = "KUBELET_EXTRA_ARGS";
+    static final String NAME = "KUBELET_EXTRA_ARGS";
     static final List<Read.File> FILES =
             List.of(Read.text("/etc/default/kubelet"), Read.text("/etc/sysconfig/kubelet"));
-    public static final List<Read<?>> READS = List.of(FILES.get(0), FILES.get(1), NodeFiles.UNIT);
+    public static final List<Read<?>> READS = List.of(FILES.get(0), FILES.get(1), KubeletCommand.UNIT, NodeFiles.FLAGS);
 
-    private static final Pattern IN_FILE = Pattern.compile("(?m)^[ \\t]*" + NAME + "=(.*)");
-    private static final Pattern IN_UNIT = Pattern.compile(
-            "(?m)^[ \\t]*Environment=.*?" + NAME + "=((?<=\"" + NAME + "=)(?:\\\\.|[^\"\n])*+|\"[^\"\n]*\"|\\S*)");
     private static final Pattern WHOLE = Pattern.compile("(?m)^[ \\t]*" + NAME + "=(?:\\\\\\R|.)*+");
 
     /** A flag's name, the quote of its value, and the value if it has one. */
@@ -32,31 +28,45 @@ public record ExtraArgs(Seen seen) {
     private static final Set<String> OF_HOST =
             Set.of("bootstrap-kubeconfig", "cgroup-driver", "config", "kubeconfig", "node-ip");
 
-    /** A unit or a file of variables, without continuation lines. */
-    public static String joined(String text) {
-        return text.replaceAll("\\\\\\R", " ");
+    /** Without a command that tells, the variable counts wherever it is set. */
+    private KubeletCommand command() {
+        var command = KubeletCommand.of(seen);
+        var files = FILES.stream().map(file -> "\nEnvironmentFile=" + file.path());
+        return command.hasArguments()
+                ? command
+                : new KubeletCommand(
+                        seen, command.unit() + files.collect(Collectors.joining()) + "\nExecStart=kubelet $" + NAME);
     }
 
-    /** The flags for the kubelet's next start. For systemd, a file's variable replaces that of a drop-in, even if empty. */
-    public Map<String, String> flags() {
-        var unit = joined(seen.get(NodeFiles.UNIT).out());
-        var command = new NodeFiles(seen).kubeletCommand();
-        var known = command.contains(" ");
-        var line = Stream.concat(
-                        Matches.of(IN_UNIT, unit).map(it -> it.replace("%%", "%")),
-                        FILES.stream()
-                                .filter(file -> !known || unit.contains(file.path()))
-                                .flatMap(file -> Matches.of(IN_FILE, joined(seen.text(file.path())))))
-                .filter(any -> !known || command.contains(NAME))
-                .reduce("", (earlier, last) -> last);
-        var words = List.of(line.replaceAll("\\\\?[\"']", "").strip().split("\\s+", -1));
-        var flags = new TreeMap<String, String>();
-        for (int i = 0; i < words.size(); i++) {
-            int end = i + 1 < words.size() && !words.get(i + 1).startsWith("-") ? i + 2 : i + 1;
-            Documents.flags(words.subList(i, end)).forEach((flag, value) -> flags.merge(flag, value, ExtraArgs::both));
+    private Map<String, String> ofVariable() {
+        var command = command();
+        return command.flags(command.line().contains(NAME) ? "$" + NAME : "");
+    }
+
+    /** The flags for the kubelet's next start. */
+    Map<String, String> flags() {
+        return flags(new NodeFiles(seen).allFlags());
+    }
+
+    /** The same if kubeadm's file has these, which override what comes before them in the command. */
+    public Map<String, String> flags(Map<String, String> kubeadms) {
+        var command = command();
+        var parts = command.line().split("\\$" + KubeletCommand.KUBEADMS, 2);
+        var flags = ofVariable();
+        if (parts.length == 2 && new NodeFiles(seen).takesKhasPrograms()) {
+            var before = command.flags(parts[0]);
+            kubeadms.forEach((flag, value) ->
+                    before.computeIfPresent(flag, (any, own) -> both(own, value).equals(value) ? null : own));
+            command.flags(parts[1]).forEach((flag, value) -> before.merge(flag, value, ExtraArgs::both));
+            flags = before;
         }
         flags.entrySet().removeIf(it -> OF_HOST.contains(it.getKey()) || KubeadmsOwn.has("kubelet", it.toString()));
         return flags;
+    }
+
+    /** Where one of the flags is set, for messages. */
+    public String place(String flag) {
+        return ofVariable().containsKey(flag) ? NAME : "the kubelet's unit";
     }
 
     /** The value of a flag that is given twice. The kubelet adds up pairs, such as those of {@code feature-gates}. */
@@ -71,6 +81,7 @@ public record ExtraArgs(Seen seen) {
     Map<String, String> portable() {
         var flags = flags();
         flags.remove(PoolKubelet.TAINTS); // pools have the taints that the nodes have now
+        flags.values().removeIf(value -> !KubeletCommand.isPlain(value));
         flags.entrySet().removeIf(flag -> !isPortable(flag.getKey(), flag.getValue(), seen));
         return flags;
     }
@@ -78,7 +89,6 @@ public record ExtraArgs(Seen seen) {
     /** Another host's kubelet would not start with this host's address, or without the file that a setting names. */
     static boolean isPortable(String name, Object value, Seen host) {
         return !name.matches("(?i).*(conf|config|file|config-dir|bin-dir)")
-                && !value.toString().matches(".*%[A-Za-z].*") // systemd expands it, as %H to the host's name
                 && !List.of(value.toString().split("[^\\w.:]|(?<=\\.\\d{1,3}):", -1))
                         .contains(host.host().address());
     }

@@ -115,11 +115,12 @@ public record HostSettings(Seen seen) {
         if (cluster.binaries().isEmpty()
                 && files.stream()
                         .noneMatch(path -> path.matches("/etc/(default|sysconfig|systemd/system)/kubelet.*"))) {
-            var flags = new ExtraArgs(seen).flags();
+            var extra = new ExtraArgs(seen);
+            var flags = extra.flags();
             flags.keySet()
                     .removeAll(KubeadmDocuments.flags(cluster, host, Kubeadm.Component.KUBELET)
                             .keySet());
-            flags.forEach((flag, value) -> all.put("--" + flag + " in " + ExtraArgs.NAME, value));
+            flags.forEach((flag, value) -> all.put("--" + flag + " in " + extra.place(flag), value));
         }
         var others = HostsFile.otherNames(seen.text(HOSTS.path()), Lists.concat(cluster.hosts(), cluster.leaving()));
         Stream.concat(names(cluster).keySet().stream(), others.stream())

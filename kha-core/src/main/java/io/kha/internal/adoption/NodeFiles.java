@@ -40,7 +40,6 @@ public record NodeFiles(Seen seen) {
     public static final String HAND_OVER =
             "move kubeadm, kubelet and kubectl to /usr/bin on these hosts, and start the kubelet with kubeadm's drop-in 10-kubeadm.conf";
 
-    static final Read.Command UNIT = Read.command("systemctl", "cat", "kubelet.service");
     private static final Read.File ADMIN = Read.secret(Kubeconfig.ADMIN);
     private static final Read.File NGINX = Read.text(NginxConfig.PATH);
     static final Read.Certificates SERVING = new Read.Certificates(PkiFiles.FOLDER + "apiserver.crt");
@@ -54,7 +53,7 @@ public record NodeFiles(Seen seen) {
     private static final Pattern ARGUMENTS = Pattern.compile("(?m)^KUBELET_KUBEADM_ARGS=\"?(.*?)\"?\\s*$");
 
     public static List<Read<?>> reads(boolean master) {
-        var reads = new ArrayList<Read<?>>(List.of(FLAGS, KUBELET, AUTHORITY, USUAL_FOLDER, PATCHES, UNIT));
+        var reads = new ArrayList<Read<?>>(List.of(FLAGS, KUBELET, AUTHORITY, USUAL_FOLDER, PATCHES));
         reads.addAll(ForeignKubelet.READS);
         reads.addAll(HostSettings.READS);
         reads.add(Neighbours.READ);
@@ -74,7 +73,7 @@ public record NodeFiles(Seen seen) {
         return new SettingValues(values, own, Set.of());
     }
 
-    private Map<String, String> allFlags() {
+    Map<String, String> allFlags() {
         return Documents.flags(ARGUMENTS
                 .matcher(seen.text(FLAGS.path()))
                 .results()
@@ -149,9 +148,10 @@ public record NodeFiles(Seen seen) {
         return fields;
     }
 
-    /** Puts the flags of the node's pool and imported {@link ExtraArgs} into kubeadm's file, for the kubelet's next start. They change nothing that it has now. */
+    /** Puts the flags of the node's pool, imported {@link ExtraArgs} and {@link ReplacedFlags} into kubeadm's file, for the kubelet's next start. They change nothing that it has now. */
     public List<Op> withPoolFlags(Cluster cluster) {
         var flags = installersFlags();
+        flags.putAll(new ReplacedFlags(seen).movable());
         flags.putAll(PoolKubelet.flags(
                 cluster, seen.host(), cluster.node(seen.host()).kubeletArgs()));
         var imported = new TreeMap<>(KubeadmDocuments.flags(cluster, seen.host(), Kubeadm.Component.KUBELET));
@@ -170,6 +170,7 @@ public record NodeFiles(Seen seen) {
         var flags = new ForeignKubelet(seen).flags();
         var has = allFlags();
         flags.entrySet().removeAll(has.entrySet());
+        flags.values().removeIf(value -> !KubeletCommand.isPlain(value));
         flags.keySet().removeIf(flag -> flag.equals(PoolKubelet.TAINTS) && has.containsKey(flag)); // with the pool's
         return flags;
     }
@@ -229,20 +230,16 @@ public record NodeFiles(Seen seen) {
         return flagFiles().stream().flatMap(file -> found(GATES, file)).toList();
     }
 
-    /** The command with which systemd starts the kubelet; empty without a unit. */
-    String kubeletCommand() {
-        return ForeignKubelet.command(seen.get(UNIT).out());
-    }
-
     /** Whether the kubelet has arguments, but not kubeadm's. */
     public boolean ignoresKubeadm() {
-        return kubeletCommand().contains(" ") && !kubeletCommand().contains("KUBELET_KUBEADM_ARGS");
+        var command = KubeletCommand.of(seen);
+        return command.hasArguments() && !command.line().contains(KubeletCommand.KUBEADMS);
     }
 
     /** Whether the kubelet would be the same with kha's program and unit. */
     public boolean takesKhasPrograms() {
-        return !ignoresKubeadm()
-                && (kubeletCommand().isEmpty() || kubeletCommand().contains("/usr/bin/kubelet"));
+        var command = KubeletCommand.of(seen).line();
+        return !ignoresKubeadm() && (command.isEmpty() || command.contains("/usr/bin/kubelet"));
     }
 
     /** The text of a master's kubeconfig for administrators. */

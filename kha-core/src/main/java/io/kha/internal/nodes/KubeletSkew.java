@@ -16,6 +16,11 @@ public final class KubeletSkew {
 
     private KubeletSkew() {}
 
+    /** Whether a node was adopted, and has not been upgraded since. */
+    public static boolean wasAdopted(Seen node) {
+        return node.get(ADOPTED).exists();
+    }
+
     /** Whether a node keeps the kubelet with which it was adopted. */
     public static boolean isKept(Seen node, Cluster cluster) {
         return node.text(ADOPTED.path()).strip().equals(cluster.kubernetes().toString());

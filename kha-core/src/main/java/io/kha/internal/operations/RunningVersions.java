@@ -52,8 +52,7 @@ public record RunningVersions(List<Version> masters, Map<Host, Version> workers,
             ErrorCodes.requireAnswers(fleet, cluster.masters(), "no master that answers tells the running version");
         }
         var kept = fleet.answering(nodes).stream()
-                .anyMatch(node -> Known.orElse(
-                        () -> fleet.seen(node).get(KubeletSkew.ADOPTED).exists(), false));
+                .anyMatch(node -> Known.orElse(() -> KubeletSkew.wasAdopted(fleet.seen(node)), false));
         return new RunningVersions(masters, workers, joining, kept);
     }
 }

@@ -51,7 +51,7 @@ final class Purpose {
         if (Trait.ENDS_RESTORE.isAmong(steps)) {
             return said("restore", "finishes an interrupted restore");
         }
-        if (steps.stream().anyMatch(step -> NodeAdopted.writes(step, Notes.CLUSTER))) {
+        if (steps.stream().anyMatch(step -> NodeAdopted.writes(plan, step, Notes.CLUSTER))) {
             return said("adopt", "adopts a running cluster, which kha maintains from now on");
         }
         return !applies || cluster.hosts().stream().anyMatch(hosts::runs) ? List.of() : build(cluster);

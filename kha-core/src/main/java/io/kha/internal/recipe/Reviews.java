@@ -60,10 +60,8 @@ public final class Reviews {
             new Review(Topic.FILES_OF_FLAGS, ErrorCode.DRIFT, DriftReview::invalid),
             new Review(Topic.LEFTOVERS, ErrorCode.DRIFT, DriftReview::edited),
             new Review(Topic.LEFTOVERS, ErrorCode.DRIFT, NewHosts::warnings),
-            new Review(
-                    Topic.ADOPTION,
-                    plan -> NodeAdopted.warnings(plan.fleet(), plan.steps(), () -> NewHosts.named(plan))),
-            new Review(Topic.OTHER_INSTALLERS, plan -> OtherInstallers.problems(plan.fleet(), plan.steps())),
+            new Review(Topic.ADOPTION, plan -> NodeAdopted.warnings(plan, () -> NewHosts.named(plan))),
+            new Review(Topic.OTHER_INSTALLERS, OtherInstallers::problems),
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, RemovedHosts::besideSilentHosts),
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, ProvidersReview::refusals),
             new Review(Topic.LEFTOVERS, ProvidersReview::warnings),

@@ -52,7 +52,7 @@ final class KubeletOverrides implements Comparison {
         var defined = fleet.cluster().node(seen.host()).kubeletArgs();
         var noted = Baseline.noted(SettingGroup.KUBELET_FLAGS, seen, fleet).orElse(Map.of());
         var extra = new ExtraArgs(seen);
-        var flags = defined.isEmpty() && noted.isEmpty() ? Map.<String, String>of() : extra.flags();
+        var flags = defined.isEmpty() && noted.isEmpty() ? Map.<String, String>of() : extra.flags(defined);
         var all = new ArrayList<Drift>();
         flags.forEach((flag, value) -> {
             var wanted = defined.get(flag);
@@ -64,7 +64,7 @@ final class KubeletOverrides implements Comparison {
                     && !was.equals(wanted)
                     && !extra.without(Map.of("--" + flag, was)).isEmpty();
             if (differs && !goes && !new ForeignKubelet(seen).exists()) { // its drop-in is replaced
-                all.add(overridden(NodeFile.FLAGS, "--" + flag, ExtraArgs.NAME, seen));
+                all.add(overridden(NodeFile.FLAGS, "--" + flag, extra.place(flag), seen));
             }
         });
         return all;

@@ -1,38 +1,52 @@
 package io.kha.internal.recipe.foreign;
 
+import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.adoption.ForeignKubelet;
 import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.adoption.ReplacedFlags;
+import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.EndpointReached;
 import io.kha.internal.recipe.kubeadm.InstallersProxy;
 import io.kha.internal.recipe.kubeadm.NodeAdopted;
+import io.kha.internal.recipe.kubeadm.SettingNotes;
+import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.state.ControlPlane;
+import io.kha.internal.recipe.state.KeptPrograms;
+import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Statement;
+import io.kha.internal.render.SettingGroup;
+import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
+import io.kha.step.Seen;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Refuses work that would not reach the kubelets, or not fit the proxies, that another installer has set up. adopt/node reads for it. */
 public final class OtherInstallers {
     private OtherInstallers() {}
 
-    public static List<Problem> problems(Fleet fleet, List<PlannedStep> steps) {
+    public static List<Problem> problems(Draft plan) {
+        var fleet = plan.fleet();
+        var steps = plan.steps();
         var problems = new ArrayList<Problem>();
         var converted = steps.stream()
-                .filter(step -> NodeAdopted.writes(step, ForeignKubelet.UNIT.path()))
+                .filter(step -> NodeAdopted.writes(plan, step, ForeignKubelet.UNIT.path()))
                 .map(PlannedStep::host)
                 .collect(Collectors.toSet());
         var others =
@@ -50,6 +64,9 @@ public final class OtherInstallers {
                             + moved,
                     Help.of("keep ", Remedy.PROGRAMS_PRESENT).or("or first ", NodeFiles.HAND_OVER)));
         }
+        hosts(fleet, others, Trait.INSTALLS_PROGRAMS, host -> isUnitReplaced(fleet.seen(host), fleet.cluster()))
+                .forEach(host -> Known.orEmpty(() -> lostFlags(fleet.seen(host), fleet))
+                        .ifPresent(problems::add));
         var deaf = hosts(fleet, others, Trait.SETS_KUBELET, host -> new NodeFiles(fleet.seen(host)).ignoresKubeadm());
         if (!deaf.isEmpty()) {
             problems.add(Reported.error(
@@ -64,6 +81,37 @@ public final class OtherInstallers {
             proxies(fleet, steps, problems);
         }
         return problems;
+    }
+
+    /** A package replaces only its own drop-in, which one in /etc hides. */
+    private static boolean isUnitReplaced(Seen seen, Cluster cluster) {
+        return KubeletSkew.wasAdopted(seen)
+                && Pending.isUpgradable(cluster)
+                && !KeptPrograms.on(seen, cluster)
+                && (KubernetesFiles.sent(cluster)
+                        || !seen.get(ForeignKubelet.DROP_IN).exists());
+    }
+
+    /** The adoption has copied what it could to kubeadm's file. A flag that the definition has changed since may go. */
+    private static Optional<Problem> lostFlags(Seen seen, Fleet fleet) {
+        var names = new ArrayList<>(new ReplacedFlags(seen).names());
+        Stream.concat(
+                        SettingNotes.wanted(SettingGroup.KUBELET_FLAGS, seen.host(), fleet).stream(),
+                        SettingNotes.original(SettingGroup.KUBELET_FLAGS, seen, fleet).orElse(Set.of()).stream())
+                .map(SettingLines::name)
+                .forEach(names::remove);
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Reported.error(
+                fleet,
+                seen.host().name(),
+                Statement.of("the plan replaces the kubelet's unit, and the kubelet would lose these arguments")
+                        .detail(": ", String.join(", ", names)),
+                Help.of(
+                        "move them to KUBELET_EXTRA_ARGS in /etc/default/kubelet or /etc/sysconfig/kubelet, or remove them (",
+                        Help.inspect(seen.host(), "systemctl cat kubelet"),
+                        " shows the unit)")));
     }
 
     private static void proxies(Fleet fleet, List<PlannedStep> steps, List<Problem> problems) {

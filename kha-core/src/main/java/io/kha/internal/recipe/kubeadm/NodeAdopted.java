@@ -24,6 +24,7 @@ import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
@@ -140,9 +141,10 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
     }
 
     /** Whether this step writes a file in a plan. That tells an adoption from a conversion of the kubelet. */
-    public static boolean writes(PlannedStep step, String path) {
+    public static boolean writes(Draft plan, PlannedStep step, String path) {
         return StepId.ADOPT_NODE.is(step)
-                && step.ops().stream().anyMatch(op -> op.what().startsWith("write " + path + " "));
+                && Lists.only(Op.WriteFile.class, plan.ops().apply(step)).stream()
+                        .anyMatch(write -> write.path().equals(path));
     }
 
     private static Op write(String path, String mode, String text) {
@@ -150,9 +152,10 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
     }
 
     /** Tells the reader of a plan that adopts nodes what the definition lacks, unless it is {@code told} already. */
-    public static List<Problem> warnings(Fleet fleet, List<PlannedStep> steps, Supplier<Set<String>> told) {
-        var hosts = steps.stream()
-                .filter(step -> writes(step, Notes.CLUSTER))
+    public static List<Problem> warnings(Draft plan, Supplier<Set<String>> told) {
+        var fleet = plan.fleet();
+        var hosts = plan.steps().stream()
+                .filter(step -> writes(plan, step, Notes.CLUSTER))
                 .map(step -> fleet.cluster().host(step.host()))
                 .toList();
         try {

@@ -2,7 +2,7 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
 import io.kha.Programs;
-import io.kha.internal.adoption.ExtraArgs;
+import io.kha.internal.adoption.KubeletCommand;
 import io.kha.internal.model.Charts;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.Names;
@@ -171,7 +171,7 @@ public final class KubernetesFiles extends NamedStep {
 
     /** kha's drop-in replaces an adopted node's, which may set flags, or read /etc/sysconfig/kubelet as the RPMs' does. */
     private static List<Op> extraArgsKept(Seen seen) {
-        if (!seen.get(KubeletSkew.ADOPTED).exists()
+        if (!KubeletSkew.wasAdopted(seen)
                 || seen.get(Read.text(Names.INSTALLERS_DROP_IN)).exists()) {
             return List.of();
         }
@@ -179,7 +179,7 @@ public final class KubernetesFiles extends NamedStep {
                 .map(folder -> seen.text(UnitFiles.KUBEADM_DROP_IN.replace("/etc/", folder)))
                 .filter(text -> !text.isEmpty())
                 .limit(1)
-                .flatMap(text -> ExtraArgs.joined(text).lines())
+                .flatMap(text -> KubeletCommand.joined(text).lines())
                 .map(String::strip)
                 .filter(line ->
                         line.startsWith("Environment") && !KubeletUnit.dropIn().contains(line))

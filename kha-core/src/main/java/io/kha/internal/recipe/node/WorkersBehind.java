@@ -77,7 +77,7 @@ public final class WorkersBehind {
         if (has.minor() >= KubeletSkew.oldest(running)
                 && has.minor() < Math.min(running.minor(), KubeletSkew.oldest(cluster.kubernetes()))
                 && !cluster.holdsVersion(host)
-                && Known.orElse(() -> fleet.seen(host).get(KubeletSkew.ADOPTED).exists(), false)) {
+                && Known.orElse(() -> KubeletSkew.wasAdopted(fleet.seen(host)), false)) {
             return Optional.of(Help.of("the node keeps the kubelet that it was adopted with. To upgrade it, ")
                     .and(Remedy.SET_VERSION
                             .of(running)

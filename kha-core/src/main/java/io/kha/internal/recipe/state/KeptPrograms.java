@@ -50,7 +50,7 @@ public final class KeptPrograms {
 
     /** Ends the keeping. */
     public static List<Op> forget(Seen seen) {
-        return seen.get(KubeletSkew.ADOPTED).exists() ? List.of(new Op.Remove(KubeletSkew.ADOPTED.path())) : List.of();
+        return KubeletSkew.wasAdopted(seen) ? List.of(new Op.Remove(KubeletSkew.ADOPTED.path())) : List.of();
     }
 
     /** A worker's kubeadm has to read the cluster's documents. A master's writes manifests, with its own version of etcd. */

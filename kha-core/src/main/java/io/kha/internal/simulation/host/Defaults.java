@@ -176,8 +176,10 @@ public final class Defaults {
             return Program.ok("");
         }
         if (argv.get(1).equals("cat")) {
-            var text = HostParts.of(host).units.definition(argv.get(2));
-            return text == null ? Program.failed(1, "No files found for " + argv.get(2) + ".\n") : Program.ok(text);
+            var text = UnitFile.paths(argv.get(2), HostParts.of(host).files).stream()
+                    .map(path -> "# " + path + "\n" + host.text(path))
+                    .collect(Collectors.joining("\n"));
+            return text.isEmpty() ? Program.failed(1, "No files found for " + argv.get(2) + ".\n") : Program.ok(text);
         }
         if (argv.get(1).equals("show") && String.join(" ", argv).contains("InactiveExitTimestampMonotonic")) {
             return Program.ok(HostParts.of(host).units.shown(argv.get(argv.size() - 1)));

@@ -1,11 +1,14 @@
 package io.kha.internal.simulation.host;
 
+import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** A unit file with its drop-ins, as systemd reads them. Immutable. */
@@ -129,18 +132,21 @@ public final class UnitFile {
                 .orElse("");
     }
 
-    /** With its drop-ins. */
-    static @Nullable String read(String name, Files files) {
+    /** The unit's file and its drop-ins. These go by name, and the first directory with a name wins. */
+    static List<String> paths(String name, Files files) {
         var path = path(name, files);
-        if (path.isEmpty()) {
-            return null;
-        }
-        var text = new StringBuilder(files.text(path));
+        var dropIns = new TreeMap<String, String>();
         for (var folder : FOLDERS) {
             files.below(folder + name + ".d").stream()
                     .filter(p -> p.endsWith(".conf"))
-                    .forEach(p -> text.append('\n').append(files.text(p)));
+                    .forEach(p -> dropIns.putIfAbsent(p.substring(folder.length()), p));
         }
-        return text.toString();
+        return path.isEmpty() ? List.of() : Lists.concat(List.of(path), List.copyOf(dropIns.values()));
+    }
+
+    /** With its drop-ins. */
+    static @Nullable String read(String name, Files files) {
+        var paths = paths(name, files);
+        return paths.isEmpty() ? null : paths.stream().map(files::text).collect(Collectors.joining("\n"));
     }
 }
