@@ -111,11 +111,9 @@ final class AddonsReview {
     }
 
     private static boolean mayRollDaemonSet(PlannedStep step, Draft plan) {
-        // An adoption only annotates.
-        var ops = StepId.ADOPT_KUBE_PROXY.is(step) ? List.<Op>of() : Effects.likelyOps(step, plan);
         return StepId.RESTORE_RESTARTED.is(step)
                 || Known.orElse(() -> Releases.upgradesDaemonSet(step, plan.fleet()), false)
-                || Lists.only(Op.Api.class, ops).stream()
+                || Lists.only(Op.Api.class, Effects.likelyOps(step, plan)).stream()
                         .filter(op -> op.method().equals("PATCH") && op.path().contains("/daemonsets/"))
                         .map(op -> new Read.Api(op.path().replaceFirst("\\?.*", "")))
                         .anyMatch(read -> Known.asked(() -> ApiLists.object(PlannedFleet.advisory(plan.fleet()), read)

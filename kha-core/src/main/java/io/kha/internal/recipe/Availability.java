@@ -10,7 +10,6 @@ import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
-import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.Reviewer.Draft;
@@ -18,7 +17,6 @@ import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
-import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.transport.Op;
 import java.util.ArrayList;
@@ -57,7 +55,8 @@ final class Availability {
         apiservers = new HashSet<>(apiservers(fleet));
         if (apiservers.isEmpty()) {
             fleet.answering(cluster.masters()).stream()
-                    .filter(master -> Roles.hasControlPlane(fleet.seen(master)) || isUnadopted(fleet.seen(master)))
+                    .filter(master -> Roles.hasControlPlane(fleet.seen(master))
+                            || Known.orElse(() -> Roles.isUnadopted(fleet.seen(master)), false))
                     .forEach(apiservers::add);
         }
         hasApi = !apiservers.isEmpty();
@@ -90,14 +89,6 @@ final class Availability {
                     voters.addAll(listed);
                     alive.retainAll(listed);
                 });
-    }
-
-    /** A master that somebody else has set up has none of kha's markers before its adoption. */
-    private static boolean isUnadopted(Seen master) {
-        return Known.orElse(
-                () -> master.get(Roles.KUBELET).exists()
-                        && !master.get(Ownership.CLAIM).exists(),
-                false);
     }
 
     static List<Host> apiservers(Fleet fleet) {

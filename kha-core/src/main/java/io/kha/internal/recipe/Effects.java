@@ -21,6 +21,7 @@ import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -86,19 +87,16 @@ final class Effects {
         var effects = new Effects(plan, hosts);
         var placements = plan.recipe().placements().stream()
                 .collect(Collectors.toMap(placement -> placement.step().id(), placement -> placement));
-        var felt = plan.steps().stream()
-                .filter(step -> !StepId.ADOPT_KUBE_PROXY.is(step)) // its annotation is outside the pods' template
-                .toList();
-        Lists.grouped(felt, PlannedStep::id).forEach((id, steps) -> effects.add(placements.get(id), steps));
+        Lists.grouped(plan.steps(), PlannedStep::id).forEach((id, steps) -> effects.add(placements.get(id), steps));
         return effects.highlights();
     }
 
-    /** Most plans show the most that kha's own add-ons could need, which is seldom needed. */
+    /** The operations that users may feel. Most plans show the most that kha's own add-ons could need, which is seldom needed. */
     static List<Op> likelyOps(PlannedStep step, Draft plan) {
         var bound = step.open()
                 && step.host().equals(Fleet.API.name())
                 && StepId.of(step.id()).isPresent();
-        return bound ? List.of() : plan.ops().apply(step);
+        return bound || Trait.KEEPS_PODS.isOf(step.id()) ? List.of() : plan.ops().apply(step);
     }
 
     /** The steps of add-ons have no placement of their own. */

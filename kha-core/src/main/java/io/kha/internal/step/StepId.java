@@ -69,6 +69,7 @@ import static io.kha.internal.step.Trait.ENDS_RESTORE;
 import static io.kha.internal.step.Trait.INSTALLS_PROGRAMS;
 import static io.kha.internal.step.Trait.IN_RENEWAL;
 import static io.kha.internal.step.Trait.JUDGES_HOSTS;
+import static io.kha.internal.step.Trait.KEEPS_PODS;
 import static io.kha.internal.step.Trait.KEEPS_STATIC_PODS;
 import static io.kha.internal.step.Trait.NEEDS_ALL_WORKERS;
 import static io.kha.internal.step.Trait.NEEDS_NODE_FILES;
@@ -115,7 +116,7 @@ public enum StepId {
             .namesLosses("patch /api/v1/namespaces/*", "delete */kube-system/configmaps/kha-pod-security")),
     ADDONS_FIELDS_NOTED(builds(ADDONS).inRestore(DATA_UNKNOWN)
             .harmless("the Secret is kha's, and keeps the marks that objects still need", "patch */kube-system/secrets/kha-fields", "delete */kube-system/secrets/kha-fields")),
-    ADOPT_KUBE_PROXY(vital(ADOPTION)),
+    ADOPT_KUBE_PROXY(vital(ADOPTION, KEEPS_PODS)),
     ADOPT_NODE(vital(ADOPTION, ADOPTS)
             .harmless("the kubelet's flags only get labels and taints that its node has already", "write /var/lib/kubelet/kubeadm-flags.env")
             .harmless("an installer's kubelet keeps its binaries, flags and fields, in kubeadm's places", "script move-programs", "write /var/lib/kubelet/config.yaml", "write /etc/systemd/system/kubelet.service*")),

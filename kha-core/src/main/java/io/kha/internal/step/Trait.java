@@ -70,6 +70,8 @@ public enum Trait {
     CREATES_OBJECTS,
     /** Static pods keep running. The step declares their restart only to keep a quorum in case it fails. */
     KEEPS_STATIC_PODS,
+    /** Changes workloads only outside their pods' template. */
+    KEEPS_PODS,
     DRAINS_FOR_RESET,
     RESETS_HOST,
     DESTROYS_CLUSTER,

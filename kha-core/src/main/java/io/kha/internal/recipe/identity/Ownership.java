@@ -73,8 +73,7 @@ public final class Ownership {
 
     /** Whether kha has made a host a node, and its state in {@code /var/lib} is missing, as beneath another mount. */
     public static boolean lacksState(Seen seen) {
-        return !seen.get(CLAIM).exists()
-                && seen.get(Roles.KUBELET).exists()
+        return Roles.isUnadopted(seen)
                 && !HostsFile.addresses(seen.text(Names.ETC_HOSTS)).isEmpty();
     }
 

@@ -60,10 +60,9 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
                 EndpointReached.isForeignProxy(cluster) ? List.of(EndpointReached.connecting(cluster)) : List.of());
     }
 
-    /** Whether a host is a node that no cluster of kha's has claimed. One without the kubelet's directory may only lack a disk. */
+    /** A node of kha's without its claim and the kubelet's directory may only lack a disk. */
     static boolean isDue(Seen seen) {
-        return !seen.get(Ownership.CLAIM).exists()
-                && seen.get(Roles.KUBELET).exists()
+        return Roles.isUnadopted(seen)
                 && (!Ownership.lacksState(seen) || seen.get(NodeFiles.KUBELET).exists());
     }
 

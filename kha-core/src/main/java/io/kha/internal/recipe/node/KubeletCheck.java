@@ -2,7 +2,6 @@ package io.kha.internal.recipe.node;
 
 import io.kha.Cluster;
 import io.kha.Finding;
-import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
@@ -34,7 +33,7 @@ public final class KubeletCheck extends NamedCheck implements SymptomCheck {
     @Override
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
-                List.of(Swap.ACTIVE, Roles.KUBELET, KubeletSkew.ADOPTED), // the last for the check of the nodes
+                List.of(Swap.ACTIVE, Roles.KUBELET),
                 KubeletDriver.reads(scope.cluster()),
                 StartFault.nodeReads(scope.cluster()));
     }

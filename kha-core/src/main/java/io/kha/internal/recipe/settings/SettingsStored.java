@@ -23,6 +23,7 @@ import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
+import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -169,10 +170,12 @@ public final class SettingsStored extends NamedStep implements MaintenanceStep {
 
     /** A kubelet takes its fields from the ConfigMap, so no node may be ahead of that. */
     private static boolean allKubeletsHave(String field, Fleet now) {
-        var nodes = joined(Where.nodes(now.cluster()), now);
-        var running = new InForce(now.cluster(), nodes);
-        return isAtRest(SettingGroup.KUBELET, nodes)
-                && nodes.stream().allMatch(node -> running.isIn(kubeletDocument(node), field));
+        return FleetCache.get(now, List.of(SettingsStored.class, field), () -> {
+            var nodes = joined(Where.nodes(now.cluster()), now);
+            var running = new InForce(now.cluster(), nodes);
+            return isAtRest(SettingGroup.KUBELET, nodes)
+                    && nodes.stream().allMatch(node -> running.isIn(kubeletDocument(node), field));
+        });
     }
 
     /** An installer's kubelet may read another file, which the adoption copies to kubeadm's. */

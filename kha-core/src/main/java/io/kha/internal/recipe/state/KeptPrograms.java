@@ -30,11 +30,7 @@ public final class KeptPrograms {
 
     /** Also before the adoption, which so needs no download. A node that has lost its kubelet gets kha's binaries. */
     public static boolean on(Seen seen, Cluster cluster) {
-        var adopted = KubeletSkew.isKept(seen, cluster)
-                || (seen.get(Roles.KUBELET).exists()
-                        && !Roles.isNode(seen)
-                        && !seen.get(Read.text(Notes.CLUSTER)).exists());
-        return adopted
+        return (KubeletSkew.isKept(seen, cluster) || (Roles.isUnadopted(seen) && !Roles.isNode(seen)))
                 && cluster.binaries().isEmpty()
                 && !isReleased(seen, cluster)
                 && (seen.unit(Names.KUBELET).isActive() || seen.get(KUBELET).ok());

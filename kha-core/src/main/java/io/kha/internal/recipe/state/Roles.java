@@ -52,6 +52,11 @@ public final class Roles {
                 && Roles.MARKS.stream().anyMatch(mark -> seen.file(mark).exists());
     }
 
+    /** Whether the host has joined a cluster, and no cluster of kha's has claimed it. */
+    public static boolean isUnadopted(Seen seen) {
+        return seen.get(KUBELET).exists() && !seen.get(Read.text(Notes.CLUSTER)).exists();
+    }
+
     /** Whether kha has claimed the host, and not made it a node yet. Without kubeadm, the marker comes first. */
     static boolean awaitsJoin(Seen seen, Cluster cluster) {
         boolean marked = MARKS.stream().anyMatch(mark -> seen.file(mark).exists());

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.Cluster;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.objects.Doc;
@@ -9,6 +10,7 @@ import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,11 @@ final class NodesHealthy extends ApiCheck {
 
     NodesHealthy() {
         super("nodes/healthy", NodesReady.NODES);
+    }
+
+    @Override
+    List<Read<?>> ofNodes(Cluster cluster) {
+        return List.of(KubeletSkew.ADOPTED);
     }
 
     @Override
