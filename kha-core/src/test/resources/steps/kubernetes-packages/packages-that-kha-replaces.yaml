@@ -4,4 +4,4 @@ given:
 on: w1
 expect:
   change: an update of the host could replace Kubernetes' binaries
-  ops: [run apt-mark hold kubeadm kubelet]
+  ops: ["script hold-packages: hold the packages kubeadm kubelet"]

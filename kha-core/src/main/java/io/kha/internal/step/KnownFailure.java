@@ -21,7 +21,7 @@ public enum KnownFailure {
             ErrorCode.HOST_BUSY,
             false,
             "could not get lock /var|unable to acquire the dpkg|(obtain the|can't create) transaction lock"
-                    + "|waiting for process with pid \\d+ to finish\\.\\s*\\z",
+                    + "|dpkg: error: .* locked by another process|waiting for process with pid \\d+ to finish\\.\\s*\\z",
             "wait until the other package manager on the host has finished, such as unattended-upgrades or cloud-init"),
     DNS(
             ErrorCode.DNS_FAILED,
@@ -71,7 +71,7 @@ public enum KnownFailure {
 
     public static Optional<KnownFailure> of(Op op, OpResult result) {
         var said = WARNING.matcher(result.err() + "\n" + result.out()).replaceAll("");
-        if (said.contains("E: Sub-process")) { // dpkg ran, so apt had its locks and its packages
+        if (said.contains("E: Sub-process /")) { // dpkg ran, so apt-get had its locks and its packages
             return Stream.of(DISK_FULL, READ_ONLY)
                     .filter(it -> it.isIn(said, false))
                     .findFirst();

@@ -219,7 +219,7 @@ public enum StepId {
     KUBELET_REPORTS(repairs(KUBELET, IN_RENEWAL)), KUBELET_RUNS(vital(KUBELET)), KUBELET_POOL(builds(KUBELET, SETS_KUBELET)),
     KUBERNETES_PRESENT(vital(BINARIES)), KUBERNETES_FILES(vital(BINARIES, INSTALLS_PROGRAMS)),
     KUBERNETES_PACKAGES(vital(BINARIES, INSTALLS_PROGRAMS)
-            .harmless("only the names of Kubernetes' packages are added to those that updates leave out", "run apt-mark hold *", "write /etc/dnf/dnf.conf", "write /etc/yum.conf")),
+            .harmless("only the names of Kubernetes' packages are added to those that updates leave out", "script hold-packages", "write /etc/dnf/dnf.conf", "write /etc/yum.conf")),
     LEAVING_CHECKED(builds(REMOVAL).inRestore(WITHOUT_BACKUP)),
     LEAVING_DRAINED(followsJoins(REMOVAL).gives(DRAIN).inRestore(WITHOUT_BACKUP).coded(ErrorCode.DRAIN_BLOCKED)),
     LEAVING_ETCD(followsJoins(REMOVAL, CHANGES_MEMBERS).inRestore(WITHOUT_BACKUP).coded(ErrorCode.ETCD_QUORUM)),

@@ -63,7 +63,7 @@ install() {
         shift
         set -- "$@" "${f%%=*}"
     done
-    x apt-mark -- "$hold" "$@"
+    patiently "locked by another process" x apt-mark -- "$hold" "$@"
 }
 
 # apt does not check a list or a package again that it has fetched. What apt-cdrom or apt-offline has brought cannot be fetched again, so a
@@ -95,17 +95,25 @@ repaired() {
 # packages. The lists may be old or missing. Where a source of others fails, as one that has moved, the rest is up to date all the same.
 fetched() { aptget install "$@" || { aptget update; aptget install "$@"; }; }
 
-# apt waits for the lock on dpkg's state by itself, and not for those on its lists and on what it fetches: a host that has just booted
-# often holds them (apt-daily, cloud-init). All waits end five minutes before the operation's limit, which leaves the time to install,
-# or to fail with the name of the lock.
-aptget() {
+# apt-get waits for the lock on dpkg's state by itself, and not for those on its lists and on what it fetches: a host that has just booted
+# often holds them (apt-daily, cloud-init). apt-mark waits for none.
+aptget() { patiently '/lists/lock|/archives/lock' aptget_once "$@"; }
+aptget_once() {
+    proxied apt-get -y -qq -o DPkg::Lock::Timeout="$patience" -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \
+        -o APT::Install-Recommends=false --allow-downgrades --allow-change-held-packages "$@"
+}
+
+# The pattern of errors about a lock, then a command. All waits end five minutes before the operation's limit, which leaves the time to
+# install, or to fail with the name of the lock.
+patiently() {
+    locked=$1
+    shift
     while :; do
         clock
         patience=$((end - now > 300 ? end - now - 300 : 0))
-        proxied apt-get -y -qq -o DPkg::Lock::Timeout="$patience" -o Dpkg::Use-Pty=0 -o Dpkg::Options::=--force-confdef -o Dpkg::Options::=--force-confold \
-            -o APT::Install-Recommends=false --allow-downgrades --allow-change-held-packages "$@" </dev/null 2>"$W/apt"
+        "$@" </dev/null 2>"$W/apt"
         r=$?
-        if [ "$r" != 0 ] && grep -q -e /lists/lock -e /archives/lock "$W/apt" && [ "$patience" != 0 ] && tool sleep 1; then
+        if [ "$r" != 0 ] && grep -qE "$locked" "$W/apt" && [ "$patience" != 0 ] && tool sleep 1; then
             continue
         fi
         cat "$W/apt" >&2

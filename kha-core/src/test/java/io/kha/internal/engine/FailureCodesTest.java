@@ -35,6 +35,7 @@ class FailureCodesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', textBlock = """
             apt-get    | host-busy        | package manager | E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 7
+            apt-mark   | host-busy        | package manager | ~dpkg: error: dpkg frontend lock was locked by another process\nE: Sub-process dpkg --set-selections returned an error code (2)~
             dnf        | host-busy        | package manager | Waiting for process with pid 812 to finish.
             apt-get    | dns-failed       | DNS servers     | Temporary failure resolving 'deb.example.org'
             apt-get    | download-failed  | has recovered   | E: Failed to fetch http://deb.example.org/a.deb  503  Service Unavailable

@@ -56,6 +56,14 @@ class CutInstallationTest {
     }
 
     @Test
+    void theHoldWaitsForAnotherApt() throws Exception {
+        var locked = "clock() { now=0; }; end=900 FAILS=apt-mark SAYING='dpkg frontend is locked by another process'; ";
+        assertEquals(
+                List.of("apt-get install a", "apt-mark -- hold a", "apt-mark -- hold a", "sync, noted: a"),
+                calls(locked + "installing a debs packages hold - a", 0));
+    }
+
+    @Test
     void aptFetchesAndInstallsAgainWhatHasChangedSinceTheNote() throws Exception {
         Files.writeString(note(), "kubelet\nbash=5\nkubelet=1.35\n");
         assertEquals(

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.state;
 
 import io.kha.internal.recipe.base.Distribution;
+import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.util.Lists;
@@ -44,8 +45,7 @@ public final class HeldPackages {
         }
         loose.forEach(name -> held.put(
                 new Read.Package(name), new PackageState(state(name, seen).version(), true)));
-        return List.of(NeededOps.command(
-                Lists.concat(List.of("apt-mark", "hold"), loose), Duration.ofMinutes(2), Map.copyOf(held)));
+        return List.of(HostScript.of("hold-packages").with(loose).attached(Duration.ofMinutes(11), Map.copyOf(held)));
     }
 
     private static PackageState state(String name, Seen seen) {

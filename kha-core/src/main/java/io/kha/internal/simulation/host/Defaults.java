@@ -31,13 +31,6 @@ public final class Defaults {
                         ? HostParts.of(host).kernel.toLoad(argv.get(argv.size() - 1))
                         : Program.failed(HostParts.of(host).kernel.has(argv.get(argv.size() - 1)) ? 0 : 1, ""));
         fleet.program("yum", (host, argv, input) -> Program.ok("Complete!\n"));
-        fleet.program("apt-mark", (host, argv, input) -> {
-            if (!argv.get(1).equals("hold")) {
-                return unknown(argv);
-            }
-            argv.stream().skip(2).forEach(HostParts.of(host).packages::hold);
-            return Program.ok("");
-        });
         Accounts.register(fleet);
         fleet.program("grep", Defaults::grep);
         fleet.program("date", (host, argv, input) -> Program.ok(host.now().getEpochSecond() + "\n"));

@@ -73,7 +73,7 @@ public final class Packages {
         });
     }
 
-    void hold(String name) {
+    public void hold(String name) {
         installed.computeIfPresent(name, (any, had) -> new PackageState(had.version(), true));
     }
 

@@ -72,6 +72,7 @@ final class HostScripts implements Program {
             }
             case "write-again" -> new ChangeScripts(host).writeAgain(input, arguments);
             case "move-programs" -> new KubeadmFiles(host).movePrograms(arguments);
+            case "hold-packages" -> arguments.forEach(HostParts.of(host).packages::hold);
             case "put-back" -> new KubeadmFiles(host).putBack(arguments);
             case "upgrade" -> new KubeadmUpgrade(host).upgrade(arguments);
             case "upgrade-addons" -> new ChangeScripts(host).upgradeAddons(input);
