@@ -11,7 +11,7 @@ import io.kha.step.Seen;
 import java.util.List;
 
 /**
- * {@code dns/pods}: the cluster's DNS is there and its pods are ready, one at least where kha makes the pods' network; several of them are
+ * {@code dns/pods}: the cluster's DNS is there and its pods are ready, one at least where there is a pod network; several of them are
  * not on one node where another could take one.
  */
 final class DnsPods extends ApiCheck {
@@ -40,9 +40,10 @@ final class DnsPods extends ApiCheck {
                 && pods.stream().allMatch(pod -> pod.text("spec", "nodeName").isEmpty())) {
             return; // cloud/nodes tells why no node takes them
         }
-        if (!pods.isEmpty()
-                && cluster.network().kind() != Cni.Kind.NONE
-                && pods.stream().noneMatch(Pods::ready)) {
+        // Until the user has installed a pod network, the pods are Pending.
+        var networked = cluster.network().kind() != Cni.Kind.NONE
+                || pods.stream().anyMatch(pod -> pod.text("status", "phase").equals("Running"));
+        if (!pods.isEmpty() && networked && pods.stream().noneMatch(Pods::ready)) {
             findings.error(
                     "",
                     "no DNS pod is ready: pods cannot resolve names",

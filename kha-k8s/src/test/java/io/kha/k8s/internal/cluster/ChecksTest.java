@@ -345,18 +345,18 @@ class ChecksTest {
         var down = ApiDocs.pods(List.of("coredns-1"), ApiDocs.pod("coredns-2", "m2", "kube-dns", false));
         var pod = "WARNING dns/pods m2: pod coredns-2 is not ready: CrashLoopBackOff: run `kubectl -n kube-system"
                 + " describe pod coredns-2`";
-        assertEquals(
-                List.of(
-                        "ERROR dns/pods: no DNS pod is ready: pods cannot resolve names: run `kubectl -n kube-system"
-                                + " describe pod -l k8s-app=kube-dns`",
-                        pod),
-                found(new DnsPods(), healthy().there(Pods.PATH, down)));
+        var both = List.of(
+                "ERROR dns/pods: no DNS pod is ready: pods cannot resolve names: run `kubectl -n kube-system"
+                        + " describe pod -l k8s-app=kube-dns`",
+                pod);
+        assertEquals(both, found(new DnsPods(), healthy().there(Pods.PATH, down)));
         var none = Examples.ha().with(c -> c.network(Cni.none("10.244.0.0/16")));
+        var own = new Given(none).there(Warnings.path(Pods.PATH), ApiDocs.list());
+        assertEquals(both, found(new DnsPods(), own.there(Pods.PATH, down)));
         assertEquals(
                 List.of(pod),
-                found(
-                        new DnsPods(),
-                        new Given(none).there(Pods.PATH, down).there(Warnings.path(Pods.PATH), ApiDocs.list())));
+                found(new DnsPods(), own.there(Pods.PATH, down.replace("Running", "Pending"))),
+                "the user's network is not installed yet");
     }
 
     @Test
