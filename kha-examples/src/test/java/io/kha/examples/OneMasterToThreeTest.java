@@ -46,7 +46,7 @@ class OneMasterToThreeTest extends MadeByTheGuides {
             has /var/log/kubernetes/audit audit.log find /var/log/kubernetes/audit
             names() { openssl s_client -connect 127.0.0.1:6443 </dev/null 2>/dev/null | openssl x509 -noout -ext subjectAltName; }
             has 'the certificate' DNS:public.example.org names
-            has scheduler --bind-address=0.0.0.0 flags kube-scheduler
+            has scheduler "$own:10259" ss -Hltn
             has controller-manager --bind-address=0.0.0.0 flags kube-controller-manager
             has "etcd at $own:2381" '"health":"true"' curl -sm 5 "http://$own:2381/health"
             """;
