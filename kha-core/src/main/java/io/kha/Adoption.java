@@ -8,7 +8,8 @@ import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
-import io.kha.step.Recipe;
+import io.kha.step.Check;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,17 +54,24 @@ final class Adoption {
                 Sources.NONE.importing(warnings));
     }
 
-    static Cluster withEdits(Resources resources, Cluster cluster, Recipe recipe) throws InterruptedException {
+    static Cluster withEdits(Resources resources, Cluster cluster, List<Check> checks) throws InterruptedException {
         var resolved = resources.resolved(cluster);
-        var found = new EditsRun(resources.engine(), cluster, resolved)
-                .run(Optional.of(recipe), resources.inventories().read(resolved));
+        var inventory = resources.inventories().read(resolved);
+        var run = new EditsRun(resources.engine(), cluster, resolved);
+        var found = run.run(true, inventory);
         var edited = found.cluster();
+        var left = new ArrayList<>(run.otherDrift(checks, inventory));
+        if (!left.isEmpty() && !edited.equals(cluster)) { // another check may report an edit that is imported now
+            left.retainAll(
+                    new EditsRun(resources.engine(), edited, resources.resolved(edited)).otherDrift(checks, inventory));
+        }
+        var warnings = Lists.concat(found.warnings(), left);
         return new Cluster(
                 edited.draft,
-                Lists.concat(edited.warnings(), Diagnostics.problems(found.warnings())),
+                Lists.concat(edited.warnings(), Diagnostics.problems(warnings)),
                 Map.of(),
                 cluster.wording(),
-                edited.sources.importing(found.warnings()));
+                edited.sources.importing(warnings));
     }
 
     /** Empty if a file is missing, and for one with secrets: no host decides which of this machine's secrets a cluster gets. */

@@ -286,7 +286,7 @@ public final class Kha implements AutoCloseable {
      */
     @CheckReturnValue
     public Cluster adoptEdits(Cluster cluster) {
-        return calls.read("adoptEdits", cluster, it -> Adoption.withEdits(it, cluster, recipe));
+        return calls.read("adoptEdits", cluster, it -> Adoption.withEdits(it, cluster, setup.checks));
     }
 
     /**

@@ -13,6 +13,7 @@ import io.kha.Cni;
 import io.kha.ConfigFile;
 import io.kha.Definition;
 import io.kha.Endpoint;
+import io.kha.ErrorCode;
 import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Hosts;
@@ -294,6 +295,27 @@ class EditsImportedTest {
         says(
                 assertThrows(KhaException.class, () -> kha.adoptEdits(four)).getMessage(),
                 HOSTS.get(1).name());
+    }
+
+    @Test
+    void whatIsNotImportedIsNamed() {
+        var file = "/etc/oidc/ca.crt";
+        var cluster = CLUSTER.with(c -> c.masters(HOSTS.get(0))
+                .kubeadm(k -> k.extraArgs(Component.KUBELET, Map.of("max-pods", "200")))
+                .system(s -> s.file(file, ConfigFile.secret(Secret.of("old\n")))));
+        kha.apply(kha.plan(cluster)).orThrow();
+        host(0).write(file, "new\n");
+        host(4).write("/etc/default/kubelet", "KUBELET_EXTRA_ARGS=--max-pods=250\n");
+        edit(host(0), "kube-scheduler", "--v=4");
+        edit(host(0), "etcd", "--heartbeat-interval=200");
+        fleet.advance(Duration.ofMinutes(2));
+        var edited = kha.adoptEdits(cluster);
+        assertEquals(Map.of("v", "4"), edited.kubeadm().extraArgs(Component.SCHEDULER));
+        var named = Definition.diagnostics(edited).stream()
+                .filter(it -> it.code().equals(ErrorCode.DRIFT))
+                .toList();
+        says(named, "not imported: " + file, "--max-pods");
+        assertEquals(2, named.size(), named::toString);
     }
 
     @Test

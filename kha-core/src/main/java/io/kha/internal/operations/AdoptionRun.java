@@ -28,11 +28,15 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.drift.EditsImport;
 import io.kha.internal.recipe.hardening.HostHardened;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.DefinedFiles;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Matches;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Seen;
@@ -40,7 +44,6 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -78,11 +81,8 @@ public record AdoptionRun(Engine engine, Cluster entry) {
                                 DefinedFiles.NOTE,
                                 HostHardened.NOTE));
         if (!first.seen(master()).get(Credentials.ADMIN).isFile()) {
-            throw refusal(List.of(Diagnostics.error(
-                    ErrorCode.NOT_BUILT,
-                    master().name(),
-                    "the host has no " + Credentials.ADMIN.path(),
-                    "name a master of the cluster")));
+            throw refusal(
+                    List.of(noMaster().error(ErrorCode.NOT_BUILT, master().name(), "name a master of the cluster")));
         }
         var found = FoundCluster.of(first.seen(Fleet.API));
         require(Obstacles.of(found));
@@ -147,7 +147,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         }
         cluster = withTimer(cluster, first.seen(master()), losses::add);
         if (claim.isEmpty()) {
-            var edits = new EditsRun(engine, cluster, cluster).run(Optional.empty(), Inventory.EMPTY);
+            var edits = new EditsRun(engine, cluster, cluster).run(false, Inventory.EMPTY);
             cluster = edits.cluster();
             losses.addAll(edits.warnings());
         } else {
@@ -156,6 +156,19 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         losses.addAll(Losses.of(found, cluster, nodes, Set.of()));
         losses.addAll(0, Diagnostics.all(ErrorCode.INVALID_DEFINITION, cluster.warnings()));
         return new EditsImport.Result(cluster, losses);
+    }
+
+    private Statement noMaster() throws InterruptedException {
+        var kubeconfig = Read.secret(Roles.KUBELET.path());
+        var manifest = Apiservers.manifest("kube-apiserver");
+        var host = ofMaster(List.of(kubeconfig, manifest));
+        var kubelet = host.get(kubeconfig).secret();
+        if (kubelet == null || host.get(manifest).exists()) {
+            return Statement.of("the host has no " + Credentials.ADMIN.path());
+        }
+        var server = Matches.of(RunningSettings.SERVER, kubelet.revealText()).findFirst();
+        return Statement.of("the host is a worker")
+                .detail(". ", server.map("Its kubelet uses the API at "::concat).orElse(""));
     }
 
     private Cluster withOwnEtcd(Cluster cluster, Seen master) throws InterruptedException {

@@ -3,11 +3,14 @@ package io.kha.internal.operations;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.KhaException;
+import io.kha.Problem;
 import io.kha.Secret;
 import io.kha.internal.adoption.FoundNodes;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.recipe.drift.DriftCheck;
 import io.kha.internal.recipe.drift.EditsImport;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
@@ -16,8 +19,8 @@ import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.Matches;
 import io.kha.internal.util.SecretRule;
+import io.kha.step.Check;
 import io.kha.step.Inventory;
-import io.kha.step.Recipe;
 import io.kha.step.UnknownRead;
 import io.kha.transport.FileState;
 import io.kha.transport.Read;
@@ -47,20 +50,34 @@ public record EditsRun(Engine engine, Cluster given, Cluster resolved) {
     /**
      * Returns the definition with the edits.
      *
-     * @param recipe empty in an adoption
+     * @param managed false in an adoption
      * @throws KhaException if a host cannot be read
      */
-    public EditsImport.Result run(Optional<Recipe> recipe, Inventory inventory) throws InterruptedException {
-        var check = new EditsImport(given, recipe);
+    public EditsImport.Result run(boolean managed, Inventory inventory) throws InterruptedException {
+        var check = new EditsImport(given, managed);
         var report = engine.verify(resolved, inventory, List.of(check), List.of(), all -> all);
         var unread = "the edits on the hosts cannot be read";
         var edits = check.result().orElseThrow(() -> KhaException.listing(unread, report.diagnostics()));
         var warnings = new ArrayList<>(edits.warnings());
         try {
-            return new EditsImport.Result(withFiles(edits.cluster(), recipe.isEmpty(), warnings::add), warnings);
+            return new EditsImport.Result(withFiles(edits.cluster(), !managed, warnings::add), warnings);
         } catch (UnknownRead u) {
             throw KhaException.listing(unread, List.of(AdoptionRun.unread(u)));
         }
+    }
+
+    /** A warning for each difference from the definition that these checks report, beside the edits that {@link #run} takes or names. */
+    public List<Diagnostic> otherDrift(List<Check> checks, Inventory inventory) throws InterruptedException {
+        var others = checks.stream()
+                .map(check -> check instanceof DriftCheck drift ? drift.withoutEdits() : check)
+                .toList();
+        return engine.verify(resolved, inventory, others, List.of(), all -> all).diagnostics().stream()
+                .filter(it -> it.code().equals(ErrorCode.DRIFT))
+                .map(it -> Statement.of(it)
+                        .prefixed("not imported: ")
+                        .detail(". ", "To keep the difference, put it into the definition before the next apply")
+                        .to(it.as(Problem.Severity.WARNING, it.where())))
+                .toList();
     }
 
     /** Adds the files that new flags name, and those that such files name in turn. */
@@ -128,7 +145,8 @@ public record EditsRun(Engine engine, Cluster given, Cluster resolved) {
             var why = alike ? "system.files cannot have it" : "it differs between the masters, or is not root's";
             warnings.accept(Statement.of("not imported: " + path)
                     .detail(", ", "because " + why)
-                    .warning("masters", "give it to a new master before it joins"));
+                    .warning("masters", "give it to a new master before it joins")
+                    .withCode(ErrorCode.DRIFT));
         }
         return added.orElse(cluster);
     }

@@ -20,10 +20,21 @@ import java.util.stream.Stream;
 /** Reports the files of nodes that are missing, edited by hand, or not in force. */
 public final class DriftCheck extends NamedCheck implements SymptomCheck {
     private final OwnFiles own;
+    private final boolean withEdits;
 
     public DriftCheck(Recipe recipe) {
+        this(new OwnFiles(recipe), true);
+    }
+
+    private DriftCheck(OwnFiles own, boolean withEdits) {
         super("node/drift", DriftCheck::checked);
-        own = new OwnFiles(recipe);
+        this.own = own;
+        this.withEdits = withEdits;
+    }
+
+    /** The same check without the edits that {@link EditsImport} takes or names. */
+    public DriftCheck withoutEdits() {
+        return new DriftCheck(own, false);
     }
 
     static List<Host> checked(Cluster cluster) {
@@ -62,19 +73,13 @@ public final class DriftCheck extends NamedCheck implements SymptomCheck {
             if (!Where.isNode(fleet.cluster(), host)
                     || Roles.isNode(seen)
                     || ConfigsRewritten.lacksKubeconfig(seen, fleet.cluster())) {
-                comparisons(host, fleet.cluster()).forEach(each -> each.drift(seen, fleet)
-                        .forEach(drift -> found.add(symptom(fleet, host.name(), drift))));
+                comparisons(host, fleet.cluster()).stream()
+                        .filter(each -> withEdits || !(each instanceof EditsByHand))
+                        .flatMap(each -> each.drift(seen, fleet).stream())
+                        .forEach(drift -> found.add(symptom(fleet, host.name(), drift)));
             }
         }
         return found;
-    }
-
-    /** The edits in the files that kha writes itself, for which a definition has no setting. */
-    Stream<Drift> otherEdits(Seen seen, Fleet fleet) {
-        return comparisons(seen.host(), fleet.cluster()).stream()
-                .filter(each -> !(each instanceof EditsByHand))
-                .flatMap(each -> each.drift(seen, fleet).stream())
-                .filter(drift -> drift.kind() == Drift.Kind.EDITED);
     }
 
     private Symptom symptom(Fleet fleet, String host, Drift drift) {

@@ -12,6 +12,7 @@ import io.kha.internal.adoption.FoundNodes;
 import io.kha.internal.checks.OwnAddresses;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NamedCheck;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.settings.FixedSettings;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
@@ -22,7 +23,6 @@ import io.kha.internal.util.Given;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
 import io.kha.step.Fleet;
-import io.kha.step.Recipe;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -39,14 +39,14 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
     public record Result(Cluster cluster, List<Diagnostic> warnings) {}
 
     private final Cluster given;
-    private final Optional<DriftCheck> managed;
+    private final boolean managed;
     private Optional<Result> result = Optional.empty();
 
-    /** @param recipe empty in an adoption, which takes only the control plane's edits that need no restart, and lists the rest itself */
-    public EditsImport(Cluster given, Optional<Recipe> recipe) {
-        super("adopt/edits", it -> recipe.isEmpty() ? it.masters() : Lists.with(DriftCheck.checked(it), Fleet.API));
+    /** @param managed false in an adoption, which takes only the control plane's edits that need no restart, and lists the rest itself */
+    public EditsImport(Cluster given, boolean managed) {
+        super("adopt/edits", it -> managed ? Lists.with(Where.nodes(it), Fleet.API) : it.masters());
         this.given = given;
-        this.managed = recipe.map(DriftCheck::new);
+        this.managed = managed;
     }
 
     /** Empty until the check has read all its hosts. */
@@ -59,14 +59,13 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
         if (scope.host().equals(Fleet.API)) {
             return List.of(ApiLists.KUBEADM_CONFIG);
         }
-        return managed.map(check -> check.reads(scope))
-                .orElseGet(() -> Lists.concat(Roles.reads(), new EditsByHand().reads(scope)));
+        return Lists.concat(Roles.reads(), new EditsByHand().reads(scope));
     }
 
     @Override
     public List<Symptom> symptoms(Fleet fleet) {
         // A silent host may have other values, and only the ConfigMap tells etcd's edits. Both throw.
-        if (managed.isPresent()) {
+        if (managed) {
             fleet.seen(Fleet.API).get(ApiLists.KUBEADM_CONFIG);
         }
         var nodes = hosts(fleet.cluster()).stream()
@@ -78,7 +77,7 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
                 .filter(it -> fleet.cluster().masters().contains(it.host()))
                 .toList();
         // An adopted definition is what the ConfigMap says, so the API need not answer again.
-        var source = managed.isEmpty() ? Baseline.Source.CONFIG_MAP : Baseline.Source.ANY;
+        var source = managed ? Baseline.Source.ANY : Baseline.Source.CONFIG_MAP;
         var owners = new LinkedHashMap<Edit, List<String>>();
         var warnings = new ArrayList<Diagnostic>();
         for (var seen : nodes) {
@@ -88,16 +87,13 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
                                 edit, any -> new ArrayList<>())
                         .add(host));
             }
-            managed.stream()
-                    .flatMap(check -> check.otherEdits(seen, fleet))
-                    .forEach(it -> warnings.add(warning(host, "not imported: " + it.sentence(), it.remedy())));
         }
         var taken = new ArrayList<>(owners.keySet());
         taken.removeIf(edit -> !suits(edit, owners, isOfKubelet(edit) ? nodes : masters, fleet));
         var cluster = with(taken);
         owners.forEach((edit, hosts) -> {
             var what = edit.name() + " in " + edit.path();
-            if (managed.isEmpty()) {
+            if (!managed) {
                 return;
             }
             if (!taken.contains(edit)) {
@@ -136,7 +132,7 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
             return false;
         }
         var shared = owners.getOrDefault(edit, List.of()).size() == alike.size();
-        if (managed.isEmpty()) {
+        if (!managed) {
             return shared
                     && !isOfKubelet(edit)
                     && !isPatch(edit)
