@@ -166,6 +166,26 @@ class HostsOwnFilesTest {
     }
 
     @Test
+    void aLeavingHostGetsNoSecretBack_andHasNoDrift() {
+        var paths = List.of("/etc/oidc/ca.crt", "/etc/kubernetes/enc/keys.yaml");
+        var host = running(TWO);
+        var taken = TWO;
+        for (var path : paths) {
+            host.write(path, "hidden\n");
+            taken = taken.with(c -> c.system(
+                    s -> s.file(path, ConfigFile.secret(Secret.of("hidden\n")).mode("0644"))));
+        }
+        Converged.to(kha, taken);
+
+        var plan = kha.plan(taken.with(
+                c -> c.masters(TWO.masters().get(1)).leaving(TWO.masters().subList(0, 1))));
+        assertFalse(plan.summary().contains("differs from the definition"), plan::summary);
+        paths.forEach(path -> assertFalse(plan.diff().contains("write " + path), plan::diff));
+        kha.apply(plan).orThrow();
+        assertEquals(List.of("hidden\n", ""), paths.stream().map(host::text).toList());
+    }
+
+    @Test
     void aRepositoryOfARunningHostComesBack_butNoEarlierOneOfTheDefinition() {
         var host = running(PLAIN);
         var folder = "/etc/apt/sources.list.d/";

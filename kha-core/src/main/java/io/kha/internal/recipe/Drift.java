@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.workloads.DrainsPaced;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
+import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.transport.Content;
@@ -59,6 +60,7 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
                                 .filter(secret::contains)
                                 .toList())
                 .filter(paths -> !paths.isEmpty() && hosts.runs(hosts.named(step.host())))
+                .filter(any -> !Trait.RESETS_HOST.isOf(step.id())) // it gives the host's own files back
                 .map(paths -> "the secret in " + Lists.few(paths) + " differs from the definition"));
     }
 

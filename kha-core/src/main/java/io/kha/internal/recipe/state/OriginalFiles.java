@@ -97,11 +97,19 @@ public final class OriginalFiles {
                 : Lists.with(ops, list(seen.text(LIST.path()).lines().filter(path -> !paths.contains(path))));
     }
 
-    /** Gives all back after the script of a reset, which may have deleted any of them with its folder. */
+    /** Gives all back after the script of a reset, except the cluster's secrets that it has deleted. */
     public static List<Op> afterReset(Seen seen, Fleet fleet) {
         return listed(seen, fleet).stream()
-                .flatMap(path -> asItWas(path, seen, fleet).stream())
+                .flatMap(path -> afterReset(path, seen, fleet).stream())
                 .toList();
+    }
+
+    private static List<Op> afterReset(String path, Seen seen, Fleet fleet) {
+        var defined = fleet.cluster().system().files().get(path);
+        if (defined != null && defined.content() instanceof Content.Hidden && ResetFiles.has(path)) {
+            return List.of();
+        }
+        return defined == null || ResetFiles.mayGo(path) ? asItWas(path, seen, fleet) : restored(path, seen, fleet);
     }
 
     /** Removes the host's claim. The copies go only with it, because until then another run would repeat the reset's script. */

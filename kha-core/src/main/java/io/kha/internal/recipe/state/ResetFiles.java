@@ -84,6 +84,20 @@ public final class ResetFiles {
         return SYSTEMD + unit + ".d/*kha*.conf";
     }
 
+    /** Whether a path is one of {@link #FILES}, or below one. */
+    static boolean has(String path) {
+        return FILES.stream().anyMatch(pattern -> path.matches(regex(pattern) + "(/.*)?"));
+    }
+
+    /** Whether the reset may delete a file. For units and for data, that depends on what its script finds. */
+    static boolean mayGo(String path) {
+        return has(path)
+                || MARKED_SETTINGS.contains(path)
+                || path.startsWith(SYSTEMD)
+                || path.startsWith("/var/lib/")
+                || path.endsWith("/.kube/config");
+    }
+
     /** A path with stars as a regular expression. */
     public static String regex(String pattern) {
         return pattern.replaceAll("[.+(){}$|?]", "\\\\$0").replace("*", "[^/]*");
