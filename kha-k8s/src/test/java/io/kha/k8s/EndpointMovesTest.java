@@ -140,6 +140,22 @@ class EndpointMovesTest {
         }
     }
 
+    @Test
+    void aPlanSeesThatTheNewEndpointIsClosed_andTheFailureNamesTheWayBack() {
+        var fleet = Built.fleet(THREE, HOSTS);
+        try (var kha = Built.kha(fleet)) {
+            assertFalse(kha.plan(at(BALANCER)).problems().toString().contains("cannot connect"));
+            says(kha.plan(at(Endpoint.existing(FIRST.address(), 9443))).errors(), "nothing listens");
+
+            var spare = HOSTS.get(4).address();
+            var plan = kha.plan(at(Endpoint.existing(spare, 9443)));
+            assertEquals(List.of(), plan.errors());
+            says(plan.problems(), "cannot connect to the new endpoint " + spare + ":9443");
+            says(kha.apply(plan), "apply the former endpoint");
+            Converged.to(kha, THREE);
+        }
+    }
+
     private static void interrupt(Kha kha, SimulatedFleet fleet, Plan plan, Host host, String op) {
         var due = new AtomicBoolean(true);
         fleet.failAlways(
@@ -190,6 +206,9 @@ class EndpointMovesTest {
             says(plan.problems(), "keep using one master's address");
             assertFalse(plan.highlights().toString().contains("drains"), plan::summary);
             runsOnlyWhatItNeeds(fleet, three);
+            var outdated = kha.plan(found).problems();
+            says(outdated, "cut off hosts");
+            assertFalse(outdated.toString().contains("only apiserver"), outdated::toString);
             assertEquals(endpoint.hostPort(), server(object(fleet, "kube-system", "kube-proxy")));
             assertEquals(endpoint.hostPort(), server(object(fleet, "kube-public", "cluster-info")));
             assertEquals(endpoint.hostPort(), server(fleet.host(FIRST.name()).text("/etc/kubernetes/admin.conf")));

@@ -82,7 +82,8 @@ final class FirstFailure {
         var fenced = result.exit() == OpResult.FENCED;
         var remedy = fenced
                 ? Remedies.thenPlanAgain("wait until the run that has taken over this host has finished")
-                : Remedies.of(node.host(), op, result, cause, cluster);
+                : Remedies.of(node.host(), op, result, cause, cluster)
+                        .or(Remedies.wayBack(node.step().id()));
         var code = Remedies.code(node.host(), op, result, cause);
         of(code, node.host().name(), node.step().id(), op.describe(), fenced ? -1 : result.exit(), said, remedy);
     }

@@ -13,6 +13,7 @@ import io.kha.internal.step.Advice;
 import io.kha.internal.step.CommandNote;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.KnownFailure;
+import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
@@ -109,6 +110,12 @@ public final class Remedies {
                 .and(running.when(!cause.running().isEmpty()));
         // A remedy for packages may end with a setting, which gets a line of its own.
         return op instanceof Op.Install ? help.line(", ", AGAIN) : help.and(", ", AGAIN);
+    }
+
+    /** The alternative to finishing a step; empty if it has none. */
+    static Help wayBack(String step) {
+        return Help.manual("or, to roll back, apply the former endpoint again: kha has not removed it")
+                .when(StepId.SETTINGS_ENDPOINT.id().equals(step));
     }
 
     /** kubectl has one exit status for all failures of a drain, so only its output tells of a PDB. */

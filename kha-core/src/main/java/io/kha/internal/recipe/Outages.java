@@ -6,6 +6,7 @@ import io.kha.Problem;
 import io.kha.Taint;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
+import io.kha.internal.recipe.removal.RemovedHosts;
 import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.Reported;
@@ -22,7 +23,11 @@ public final class Outages {
 
     public static List<Problem> warnings(Draft plan) {
         Providers.ofFormer(plan.fleet()).ifPresent(Providers::ask); // steps read only for the definition's endpoint
-        return felt(plan).stream()
+        var felt = felt(plan);
+        if (!felt.isEmpty() && RemovedHosts.areCutOff(plan)) {
+            return List.of(); // they were counted without the hosts that the definition lacks
+        }
+        return felt.stream()
                 .map(outage -> Reported.problem(
                         plan.fleet(), outage.warning(plan.fleet().cluster())))
                 .toList();

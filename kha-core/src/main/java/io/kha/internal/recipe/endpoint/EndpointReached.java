@@ -3,11 +3,17 @@ package io.kha.internal.recipe.endpoint;
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
+import io.kha.Problem;
 import io.kha.internal.model.Balancer;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Providers;
+import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.transport.CommandAnswer;
@@ -16,6 +22,7 @@ import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -58,11 +65,44 @@ public final class EndpointReached extends NamedCheck implements NeedsControlPla
 
     /** Asks whether a node reaches the endpoint. */
     public static Read.Command connecting(Cluster cluster) {
+        return connecting(cluster, cluster.endpoint().address());
+    }
+
+    private static Read.Command connecting(Cluster cluster, String address) {
+        var port = String.valueOf(cluster.endpoint().port());
+        return new Read.Command(List.of("bash", "-c", script(cluster), address, port), Duration.ofSeconds(5), true);
+    }
+
+    /** Tries a new endpoint that kha does not run. An outside load balancer may open its port only once it has backends. */
+    public static Optional<Problem> beforeMove(Fleet fleet) {
+        var cluster = fleet.cluster();
         var endpoint = cluster.endpoint();
-        return new Read.Command(
-                List.of("bash", "-c", script(cluster), endpoint.address(), String.valueOf(endpoint.port())),
-                Duration.ofSeconds(5),
-                true);
+        var system = cluster.system();
+        var address = system.hosts().getOrDefault(endpoint.address(), endpoint.address());
+        var nodes = fleet.answering(Where.nodes(cluster));
+        if (endpoint.vip().isPresent() || Balancer.onEveryNode(cluster) || nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        var owner = nodes.stream().filter(it -> it.address().equals(address)).findFirst();
+        var host = owner.orElse(nodes.get(0));
+        // No firewall is between a host and itself, but the plan may start an apiserver or a service there.
+        boolean sure = owner.isPresent()
+                && endpoint.port() != cluster.kubeadm().bindPort()
+                && system.packages().isEmpty()
+                && system.services().isEmpty();
+        var help = Help.of("first set up the load balancer, or correct the endpoint's address and port");
+        var target = "the new endpoint " + endpoint.hostPort();
+        return Known.asked(() -> PlannedFleet.advisory(fleet).seen(host).get(connecting(cluster, address)))
+                .filter(answer -> !answer.ok())
+                .map(answer -> sure
+                        ? Reported.error(fleet, host.name(), "nothing listens at " + target, help)
+                        : Reported.warning(
+                                fleet,
+                                host.name(),
+                                Statement.of("the host cannot connect to " + target)
+                                        .aside(why(answer))
+                                        .detail(". ", "If that stays so, the apply fails after the apiservers' restart"),
+                                help));
     }
 
     /** The wait before a host joins. Without it kubeadm would retry for minutes and not say what is wrong. */

@@ -40,6 +40,11 @@ public final class RemovedHosts {
         return ForgottenHosts.refusal(plan).map(List::of).orElseGet(() -> warnings(plan.fleet(), plan.steps()));
     }
 
+    /** Whether the plan is refused for such hosts. */
+    public static boolean areCutOff(Draft plan) {
+        return ForgottenHosts.refusal(plan).isPresent();
+    }
+
     /** That refusal even beside the error of a silent host, whose advice to plan without it would be in vain. */
     public static List<Problem> besideSilentHosts(Draft plan) {
         var fleet = plan.fleet();

@@ -18,6 +18,7 @@ import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.Reported;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -30,7 +31,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Points a node's kubeconfigs at another endpoint, while the former endpoint still answers. */
-public final class EndpointMoved extends SettingsStep implements BatchedStep, Disruptive {
+public final class EndpointMoved extends SettingsStep implements BatchedStep, Disruptive, Reviewer {
     public EndpointMoved() {
         super(StepId.SETTINGS_ENDPOINT, "the node uses the API endpoint", SettingGroup.ENDPOINT);
     }
@@ -82,6 +83,15 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
                                     + former.map(" "::concat).orElse(""))));
         }
         return Optional.empty();
+    }
+
+    @Override
+    public Review review() {
+        return new Review(
+                Topic.NETWORK,
+                plan -> StepId.SETTINGS_ENDPOINT.isAmong(plan.steps())
+                        ? EndpointReached.beforeMove(plan.fleet()).stream().toList()
+                        : List.of());
     }
 
     @Override
