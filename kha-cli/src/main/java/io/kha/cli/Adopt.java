@@ -7,7 +7,6 @@ import io.kha.Kha;
 import io.kha.Wording;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -50,7 +49,9 @@ final class Adopt extends HostsCommand {
             return addEdits(file);
         }
         if (Files.exists(file)) {
-            throw new FileAlreadyExistsException(file.toString());
+            throw ErrorCode.LOCAL_IO.exception(
+                    file + " exists, and kha does not overwrite it",
+                    "name another file with --file, or use kha adopt --edits to add manual edits to this one");
         }
         var secrets = new TreeSet<Path>();
         try (var kha = reader(login, List.of(Host.of(master)))) {

@@ -116,7 +116,7 @@ final class History extends HostsCommand {
                         .map(need -> terminal.shown("  " + need.getKey() + ": " + need.getValue()) + "\n")
                         .collect(Collectors.joining(
                                 "",
-                                "The history does not store these files and secrets, so you have to supply them:\n",
+                                "The history does not store these files and secrets. Supply those that this machine lacks:\n",
                                 end));
     }
 }

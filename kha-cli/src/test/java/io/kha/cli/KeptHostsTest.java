@@ -173,7 +173,7 @@ class KeptHostsTest {
     }
 
     @Test
-    void aClusterOfKubeadmIsBuiltOnlyOnBareHosts_andHasNoTraceOfKha() {
+    void aClusterOfKubeadmIsBuiltOnlyOnBareHosts_andHasNoTraceOfKha() throws IOException {
         kha(1, "simulate --kubeadm 10.0.0.11 --off 10.0.0.11", "cannot be combined");
         kha(1, "simulate --kubeadm 10.0.0.300", "10.0.0.300");
         kha(0, "simulate --kubeadm 10.0.0.11,10.0.0.21,10.0.0.11", "kha adopt 10.0.0.11");
@@ -189,7 +189,13 @@ class KeptHostsTest {
             var workloads = fleet.ask("GET", "/apis/apps/v1/daemonsets", "", "").body()
                     + fleet.ask("GET", "/apis/apps/v1/deployments", "", "").body();
             assertTrue(workloads.contains("flannel") && !workloads.contains("kha"), workloads);
+            fleet.host("ip-10-0-0-21").write("/etc/hosts", "10.0.0.5 nas.example.org\n");
         }
+        kha(1, "adopt 10.0.0.21 -f ./found.yaml", "is a worker", "10.0.0.11:6443");
+        kha(0, "adopt 10.0.0.11 -f ./found.yaml", "warning[drift]: these settings of ip-10-0-0-21");
+        var found = Files.readString(folder.resolve("found.yaml"));
+        assertTrue(found.contains("BEGIN CERTIFICATE") && found.contains("/16 # kha leaves the CNI plugin"), found);
+        kha(1, "adopt 10.0.0.11 -f ./found.yaml", "--file", "--edits");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.kha.internal.adoption;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.pki.BadPemException;
@@ -42,16 +43,16 @@ public final class Losses {
     public static List<Diagnostic> of(FoundCluster found, Cluster cluster, List<NodeFiles> nodes, Set<String> told) {
         var losses = new Losses(found, cluster, told);
         losses.settings();
-        losses.warn(
+        losses.drift(() -> losses.warn(
                 "nodes",
                 Statement.of("these kubelets have another version than the control plane"),
                 Obstacles.otherKubelets(found).entrySet().stream()
                         .map(it -> it.getKey() + " (" + it.getValue() + ")")
                         .toList(),
-                "they keep it until the next upgrade");
+                "they keep it until the next upgrade"));
         losses.installers(nodes);
-        losses.hosts(nodes);
-        losses.all.addAll(Neighbours.warnings(nodes));
+        losses.drift(() -> losses.hosts(nodes));
+        losses.drift(() -> losses.all.addAll(Neighbours.warnings(nodes)));
         for (var node : nodes) {
             losses.kubelet(node);
             if (cluster.masters().contains(node.seen().host())) {
@@ -60,6 +61,13 @@ public final class Losses {
             }
         }
         return List.copyOf(losses.all);
+    }
+
+    /** Gives warnings the code that they have in a plan. The others keep the code that releases gave them. */
+    private void drift(Runnable warnings) {
+        int first = all.size();
+        warnings.run();
+        all.subList(first, all.size()).replaceAll(it -> it.withCode(ErrorCode.DRIFT));
     }
 
     private void warn(String where, Statement what, List<String> names, String remedy) {

@@ -37,7 +37,8 @@ public final class DefinitionWriter implements SecretReferences {
         var created = new ArrayList<Path>();
         try {
             if (editor.isEmpty()) {
-                var text = DefinitionText.yaml(Draft.of(cluster), writer);
+                var text = DefinitionText.yaml(Draft.of(cluster), writer)
+                        .replaceFirst("(?m)^network:\n  none: .*", "$0 # kha leaves the CNI plugin to you");
                 writer.writeSecrets(created);
                 Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
                 created.clear();

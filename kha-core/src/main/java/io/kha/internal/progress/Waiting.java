@@ -21,7 +21,8 @@ public record Waiting(String host, String step, String what, Duration took, List
     public String toString() {
         return (host.isEmpty() ? "" : host + ": ")
                 + (step.isEmpty() ? "still waiting for " : step + ": still running: ")
-                + what + " (" + took.toSeconds() + " s)"
+                + what
+                + (took.toSeconds() == 0 ? "" : " (" + took.toSeconds() + " s)")
                 + (others.isEmpty() ? "" : "; also waiting for " + Lists.few(others));
     }
 }
