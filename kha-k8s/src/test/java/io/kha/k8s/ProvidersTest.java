@@ -13,6 +13,7 @@ import io.kha.Endpoint;
 import io.kha.Etcd;
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.Kubeadm;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Programs;
@@ -245,6 +246,39 @@ class ProvidersTest {
         says(plan.problems(), "will not provide the endpoint", "define the endpoint as kha's VIP");
         Stream.of("m2", "m3").forEach(name -> fleet.host(name).stop("kha-keepalived.service"));
         says(kha.plan(replaced).errors(), "would be down without m1");
+    }
+
+    @Test
+    void anApiserverIsNotBoundAwayFromItsEndpoint() {
+        given(THREE, "10.0.0.80");
+        var bound = THREE.with(
+                c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("bind-address", "{address}"))));
+        assertEquals(List.of(), kha.plan(bound).errors());
+        kubeVip("m1", "/etc/kubernetes/admin.conf");
+        says(kha.plan(bound).errors(), "would not answer at the endpoint api.example.org:6443");
+        var moved = bound.with(c -> c.endpoint(Endpoint.vip("10.0.0.81")));
+        says(kha.plan(moved).errors(), "would not answer at the endpoint api.example.org:6443");
+
+        var m1 = fleet.host("m1");
+        var manifest = "/etc/kubernetes/manifests/kube-vip.yaml";
+        balancer(m1, "server m1 127.0.0.1:6443\n");
+        says(kha.plan(bound).errors(), "on loopback, where HAProxy");
+        balancer(m1, "server m1 10.0.0.11:6443\n");
+        m1.write(manifest, m1.text(manifest) + "  hostAliases: [{ip: 127.0.0.1, hostnames: [kubernetes]}]\n");
+        m1.write(manifest, m1.text(manifest).replace("env: [", "env: [{name: port, value: '6443'}, "));
+        says(kha.plan(bound).errors(), "on loopback, where kube-vip");
+        m1.delete(manifest);
+        var hosts = m1.text("/etc/hosts");
+        m1.write("/etc/hosts", hosts.replace("10.0.0.80 api", "127.0.0.1 api"));
+        says(kha.plan(bound).errors(), "on loopback, where the host reaches the endpoint");
+        m1.write("/etc/hosts", hosts);
+        kha.apply(kha.plan(bound)).orThrow();
+
+        // A proxy that kha does not know may listen at the endpoint now.
+        kubeVip("m4", "/etc/kubernetes/admin.conf");
+        var grown = kha.plan(bound.with(c -> c.masters(HOSTS)));
+        assertEquals(List.of(), grown.errors());
+        says(grown.problems(), "would not answer at the endpoint");
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.kha.internal.recipe.drift.DriftReview;
 import io.kha.internal.recipe.drift.FilesFirst;
 import io.kha.internal.recipe.drift.LostEdits;
 import io.kha.internal.recipe.drift.NewHosts;
+import io.kha.internal.recipe.foreign.BoundApiservers;
 import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.foreign.OtherInstallers;
 import io.kha.internal.recipe.host.ClosedPorts;
@@ -64,6 +65,7 @@ public final class Reviews {
             new Review(Topic.OTHER_INSTALLERS, OtherInstallers::problems),
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, RemovedHosts::besideSilentHosts),
             new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, ProvidersReview::refusals),
+            new Review(Topic.NETWORK, ErrorCode.UNSAFE_CHANGE, BoundApiservers::problems),
             new Review(Topic.LEFTOVERS, ProvidersReview::warnings),
             new Review(Topic.LEFTOVERS, RemovedHosts::problems),
             new Review(Topic.IMAGES, plan -> PulledImages.warnings(plan.fleet())),

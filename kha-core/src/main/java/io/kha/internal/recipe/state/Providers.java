@@ -83,6 +83,10 @@ public final class Providers {
         return Optional.of(new Providers(fleet, Keepalived.holds(config, address) ? Endpoint.vip(address) : former));
     }
 
+    public Endpoint endpoint() {
+        return endpoint;
+    }
+
     /** Whether the endpoint is a master's apiserver itself, which no move takes away. */
     public boolean isMasterItself() {
         return endpoint.port() == cluster.kubeadm().bindPort()
@@ -152,7 +156,8 @@ public final class Providers {
                         .collect(Collectors.toSet());
     }
 
-    private boolean owns(Host host) {
+    /** Whether the endpoint is a host's own address. */
+    public boolean owns(Host host) {
         return addresses.contains(host.address());
     }
 
