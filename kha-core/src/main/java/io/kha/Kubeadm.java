@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.Kubeadm.Component;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.CheckReturnValue;

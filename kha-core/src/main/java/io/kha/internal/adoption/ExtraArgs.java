@@ -16,7 +16,9 @@ public record ExtraArgs(Seen seen) {
     static final String NAME = "KUBELET_EXTRA_ARGS";
     static final List<Read.File> FILES =
             List.of(Read.text("/etc/default/kubelet"), Read.text("/etc/sysconfig/kubelet"));
-    public static final List<Read<?>> READS = List.of(FILES.get(0), FILES.get(1), KubeletCommand.UNIT, NodeFiles.FLAGS);
+    // Not NodeFiles.FLAGS: two classes that initialize each other can deadlock.
+    public static final List<Read<?>> READS =
+            List.of(FILES.get(0), FILES.get(1), KubeletCommand.UNIT, Read.text(NodeFiles.FLAGS_PATH));
 
     private static final Pattern WHOLE = Pattern.compile("(?m)^[ \\t]*" + NAME + "=(?:\\\\\\R|.)*+");
 

@@ -3,7 +3,6 @@ package io.kha.internal.recipe.upgrade;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
-import io.kha.Kubeadm.Component;
 import io.kha.Version;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.recipe.base.AddonScripts;
