@@ -128,7 +128,7 @@ class OrdinaryClustersTest {
         var edited = KubeletUnit.dropIn()
                 .replace("config.yaml", "config.yaml --max-pods=200 --cgroup-driver=systemd")
                 .replace("ExecStart=\n", "Environment=A=b \"MINE=--resolv-conf /etc/mine\"\nExecStart=\n")
-                .replace("$KUBELET_EXTRA_ARGS", "$KUBELET_EXTRA_ARGS $MINE \\\n  --v=2");
+                .replace("$KUBELET_EXTRA_ARGS", "$KUBELET_EXTRA_ARGS $MINE \\\n# --port=1 \\\n; old\n  --v=2");
         host(0).write(dropIn, edited);
         host(1).write(dropIn, edited.replace("--v=2", "--v=2 --provider-id=metal://%H"));
 

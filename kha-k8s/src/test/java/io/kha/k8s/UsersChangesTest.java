@@ -231,12 +231,24 @@ class UsersChangesTest {
             newer = newer.with(c -> c.programs(Programs.folder(folder)));
         }
         assertFalse(kha.plan(newer).diff().contains("check-kubelet"));
+        var dropIn = "/etc/systemd/system/kubelet.service.d/20-own.conf";
+        var own = "[Service]\nExecStart=\nExecStart=/usr/bin/kubelet $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS %s\n";
+        worker().write(dropIn, own.formatted("--container-runtime=remote"));
+        var errors = kha.plan(newer).errors();
+        says(errors, "these flags: container-runtime");
+        says(errors, "from the kubelet's unit");
+        worker().write(dropIn, own.formatted("--v=2"));
+        if (sent) { // the same apply replaces this file before it asks
+            var edit = "[Service]\nEnvironment=MINE=--logtostderr\n";
+            worker().write(dropIn.replace("20-own", "10-kubeadm"), edit);
+            worker().write(dropIn, own.formatted("--v=2 $MINE"));
+        }
         worker().write("/etc/default/kubelet", "# --old\nKUBELET_EXTRA_ARGS=\"--max-pods 50 --node-labels=a=b--c\"\n");
         stopsAt("script check-kubelet", newer);
         assertFalse(fleet.log().toString().contains("kubeadm upgrade"));
         assertEquals(sent, worker().file("/usr/bin/kubelet.next").exists());
         become(newer);
-        assertEquals("1.35.2 [max-pods, node-labels]\n", worker().text("/var/lib/kha/settings/kubelet-asked"));
+        assertEquals("1.35.2 [max-pods, node-labels, v]\n", worker().text("/var/lib/kha/settings/kubelet-asked"));
         assertFalse(worker().file("/usr/bin/kubelet.next").exists());
     }
 

@@ -15,7 +15,8 @@ import java.util.TreeMap;
  */
 public record ForeignKubelet(Seen seen) {
     public static final String FOLDER = "/usr/local/bin/";
-    public static final Read.File UNIT = Read.text("/etc/systemd/system/kubelet.service");
+    static final String UNIT_PATH = "/etc/systemd/system/kubelet.service";
+    public static final Read.File UNIT = Read.text(UNIT_PATH);
     public static final Read.File DROP_IN = Read.text(UnitFiles.KUBEADM_DROP_IN);
     private static final Read.File CONFIG = Read.text("/etc/kubernetes/kubelet-config.yaml");
     static final List<Read<?>> READS = List.of(UNIT, DROP_IN, CONFIG, KubeletCommand.KUBESPRAYS_FILE);

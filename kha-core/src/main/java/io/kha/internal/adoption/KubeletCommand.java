@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
 import io.kha.internal.render.KubeletUnit;
+import io.kha.internal.render.UnitFiles;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
 import io.kha.step.Seen;
@@ -8,6 +9,7 @@ import io.kha.transport.Read;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -23,6 +25,10 @@ public record KubeletCommand(Seen seen, String unit) {
     static final Read.Command UNIT = Read.command("systemctl", "cat", "kubelet.service");
     static final String KUBEADMS = "KUBELET_KUBEADM_ARGS";
     static final Read.File KUBESPRAYS_FILE = Read.text("/etc/kubernetes/kubelet.env");
+    static final List<Read.File> WRITTEN =
+            Stream.of(ForeignKubelet.UNIT_PATH, UnitFiles.KUBEADM_DROP_IN, KubeletUnit.INSTALLERS_DROP_IN)
+                    .map(Read::text)
+                    .toList();
 
     private static final Pattern COMMAND = Pattern.compile("(?m)^[ \\t]*ExecStart=[-@+!]*(.*)");
     private static final Pattern FILE = Pattern.compile("(?m)^[ \\t]*EnvironmentFile=-?(\\S+)");
@@ -42,9 +48,9 @@ public record KubeletCommand(Seen seen, String unit) {
         return new KubeletCommand(seen, seen.get(UNIT).out());
     }
 
-    /** A unit or a file of variables, without continuation lines. */
+    /** A unit or a file of variables, without continuation lines. systemd skips comments among them. */
     public static String joined(String text) {
-        return text.replaceAll("\\\\\\R", " ");
+        return text.replaceAll("\\\\\\R(?:[ \\t]*[#;].*\\R)*+", " ");
     }
 
     /** The command once kha has replaced the unit and kubeadm's drop-in. It keeps that drop-in's variables. */
@@ -64,6 +70,25 @@ public record KubeletCommand(Seen seen, String unit) {
         return Matches.of(COMMAND, unit)
                 .map(line -> line.strip().replaceAll("\\s+", " "))
                 .reduce("", (earlier, last) -> last);
+    }
+
+    /** The flags that somebody has added beside kubeadm's file, once a plan's earlier steps have written the unit. */
+    static Map<String, String> addedFlags(Seen seen) {
+        // A plan predicts the files that it writes, but not what systemctl prints of them.
+        var parts = new TreeMap<String, String>();
+        for (var part : seen.get(UNIT).out().split("(?=" + DROP_IN + ")", -1)) {
+            parts.put(Matches.of(DROP_IN, part).findFirst().orElse(""), part);
+        }
+        for (var file : WRITTEN) {
+            if (seen.get(file).exists()) {
+                var name = file.equals(ForeignKubelet.UNIT) ? "" : file.path().replaceFirst(".*/", "");
+                parts.put(name, seen.text(file.path()));
+            }
+        }
+        var command = new KubeletCommand(seen, String.join("\n", parts.values()));
+        var flags = command.flags(command.line().replace("$" + KUBEADMS, ""));
+        flags.keySet().removeAll(Set.of("bootstrap-kubeconfig", "config", "kubeconfig"));
+        return flags;
     }
 
     boolean hasArguments() {

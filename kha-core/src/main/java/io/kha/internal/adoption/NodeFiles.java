@@ -45,8 +45,9 @@ public record NodeFiles(Seen seen) {
     static final Read.Certificates SERVING = new Read.Certificates(PkiFiles.FOLDER + "apiserver.crt");
     static final Read.Certificates AUTHORITY = new Read.Certificates(PkiFiles.CLUSTER_CA + PkiFiles.CERTIFICATE);
 
-    /** The files with flags of the kubelet: kubeadm's, and the operator's in each family of distributions. */
-    public static final List<Read<?>> KUBELET_FLAGS = List.copyOf(flagFiles());
+    /** The files with flags of the kubelet: kubeadm's, the operator's in each family of distributions, and the unit. */
+    public static final List<Read<?>> KUBELET_FLAGS = Lists.concat(
+            flagFiles(), KubeletCommand.WRITTEN, List.of(KubeletCommand.UNIT, KubeletCommand.KUBESPRAYS_FILE));
 
     private static final Pattern FLAG = Pattern.compile("(?<![^\\s\"'=])--([a-z][\\w-]*)");
     private static final Pattern GATES = Pattern.compile("--feature-gates[= ][\"']?(\\w[\\w=,]*)");
@@ -214,20 +215,32 @@ public record NodeFiles(Seen seen) {
 
     /** The names of the flags that somebody has given the kubelet in {@link #KUBELET_FLAGS}. */
     public List<String> kubeletFlagNames() {
-        return flagFiles().stream().flatMap(this::flagNames).toList();
+        return Stream.concat(
+                        flagFiles().stream().flatMap(this::flagNames),
+                        KubeletCommand.addedFlags(seen).keySet().stream())
+                .toList();
     }
 
-    /** The files that have one of these flags. */
-    public List<String> filesWith(List<String> flags) {
-        return flagFiles().stream()
-                .filter(file -> flagNames(file).anyMatch(flags::contains))
-                .map(Read.File::path)
+    /** Where these flags are set, for messages. */
+    public List<String> placesOf(List<String> flags) {
+        return flags.stream()
+                .flatMap(flag -> {
+                    var files = flagFiles().stream()
+                            .filter(file -> flagNames(file).anyMatch(flag::equals))
+                            .map(Read.File::path)
+                            .toList();
+                    return files.isEmpty() ? Stream.of("the kubelet's unit or its drop-ins") : files.stream();
+                })
+                .distinct()
                 .toList();
     }
 
     /** The values of the kubelet's flag {@code feature-gates} in these files. */
     public List<String> kubeletGates() {
-        return flagFiles().stream().flatMap(file -> found(GATES, file)).toList();
+        return Stream.concat(
+                        flagFiles().stream().flatMap(file -> found(GATES, file)),
+                        Stream.ofNullable(KubeletCommand.addedFlags(seen).get("feature-gates")))
+                .toList();
     }
 
     /** Whether the kubelet has arguments, but not kubeadm's. */

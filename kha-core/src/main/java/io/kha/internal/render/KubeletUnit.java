@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
 
 /** The kubelet's unit and kubeadm's drop-in for it, the same as in Kubernetes' own packages. */
 public final class KubeletUnit {
+    /** Keeps the settings of a unit that kha has replaced. */
+    public static final String INSTALLERS_DROP_IN = "/etc/systemd/system/kubelet.service.d/05-installer.conf";
+
     /** The path of {@link #swapOff} on the host. */
     public static final String SWAP_OFF = "/etc/systemd/system/kubelet.service.d/20-kha-swap.conf";
 

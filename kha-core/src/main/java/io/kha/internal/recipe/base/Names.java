@@ -2,6 +2,7 @@ package io.kha.internal.recipe.base;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.util.Ip;
 
 /** The names of units and files that several chapters use. */
@@ -12,7 +13,7 @@ public final class Names {
     public static final String NEXT_KUBELET = "/usr/bin/kubelet.next";
 
     /** What stays of the unit by which another installer has started the kubelet. */
-    public static final String INSTALLERS_DROP_IN = "/etc/systemd/system/kubelet.service.d/05-installer.conf";
+    public static final String INSTALLERS_DROP_IN = KubeletUnit.INSTALLERS_DROP_IN;
 
     public static final String ETC_HOSTS = "/etc/hosts";
 

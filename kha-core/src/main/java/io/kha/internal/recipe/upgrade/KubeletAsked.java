@@ -88,7 +88,7 @@ public final class KubeletAsked extends FixedReadsStep implements MaintenanceSte
                 Help.of(
                         removed.stream().anyMatch(defined::containsKey)
                                 ? "remove them from the definition's extraArgs, and apply that with the running version first"
-                                : "remove them from " + String.join(" and ", new NodeFiles(seen).filesWith(removed))
+                                : "remove them from " + String.join(" and ", new NodeFiles(seen).placesOf(removed))
                                         + " on the node")));
     }
 

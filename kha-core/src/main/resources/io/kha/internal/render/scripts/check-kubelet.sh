@@ -28,4 +28,4 @@ for flag; do
   said=$($new "--$flag=" --version 2>&1) || [[ $said != *'unknown flag'* ]] || unknown+=" --$flag"
 done
 [ -z "$unknown" ] || fail "the kubelet $version does not start with these flags:$unknown
-Remove them from the definition's extraArgs, and apply that with the running version first. If the definition does not have them, remove them from the node's /etc/default/kubelet, /etc/sysconfig/kubelet or /var/lib/kubelet/kubeadm-flags.env."
+Remove them from the definition's extraArgs, and apply that with the running version first. If the definition does not have them, remove them from the node's /etc/default/kubelet, /etc/sysconfig/kubelet, /var/lib/kubelet/kubeadm-flags.env or kubelet unit."
