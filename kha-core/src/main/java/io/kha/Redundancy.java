@@ -82,9 +82,13 @@ final class Redundancy {
                         .anyMatch(master -> master.address().equals(address))) {
             groups.add(new Group("master as its endpoint", 1, 1, 0, 1));
         }
+        var ofProxy = told(HealthPart.PROXY_ENDPOINT).keySet();
+        if (usesEndpoint() && cluster.masters().stream().anyMatch(master -> ofProxy.contains(master.address()))) {
+            groups.add(new Group("master as kube-proxy's endpoint", 1, 1, 0, 1));
+        }
         groups.sort(Comparator.comparingInt(Group::leastSpare));
         int least = Math.max(0, groups.get(0).leastSpare());
-        boolean uncounted = !usesEndpoint() && least > 0;
+        boolean uncounted = (!usesEndpoint() || !ofProxy.isEmpty()) && least > 0;
         boolean known = !uncounted && groups.stream().anyMatch(group -> group.mostSpare() <= least);
         var failed = groups.stream()
                 .filter(group -> group.failed() > 0 || (group.equals(etcd) && etcd.all() == 2))

@@ -108,6 +108,8 @@ class EndpointMovesTest {
                 assertEquals(Set.of(), gaps, next::toString);
             }
             says(plans, "stops keepalived");
+            var third = kha.plan(at(Endpoint.vip("10.0.0.81"))).summary();
+            assertFalse(third.contains("Reverts"), third);
             says(plans, "stops nginx on " + WORKER.name());
             // The balancer may still answer, and masters that join take their names from here.
             var stored = object(fleet, "kube-system", "kubeadm-config");
@@ -204,6 +206,10 @@ class EndpointMovesTest {
             var plan = Converged.to(kha, three);
             says(plan.problems(), "the API is unavailable while the only apiserver restarts");
             says(plan.problems(), "keep using one master's address");
+            says(plan.summary(), "+ master " + HOSTS.get(2).address());
+            says(plan.summary(), "endpoint " + FIRST.address() + ":6443 -> " + endpoint.hostPort());
+            assertFalse(plan.summary().contains("kubeadm init"), plan::summary);
+            assertEquals("apply", kha.history(three).get(0).operation());
             assertFalse(plan.highlights().toString().contains("drains"), plan::summary);
             runsOnlyWhatItNeeds(fleet, three);
             var outdated = kha.plan(found).problems();
@@ -224,6 +230,45 @@ class EndpointMovesTest {
             }
             kha.apply(replacement).orThrow();
             Converged.check(kha, replaced);
+        }
+    }
+
+    @Test
+    void noNewClusterIsBuiltBesideOneThatIsNotAdopted() {
+        var fleet = SimulatedFleet.of(HOSTS);
+        try (var kha = Built.kha(fleet)) {
+            var others = adopted(kha, fleet).with(c -> c.masters(HOSTS.get(1), HOSTS.get(2), HOSTS.get(4))
+                    .endpoint(VIP)
+                    .programs(THREE.programs()));
+            var errors = kha.plan(others).errors().toString();
+            says(errors, "uses the API server " + FIRST.address() + ":6443");
+            assertFalse(errors.contains("leave the worker out"), errors);
+            says(kha.plan(others, WORKER.name()).errors(), "would build a second, empty cluster");
+            var swapped = others.with(c -> c.workers(List.of()).leaving(List.of(FIRST)));
+            says(kha.plan(swapped).errors(), "would destroy the cluster: the cluster is not adopted yet");
+            fleet.crash(fleet.host(WORKER.name()));
+            says(kha.plan(others, WORKER.name()).summary(), "builds a new cluster");
+        }
+    }
+
+    @Test
+    void anInterruptedGrowthHasNoSpare_andItsMastersAreNotForgotten() {
+        var fleet = SimulatedFleet.of(HOSTS);
+        try (var kha = Built.kha(fleet)) {
+            var found = adopted(kha, fleet).with(c -> c.programs(THREE.programs()));
+            var three = found.with(c -> c.masters(HOSTS.subList(0, 3)).endpoint(VIP));
+            interrupt(kha, fleet, kha.plan(three), WORKER, "set-endpoint");
+            var back = kha.plan(found);
+            says(back.problems(), "may keep the CA keys");
+            says(back.summary(), "- master " + HOSTS.get(1).address());
+            var wiping = kha.plan(found.with(c -> c.leaving(HOSTS.subList(1, 3))));
+            assertEquals(List.of(), wiping.errors());
+            assertFalse(wiping.problems().toString().contains("may keep"), wiping::summary);
+            says(wiping.destroys(), HOSTS.get(1).name());
+
+            fleet.crash(fleet.host(WORKER.name()));
+            says(kha.apply(kha.plan(three, WORKER.name())), "the restart of kube-proxy needs all nodes");
+            says(kha.status(three).health(), "can take no failure: it has 1 master as kube-proxy's endpoint");
         }
     }
 

@@ -125,6 +125,7 @@ class ProvidersTest {
                         .filter(step -> !step.ops().isEmpty())
                         .map(PlannedStep::host)
                         .toList());
+        says(kha.plan(found).summary(), "m3: Kubernetes configuration");
         kubeVip("m3", SUPER_ADMIN);
         assertTrue(kha.plan(found).isEmpty());
         says(ops(kha.rotate(found, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA)), "kubeconfig-users kube-vip");

@@ -2,6 +2,7 @@ package io.kha.internal.document;
 
 import io.kha.PlannedStep;
 import io.kha.internal.step.Area;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
@@ -63,6 +64,10 @@ public final class WorkText {
     }
 
     public static String topic(PlannedStep step) {
-        return Area.words(step.id(), step.title());
+        // On a master that runs, the step of kubeadm init starts no unit, and only tends super-admin.conf.
+        boolean tends = StepId.KUBEADM_INIT.is(step)
+                && step.ops().stream()
+                        .allMatch(op -> op.with().getOrDefault("unit", "").isEmpty());
+        return tends ? Area.CONFIGURATION.words() : Area.words(step.id(), step.title());
     }
 }

@@ -211,7 +211,8 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
         boolean builds = history.newest()
                 .map(last -> last.operation().equals(BUILD) && !last.ended())
                 .orElseGet(() -> fleet.answering(fleet.cluster().masters()).stream()
-                        .noneMatch(master -> Known.orElse(() -> Roles.isNode(fleet.seen(master)), true)));
+                        .map(fleet::seen)
+                        .noneMatch(it -> Known.orElse(() -> Roles.isNode(it) || Roles.isUnadopted(it), true)));
         var operation = Restore.by(recipe).map(Restore::operation).orElse(builds ? BUILD : APPLY);
         var form = NormalForm.withValues(fleet.cluster(), inventory);
         var build = Build.current();

@@ -6,11 +6,13 @@ import io.kha.internal.definition.Edits;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.History;
+import io.kha.internal.recipe.kubeadm.KubeadmInit;
 import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.recipe.restore.LeftWork;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.step.StepId;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -18,7 +20,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,7 +39,11 @@ public final class Highlights {
         var hosts = new PlanHosts(plan.fleet());
         var purpose = RenewalRecipe.is(plan.recipe()) ? Purpose.RENEWAL : Purpose.of(plan, hosts, applies);
         var changes = applies && purpose.isEmpty() ? changes(plan, hosts, refused) : pendingInRestore(plan, refused);
-        return refused ? changes : Lists.concat(purpose, changes, Effects.of(plan, hosts));
+        if (refused) {
+            return changes;
+        }
+        var edits = purpose.equals(Purpose.ADOPTION) ? seenOnHosts(plan, hosts) : changes;
+        return Lists.concat(purpose, edits, Effects.of(plan, hosts));
     }
 
     private static List<Highlight> pendingInRestore(Draft plan, boolean refused) {
@@ -62,6 +67,7 @@ public final class Highlights {
                 .map(entry ->
                         said("unfinished", named(entry) + " is unfinished; this plan includes its remaining work"))
                 .toList();
+        var form = NormalForm.of(plan.fleet().cluster(), plan.fleet().inventory());
         if (history.applied().isEmpty()) {
             if (refused) {
                 return List.of();
@@ -69,7 +75,14 @@ public final class Highlights {
             if (history.newest()
                     .filter(entry -> entry.operation().equals("build"))
                     .isPresent()) {
-                return resumed(history, plan.fleet());
+                return resumed(history, form);
+            }
+            var since = history.newest().stream()
+                    .flatMap(begun -> Edits.between(begun.form(), form).stream())
+                    .toList();
+            if (!since.isEmpty()) {
+                var begun = named(history.newest().orElseThrow());
+                return Lists.with(since, said("unfinished", begun + " is unfinished, and had another definition"));
             }
             var seen = seenOnHosts(plan, hosts);
             var none = said(
@@ -78,7 +91,6 @@ public final class Highlights {
                     seen, unfinished.isEmpty() ? List.of(none) : unfinished, seen.isEmpty() ? drift.due() : List.of());
         }
         var last = history.applied().orElseThrow();
-        var form = NormalForm.of(plan.fleet().cluster(), plan.fleet().inventory());
         var edits = Edits.between(last.form(), form);
         var all = new ArrayList<>(ValueEdits.in(edits, plan.fleet()));
         all.addAll(reverted(edits, form, history, plan.fleet()));
@@ -111,11 +123,11 @@ public final class Highlights {
     }
 
     /** A host that an unfinished build has not reached is no edit. */
-    private static List<Highlight> resumed(History history, Fleet fleet) {
+    private static List<Highlight> resumed(History history, NormalForm form) {
         var first = history.entries().get(history.entries().size() - 1);
         return Lists.concat(
                 List.of(said("unfinished", "continues the unfinished build of " + named(first))),
-                Edits.between(first.form(), NormalForm.of(fleet.cluster(), fleet.inventory())));
+                Edits.between(first.form(), form));
     }
 
     /** A definition also takes back what the last apply has changed before it failed. */
@@ -161,11 +173,11 @@ public final class Highlights {
                     .filter(edit -> open.contains(edit.subject()))
                     .toList());
             if (!back.get(at).isEmpty()) {
-                Set<String> differing = Edits.between(former, wanted).stream()
-                        .map(Highlight::subject)
-                        .collect(Collectors.toSet());
-                open.stream().filter(key -> !differing.contains(key)).forEach(undone::add);
-                open.retainAll(differing);
+                var differing = Edits.between(former, wanted);
+                open.stream()
+                        .filter(key -> differing.stream().noneMatch(edit -> overlap(key, edit.subject())))
+                        .forEach(undone::add);
+                undone.forEach(open::remove);
             }
         }
         var found = new ArrayList<Highlight>();
@@ -175,7 +187,12 @@ public final class Highlights {
         return found;
     }
 
-    /** Without a history, the hosts still tell their version, and which of them come and go. */
+    /** A setting that is a word in one definition and a map in another differs at several depths. */
+    private static boolean overlap(String path, String other) {
+        return (path + ".").startsWith(other + ".") || other.startsWith(path + ".");
+    }
+
+    /** Without a history, the hosts still tell their version and endpoint, and which of them come and go. */
     private static List<Highlight> seenOnHosts(Draft plan, PlanHosts hosts) {
         var fleet = plan.fleet();
         var cluster = fleet.cluster();
@@ -184,10 +201,17 @@ public final class Highlights {
                 .flatMap(master -> Known.orEmpty(() -> Pending.runningVersion(fleet.seen(master), cluster)).stream())
                 .limit(1)
                 .map(was -> Edits.edit("kubernetes", was, wanted, List.of(), "kubernetes " + was + " -> " + wanted));
+        var next = cluster.endpoint().hostPort();
+        var endpoint = fleet.answering(cluster.masters()).stream()
+                .filter(master -> hosts.runs(master) && StepId.SETTINGS_ENDPOINT.isAmong(plan.steps()))
+                .flatMap(master -> Known.orEmpty(() -> KubeadmInit.otherEndpoint(fleet.seen(master), fleet)).stream())
+                .limit(1)
+                .map(was -> Edits.edit("endpoint", was, next, List.of(), "endpoint " + was + " -> " + next));
         var changed =
                 plan.steps().stream().map(step -> hosts.named(step.host())).collect(Collectors.toSet());
         return Stream.of(
                         version,
+                        endpoint,
                         added("masters", "master", cluster.masters().stream().filter(host -> !hosts.runs(host))),
                         added("workers", "worker", cluster.workers().stream().filter(host -> !hosts.runs(host))),
                         added("leaving", "leaving", cluster.leaving().stream().filter(changed::contains)))

@@ -8,6 +8,7 @@ import io.kha.NodeProxy;
 import io.kha.Rotation;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.kubeadm.NodeAdopted;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.step.Reviewer.Draft;
@@ -21,6 +22,8 @@ import java.util.List;
 final class Purpose {
     static final List<Highlight> RENEWAL =
             said("renew", "renews certificates, and leaves changes in the definition for a later apply");
+
+    static final List<Highlight> ADOPTION = said("adopt", "adopts a running cluster, which kha maintains from now on");
 
     private Purpose() {}
 
@@ -52,9 +55,11 @@ final class Purpose {
             return said("restore", "finishes an interrupted restore");
         }
         if (steps.stream().anyMatch(step -> NodeAdopted.writes(plan, step, Notes.CLUSTER))) {
-            return said("adopt", "adopts a running cluster, which kha maintains from now on");
+            return ADOPTION;
         }
-        return !applies || cluster.hosts().stream().anyMatch(hosts::runs) ? List.of() : build(cluster);
+        // A worker that is left out does not keep bare masters from founding a cluster.
+        var witnesses = Lists.concat(Where.mastersAndEtcd(cluster), plan.fleet().answering(cluster.workers()));
+        return !applies || witnesses.stream().anyMatch(hosts::runs) ? List.of() : build(cluster);
     }
 
     private static List<Highlight> dropped(Draft plan) {

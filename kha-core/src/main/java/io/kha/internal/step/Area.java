@@ -47,6 +47,10 @@ public enum Area {
         this.code = code;
     }
 
+    public String words() {
+        return words;
+    }
+
     /** Names a step's work. A user's step, and one of no particular area, has its title. */
     public static String words(String step, String title) {
         var area = Declaration.of(step).area();

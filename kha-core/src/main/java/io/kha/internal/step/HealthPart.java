@@ -12,6 +12,9 @@ public interface HealthPart extends StatusPart {
     /** The endpoint in use, if it is not the definition's. It counts as working unless it is known to be down. */
     String OTHER_ENDPOINT = "other endpoint";
 
+    /** Has the address at which kube-proxy finds the API, if it is not the definition's endpoint. */
+    String PROXY_ENDPOINT = "endpoint of kube-proxy";
+
     /** Has an instance for each adopted node that keeps its kubelet. */
     String KEPT_KUBELET = "kept kubelet";
 

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.identity;
 
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -37,17 +38,17 @@ public final class FoundingAllowed extends FixedReadsStep {
                 || !ControlPlane.allAnswer(fleet)) { // kubeadm/init refuses the latter
             return Decision.satisfied();
         }
-        if (fleet.cluster().masters().stream()
-                .map(fleet::seen)
-                .anyMatch(it -> !it.get(Ownership.CLAIM).exists()
-                        && it.get(Roles.KUBELET).exists())) {
+        if (fleet.cluster().masters().stream().map(fleet::seen).anyMatch(Roles::isUnadopted)) {
             return Decision.satisfied(); // that master may well have the cluster, and host/claim refuses it
         }
         var nodes = Where.nodes(fleet.cluster()).stream()
                 .filter(host -> Ownership.hasName(host, fleet) && Roles.isNode(fleet.seen(host)))
                 .toList();
         var existing = fleet.cluster().etcd().existing().isPresent();
-        if (nodes.isEmpty() || hasKeysForExistingEtcd(fleet)) {
+        if (nodes.isEmpty()) {
+            return besideUnclaimed(fleet);
+        }
+        if (hasKeysForExistingEtcd(fleet)) {
             return Decision.satisfied();
         }
         var others =
@@ -68,5 +69,25 @@ public final class FoundingAllowed extends FixedReadsStep {
                                 Remedy.RESET,
                                 " removes it from the hosts")
                         : Help.of("first solve the problems that are listed for these hosts"));
+    }
+
+    /** A definition that is meant to adopt a cluster may lack its masters, as by a typo. */
+    private static Decision besideUnclaimed(Fleet fleet) {
+        var nodes = fleet.answering(fleet.cluster().workers()).stream()
+                .filter(host -> Roles.isUnadopted(fleet.seen(host)))
+                .toList();
+        if (nodes.isEmpty() || hasKeysForExistingEtcd(fleet)) {
+            return Decision.satisfied();
+        }
+        var server = Known.asked(() -> Roles.server(fleet.seen(nodes.get(0)), Roles.KUBELET))
+                .flatMap(found -> found)
+                .map(found -> nodes.get(0) + " uses the API server " + found + ". ");
+        return Reported.refused(
+                fleet,
+                "new cluster",
+                "no master in the definition has a cluster, but some workers are nodes of one",
+                server.orElse(nodes + ". ") + "An apply would build a second, empty cluster",
+                Help.of("to adopt that cluster, list its masters as masters, as ", Remedy.ADOPT.mention(), " does")
+                        .or("for a new cluster, ", Remedy.FORGET.of(nodes)));
     }
 }

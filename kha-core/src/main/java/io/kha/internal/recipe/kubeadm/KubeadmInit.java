@@ -22,7 +22,6 @@ import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
-import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -37,7 +36,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Makes the first control plane on one master; the other masters join it. At the end, removes super-admin.conf, a second
@@ -45,8 +43,6 @@ import java.util.regex.Pattern;
  * operator can make such a kubeconfig again with the cluster's CA. The file stays if a static pod mounts it, or if it was adopted.
  */
 public final class KubeadmInit extends NamedStep {
-    private static final Pattern SERVER = Pattern.compile("(?m)^\\s*server: \"?https://([^\\s\"]+)");
-
     public KubeadmInit() {
         super(StepId.KUBEADM_INIT, "the first control plane node is initialized");
     }
@@ -180,12 +176,9 @@ public final class KubeadmInit extends NamedStep {
 
     /** The server in a node's kubeconfig, unless it is the definition's endpoint. */
     public static Optional<String> otherEndpoint(Seen node, Fleet fleet) {
-        var file = Roles.isMaster(node) ? Roles.ADMIN : Read.secret(Roles.KUBELET.path());
+        var file = Roles.isMaster(node) ? Roles.ADMIN : Roles.KUBELET;
         // A renewal in the same plan rewrites the file, but keeps its server.
-        var kubeconfig =
-                PlannedFleet.advisory(fleet).seen(node.host()).get(file).secret();
-        return Matches.of(SERVER, kubeconfig == null ? "" : kubeconfig.revealText())
-                .findFirst()
+        return Roles.server(PlannedFleet.advisory(fleet).seen(node.host()), file)
                 .filter(server -> !server.equals(fleet.cluster().endpoint().hostPort()));
     }
 }

@@ -18,6 +18,7 @@ import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
+import java.util.List;
 
 /** Refuses to let the last master or etcd member leave: the hosts that stay would found a new, empty cluster. */
 public final class ClusterStays extends FixedReadsStep implements MaintenanceStep {
@@ -29,6 +30,7 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
     public Decision decide(Seen seen, Fleet fleet) {
         var holding = fleet.cluster().leaving().stream()
                 .filter(host -> !fleet.answers(host)
+                        || Roles.isUnadopted(fleet.seen(host))
                         || mayBeOurs(host, fleet)
                                 && (Roles.isNode(fleet.seen(host))
                                         || fleet.seen(host)
@@ -51,9 +53,16 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
                         + (ControlPlane.existing(fleet).isEmpty() ? "a control plane" : "etcd's data")
                         + ", so removing " + holding + " would destroy the cluster",
                 ControlPlane.allAnswer(fleet)
-                        ? Help.of("add the new hosts first, and let the old ones leave in a second apply")
+                        ? inTwoApplies(holding, fleet)
                                 .or("for a new cluster, ", Remedy.FORGET.of(holding), wipeEtcd(fleet))
                         : Repairs.backOrForgotten(fleet.cluster().masters(), fleet));
+    }
+
+    private static Help inTwoApplies(List<Host> holding, Fleet fleet) {
+        return fleet.answering(holding).stream().map(fleet::seen).anyMatch(Roles::isUnadopted)
+                ? Help.of("the cluster is not adopted yet: first apply with its masters still listed as masters,"
+                        + " beside the new ones, and let them leave in a second apply")
+                : Help.of("add the new hosts first, and let the old ones leave in a second apply");
     }
 
     private static Help wipeEtcd(Fleet fleet) {

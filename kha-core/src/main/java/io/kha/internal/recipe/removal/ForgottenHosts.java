@@ -5,6 +5,8 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
 import io.kha.Problem;
+import io.kha.internal.definition.Edits;
+import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
@@ -13,6 +15,7 @@ import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.host.HostNames;
+import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
@@ -81,6 +84,35 @@ final class ForgottenHosts {
         }
         var hosts = new ForgottenHosts(plan.fleet());
         return hosts.withoutLine().or(() -> hosts.withoutRole(balancers));
+    }
+
+    /** Warns of hosts that an unfinished apply has prepared as masters or etcd members, and that this plan forgets. */
+    static List<Problem> unjoined(Draft plan) {
+        if (!StepId.HOST_HOSTS.isAmong(plan.steps()) || Trait.ENDS_RESTORE.isIn(plan.recipe())) {
+            return List.of();
+        }
+        var fleet = plan.fleet();
+        var dropped = History.of(fleet).entries().stream()
+                .takeWhile(entry -> !entry.ended())
+                .flatMap(
+                        entry ->
+                                Edits.between(entry.form(), NormalForm.of(fleet.cluster(), fleet.inventory())).stream())
+                .filter(edit -> edit.subject().matches("(masters|etcd\\.members)\\..*"))
+                .flatMap(edit -> edit.hosts().stream())
+                .collect(Collectors.toSet());
+        var hosts = new ForgottenHosts(fleet).lacking;
+        hosts.values().retainAll(dropped);
+        var addresses = new LinkedHashMap<String, String>();
+        hosts.forEach((address, name) -> addresses.putIfAbsent(name, address));
+        return hosts.isEmpty()
+                ? List.of()
+                : List.of(Reported.warning(
+                        fleet,
+                        fleet.cluster().name(),
+                        Statement.of("hosts of an unfinished apply are no longer in the definition, and may keep"
+                                        + " the CA keys and kha's services")
+                                .detail(": ", named(hosts)),
+                        Help.of("to wipe them, name them in ", Remedy.LEAVING.on(addresses))));
     }
 
     /** Nodes that the definition has only as members of etcd. */

@@ -17,6 +17,7 @@ import io.kha.internal.render.Keepalived;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
+import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,7 +38,9 @@ public final class RemovedHosts {
 
     /** The refusal of a plan that would cut such hosts off; otherwise a warning for each kind of leftover, with the way out. */
     public static List<Problem> problems(Draft plan) {
-        return ForgottenHosts.refusal(plan).map(List::of).orElseGet(() -> warnings(plan.fleet(), plan.steps()));
+        return ForgottenHosts.refusal(plan)
+                .map(List::of)
+                .orElseGet(() -> Lists.concat(ForgottenHosts.unjoined(plan), warnings(plan.fleet(), plan.steps())));
     }
 
     /** Whether the plan is refused for such hosts. */

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.endpoint.EndpointReached;
@@ -17,6 +18,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.SettingGroup;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
@@ -71,8 +73,11 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
                     "a move of the endpoint needs all nodes, and some" + Repairs.silence(Where.nodes(cluster), fleet),
                     Repairs.wayBackAmong(Where.nodes(cluster), fleet)));
         }
-        // A dead host needs no endpoint to leave.
-        if (cluster.leaving().stream().anyMatch(fleet::answers)) {
+        // A host that is dead, or has never joined, needs no endpoint to leave.
+        if (fleet.answering(cluster.leaving()).stream()
+                .map(PlannedFleet.advisory(fleet)::seen)
+                .anyMatch(it ->
+                        it.get(Roles.KUBELET).exists() || it.file(Notes.ETCD_FORMED).exists())) {
             var former = inUse(seen, fleet).findFirst();
             return Optional.of(Reported.refused(
                     fleet,

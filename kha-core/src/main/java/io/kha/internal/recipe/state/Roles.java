@@ -12,6 +12,7 @@ import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.Reported;
+import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -20,6 +21,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Tells from its files whether a host is a node, and whether it is a master. It is the same with and without kubeadm. */
@@ -37,6 +39,8 @@ public final class Roles {
             new FileState(FileState.Kind.FILE, "0600", NeededOps.ROOT, 0, "", null, null);
 
     private static final List<String> MARKS = List.of(Notes.MASTER, Notes.WORKER);
+
+    private static final Pattern SERVER = Pattern.compile("(?m)^\\s*server: \"?https://([^\\s\"]+)");
 
     private Roles() {}
 
@@ -82,6 +86,12 @@ public final class Roles {
                         && Stream.of(Names.INIT_RUN, Names.JOIN_RUN)
                                 .anyMatch(run -> Known.orElse(
                                         () -> master.get(new Read.Run(run)).succeeded(), false)));
+    }
+
+    /** The API server's address and port in one of a node's kubeconfigs. */
+    public static Optional<String> server(Seen node, Read.File kubeconfig) {
+        var text = node.get(Read.secret(kubeconfig.path())).secret();
+        return Matches.of(SERVER, text == null ? "" : text.revealText()).findFirst();
     }
 
     /** Refuses a host whose node has joined under another name than the definition's. */

@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Leader;
+import io.kha.internal.objects.Doc;
 import io.kha.internal.step.HealthPart;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.json.Pods;
@@ -11,12 +12,12 @@ import io.kha.step.Seen;
 import io.kha.transport.ApiAnswer;
 import java.util.List;
 
-/** Reads whether the endpoint answers, and on which masters the apiserver and the controllers' pods are ready. */
+/** Reads whether the endpoint answers, which one kube-proxy uses, and on which masters the apiserver and the controllers' pods are ready. */
 final class ControlPlanePart extends ApiPart implements HealthPart {
     @Override
     List<String> paths(Cluster cluster) {
         var servers = new EndpointAnswers().paths(cluster);
-        return cluster.binaries().isPresent() ? servers : Lists.with(servers, Pods.PATH);
+        return cluster.binaries().isPresent() ? servers : Lists.with(servers, Pods.PATH, KubeProxyEndpoint.CONFIG_MAP);
     }
 
     @Override
@@ -38,6 +39,12 @@ final class ControlPlanePart extends ApiPart implements HealthPart {
                     status.instance(component, master.name(), pod.isPresent());
                 }
             }
+            // A move of the endpoint reaches kube-proxy last.
+            Doc.object(api, KubeProxyEndpoint.CONFIG_MAP).stream()
+                    .flatMap(map -> new KubeProxyConfig(map).servers().stream())
+                    .filter(server -> !server.equals(KubeProxyEndpoint.server(cluster)))
+                    .forEach(server ->
+                            status.instance(PROXY_ENDPOINT, server.replaceAll("^https://\\[?|]?:\\d+/?$", ""), true));
         }
     }
 
