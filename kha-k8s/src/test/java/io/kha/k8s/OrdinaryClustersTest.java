@@ -125,10 +125,13 @@ class OrdinaryClustersTest {
     @Test
     void flagsInAnEditedDropInOutlastItsReplacement() {
         var dropIn = "/etc" + DROP_INS + "10-kubeadm.conf";
+        var reset = "Environment=GONE=--v=9\nEnvironment=\nEnvironmentFile=/etc/sysconfig/kubelet\nEnvironmentFile= \n";
+        host(0).write("/etc/sysconfig/kubelet", "MINE=--v=8\n");
         var edited = KubeletUnit.dropIn()
+                .replace("[Service]\n", "[Service]\n" + reset)
                 .replace("config.yaml", "config.yaml --max-pods=200 --cgroup-driver=systemd")
                 .replace("ExecStart=\n", "Environment=A=b \"MINE=--resolv-conf /etc/mine\"\nExecStart=\n")
-                .replace("$KUBELET_EXTRA_ARGS", "$KUBELET_EXTRA_ARGS $MINE \\\n# --port=1 \\\n; old\n  --v=2");
+                .replace("$KUBELET_EXTRA_ARGS", "$KUBELET_EXTRA_ARGS $MINE \\\n# --port=1 \\\n; old\n  --v=2 $GONE");
         host(0).write(dropIn, edited);
         host(1).write(dropIn, edited.replace("--v=2", "--v=2 --provider-id=metal://%H"));
 
@@ -152,6 +155,7 @@ class OrdinaryClustersTest {
         host(1).write(dropIn, edited);
         kha.apply(kha.plan(newer)).orThrow();
         assertEquals(KubeletUnit.dropIn(), host(1).text(dropIn));
+        says(host(1).text("/etc" + DROP_INS + "05-installer.conf"), reset.replace(" ", ""));
         Stream.of("--max-pods=200", "--v=2", "--resolv-conf=/etc/mine")
                 .forEach(flag -> says(host(1).text("/var/lib/kubelet/kubeadm-flags.env"), flag));
     }

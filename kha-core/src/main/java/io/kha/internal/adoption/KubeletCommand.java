@@ -31,7 +31,7 @@ public record KubeletCommand(Seen seen, String unit) {
                     .toList();
 
     private static final Pattern COMMAND = Pattern.compile("(?m)^[ \\t]*ExecStart=[-@+!]*(.*)");
-    private static final Pattern FILE = Pattern.compile("(?m)^[ \\t]*EnvironmentFile=-?(\\S+)");
+    private static final Pattern FILE = Pattern.compile("(?m)^[ \\t]*EnvironmentFile=[ \\t]*-?(\\S*)");
     private static final Pattern ENVIRONMENT = Pattern.compile("(?m)^[ \\t]*Environment=(.*)");
     private static final Pattern WORD = Pattern.compile("((?:\"(?:\\\\.|[^\"])*+\"|'[^']*'|\\S)++)");
     private static final Pattern EMBEDDED = Pattern.compile("\\$\\{(\\w+)}");
@@ -97,7 +97,13 @@ public record KubeletCommand(Seen seen, String unit) {
 
     /** Those of the unit's environment files whose variables this class does not see. */
     List<String> unreadFiles() {
-        return Matches.of(FILE, unit).filter(path -> !isRead(path)).toList();
+        return assigned(FILE).filter(path -> !isRead(path)).toList();
+    }
+
+    /** The values of a setting that count: an empty one makes systemd drop all before it. */
+    private Stream<String> assigned(Pattern setting) {
+        var values = Matches.of(setting, unit).map(String::strip).toList();
+        return values.stream().skip(values.lastIndexOf("") + 1L);
     }
 
     private static boolean isRead(String path) {
@@ -106,7 +112,7 @@ public record KubeletCommand(Seen seen, String unit) {
 
     /** A variable's value. That of a file replaces that of the unit, even if empty. */
     Optional<String> value(String name) {
-        return inFiles(name).or(() -> Matches.of(ENVIRONMENT, unit)
+        return inFiles(name).or(() -> assigned(ENVIRONMENT)
                 .flatMap(line -> Matches.of(WORD, line))
                 .map(KubeletCommand::unquoted)
                 .filter(word -> word.startsWith(name + "="))
@@ -116,7 +122,7 @@ public record KubeletCommand(Seen seen, String unit) {
 
     Optional<String> inFiles(String name) {
         var assignment = Pattern.compile("(?m)^[ \\t]*" + Pattern.quote(name) + "=(.*)");
-        return Matches.of(FILE, unit)
+        return assigned(FILE)
                 .filter(KubeletCommand::isRead)
                 .flatMap(path -> Matches.of(assignment, joined(seen.text(path))))
                 .map(value -> unquoted(value.strip()))

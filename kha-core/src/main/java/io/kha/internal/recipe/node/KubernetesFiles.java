@@ -181,8 +181,8 @@ public final class KubernetesFiles extends NamedStep {
                 .limit(1)
                 .flatMap(text -> KubeletCommand.joined(text).lines())
                 .map(String::strip)
-                .filter(line ->
-                        line.startsWith("Environment") && !KubeletUnit.dropIn().contains(line))
+                .filter(line -> line.startsWith("Environment"))
+                .filter(line -> KubeletUnit.dropIn().lines().noneMatch(line::equals))
                 .map(line -> line + "\n")
                 .collect(Collectors.joining());
         return lines.isEmpty() ? List.of() : NeededOps.text(seen, Names.INSTALLERS_DROP_IN, "[Service]\n" + lines);
