@@ -26,6 +26,7 @@ import io.kha.internal.adoption.Documents;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.render.KubeadmSettings;
+import io.kha.internal.render.Patches;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedFleet;
@@ -285,6 +286,11 @@ class EditsImportedTest {
         for (int i : List.of(0, 3)) {
             assertEquals("0.0.0.0", bound(host(i), "kube-controller-manager"));
             assertEquals(host(i).address(), bound(host(i), "kube-scheduler"));
+            says(
+                    host(i).text(Patches.folder(four).orElseThrow() + "/kube-scheduler%address~kha+json.yaml"),
+                    "/livenessProbe/httpGet/host, value: \"" + host(i).address(),
+                    "/startupProbe/httpGet/host, value: \"" + host(i).address(),
+                    "/readinessProbe/httpGet");
             assertEquals("", running(host(i), "--heartbeat-interval="));
             assertFalse(host(i).text(manifest("etcd")).contains(host(i).address() + ":2381"));
         }

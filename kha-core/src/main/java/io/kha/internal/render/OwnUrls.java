@@ -17,8 +17,24 @@ public final class OwnUrls {
     public static final String ADDRESS = "{address}";
     public static final String BIND = "bind-address";
 
-    /** With this value kubeadm has the kubelet probe the node's address, and not loopback. */
+    /** With this value kubeadm has the kubelet probe the node's IP, and not loopback. */
     public static final String ANY = "0.0.0.0";
+
+    private static final String LISTENS = """
+            - {op: add, path: /spec/containers/0/command/-, value: "--bind-address={address}"}
+            """;
+
+    /** The node's IP may be another address. The API server needs none of this: it is probed at the address that it advertises. */
+    private static final String PROBED = """
+            - {op: add, path: /spec/containers/0/livenessProbe/httpGet/host, value: "{address}"}
+            - {op: add, path: /spec/containers/0/startupProbe/httpGet/host, value: "{address}"}
+            """;
+
+    /** Only newer kubeadms give the scheduler this probe, and a patch fails on a missing path, so it sets the whole probe. */
+    private static final String READY = """
+            - {op: add, path: /spec/containers/0/readinessProbe, value: {failureThreshold: 3, periodSeconds: 1, timeoutSeconds: 15}}
+            - {op: copy, from: /spec/containers/0/livenessProbe/httpGet, path: /spec/containers/0/readinessProbe/httpGet}
+            """;
 
     private OwnUrls() {}
 
@@ -79,8 +95,9 @@ public final class OwnUrls {
         bound(cluster)
                 .forEach(component -> patches.put(
                         UnitProgram.valueOf(component.name()) + "%address~kha+json.yaml",
-                        "- {op: add, path: /spec/containers/0/command/-, value: \"--" + BIND + "=" + ADDRESS
-                                + "\"}\n"));
+                        LISTENS
+                                + (component == Component.APISERVER ? "" : PROBED)
+                                + (component == Component.SCHEDULER ? READY : "")));
         return patches;
     }
 }
