@@ -237,7 +237,8 @@ class EndpointMovesTest {
     void noNewClusterIsBuiltBesideOneThatIsNotAdopted() {
         var fleet = SimulatedFleet.of(HOSTS);
         try (var kha = Built.kha(fleet)) {
-            var others = adopted(kha, fleet).with(c -> c.masters(HOSTS.get(1), HOSTS.get(2), HOSTS.get(4))
+            var found = adopted(kha, fleet);
+            var others = found.with(c -> c.masters(HOSTS.get(1), HOSTS.get(2), HOSTS.get(4))
                     .endpoint(VIP)
                     .programs(THREE.programs()));
             var errors = kha.plan(others).errors().toString();
@@ -246,8 +247,14 @@ class EndpointMovesTest {
             says(kha.plan(others, WORKER.name()).errors(), "would build a second, empty cluster");
             var swapped = others.with(c -> c.workers(List.of()).leaving(List.of(FIRST)));
             says(kha.plan(swapped).errors(), "would destroy the cluster: the cluster is not adopted yet");
+            var shrunk = found.with(c -> c.workers(List.of()).leaving(List.of(WORKER)));
+            says(kha.plan(shrunk).errors(), "are not adopted yet: first apply with [" + WORKER);
             fleet.crash(fleet.host(WORKER.name()));
+            assertEquals(List.of(), kha.plan(shrunk).errors());
             says(kha.plan(others, WORKER.name()).summary(), "builds a new cluster");
+            PlainKubeadm.build(fleet, "1.34.2", HOSTS.get(4), List.of(), false);
+            var foreign = shrunk.with(c -> c.leaving(List.of(WORKER, HOSTS.get(4))));
+            assertEquals(List.of(), kha.plan(foreign).errors());
         }
     }
 

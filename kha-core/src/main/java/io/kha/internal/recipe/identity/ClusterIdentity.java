@@ -97,9 +97,11 @@ public record ClusterIdentity(List<String> lineage, Set<String> authorities) {
 
     /** Whether both have authorities, and none in common. */
     public boolean trustsOthers(ClusterIdentity other) {
-        return !authorities.isEmpty()
-                && !other.authorities.isEmpty()
-                && Collections.disjoint(authorities, other.authorities);
+        return !authorities.isEmpty() && !other.authorities.isEmpty() && !sharesAuthority(other);
+    }
+
+    public boolean sharesAuthority(ClusterIdentity other) {
+        return !Collections.disjoint(authorities, other.authorities);
     }
 
     /** How a plan names the cluster: by its id, else by its authorities. */

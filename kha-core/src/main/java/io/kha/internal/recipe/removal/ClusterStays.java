@@ -20,7 +20,10 @@ import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
 
-/** Refuses to let the last master or etcd member leave: the hosts that stay would found a new, empty cluster. */
+/**
+ * Refuses to let the last master or etcd member leave: the hosts that stay would found a new, empty cluster. Nor can a node leave before
+ * it is adopted.
+ */
 public final class ClusterStays extends FixedReadsStep implements MaintenanceStep {
     public ClusterStays() {
         super(StepId.LEAVING_CHECKED, "the cluster survives the removal of the leaving hosts", Roles.reads());
@@ -44,7 +47,7 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
                                 || ControlPlane.hasJoinedMember(fleet)))
                 || (ControlPlane.existing(fleet).isPresent()
                         && ControlPlane.existingEtcd(fleet).isPresent())) {
-            return Decision.satisfied();
+            return adoptedFirst(fleet);
         }
         return Reported.refused(
                 fleet,
@@ -56,6 +59,24 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
                         ? inTwoApplies(holding, fleet)
                                 .or("for a new cluster, ", Remedy.FORGET.of(holding), wipeEtcd(fleet))
                         : Repairs.backOrForgotten(fleet.cluster().masters(), fleet));
+    }
+
+    /** kha changes only hosts that it has claimed, so these would be removed as if dead, and keep running. */
+    private static Decision adoptedFirst(Fleet fleet) {
+        var ownership = new Ownership(fleet);
+        var nodes = fleet.answering(fleet.cluster().leaving()).stream()
+                .filter(host -> Roles.isUnadopted(fleet.seen(host)) && !Ownership.lacksState(fleet.seen(host)))
+                .filter(host -> fleet.answering(fleet.cluster().masters()).stream()
+                        .anyMatch(master -> ownership.of(host).sharesAuthority(ownership.of(master))))
+                .toList();
+        return nodes.isEmpty()
+                ? Decision.satisfied()
+                : Reported.refused(
+                        fleet,
+                        "leaving",
+                        "kha cannot drain or wipe nodes that are not adopted yet",
+                        Help.of("first apply with " + nodes
+                                + " still listed as masters or workers, and let them leave in a second apply"));
     }
 
     private static Help inTwoApplies(List<Host> holding, Fleet fleet) {
