@@ -153,6 +153,7 @@ class FollowedRemediesTest {
             built("set etcd.mode", PLAN, DOCKER + ", etcd: {mode: unit}, endpoint: " + PACKAGED).defining("etcd.mode", "container"),
             built("set endpoint.nginx.mode", PLAN, DOCKER + ", etcd: {mode: unit}, endpoint: " + PACKAGED).defining("endpoint.nginx.mode", "container"),
             built("set endpoint", PLAN, DIRECT).after(FollowedRemediesTest::adoptWithLocalProxy).after(CrossingSite::addWorker),
+            built("remove kubeadm.extraArgs.apiserver.bind-address", PLAN, DIRECT).after(FollowedRemediesTest::adoptWithLocalProxy).defining("kubeadm.extraArgs.apiserver.bind-address", "'{address}'"),
             built("set programs", PLAN, "").writing("/etc/systemd/system/kubelet.service.d/99-own.conf", "[Service]\nExecStart=\nExecStart=/usr/bin/kubelet $ARGS\n").after(site -> site.fleet.host("m1").delete("/opt/cni/bin/portmap")),
             built("set pki.kubeletServingCertificates, remove kubeadm.extraArgs.apiserver.kubelet-certificate-authority", VERIFY, "").defining("kubeadm.extraArgs.apiserver.kubelet-certificate-authority", "/etc/kubernetes/pki/ca.crt").running(CrossingCommand.APPLY),
             built("set kubeadm.encryptionKeys", PLAN, "").after(CrossingOperation.ENCRYPTION::prepare).running(CrossingCommand.APPLY).after(site -> site.definition = site.former),

@@ -188,8 +188,7 @@ class OtherInstallersTest {
                         "adopt/node",
                         "host/identity",
                         "host/sysctl",
-                        "kubernetes/files",
-                        "kubeadm/init"),
+                        "kubernetes/files"),
                 ids(Converged.to(kha, found)));
         assertEquals(3, kha.plan(found).executions());
 

@@ -26,8 +26,6 @@ import java.util.Optional;
 
 /** Finds what an apiserver cuts off when it listens only on its master's address. kha and its nginx use that address. */
 public final class BoundApiservers {
-    private static final String KEY = "kubeadm.extraArgs.apiserver." + OwnUrls.BIND;
-
     private BoundApiservers() {}
 
     /**
@@ -65,7 +63,7 @@ public final class BoundApiservers {
     }
 
     private static Help help() {
-        return Help.of("remove " + KEY, Help.remove(KEY))
+        return Help.of("remove the apiserver's bind-address", Help.remove("kubeadm.extraArgs.apiserver.bind-address"))
                 .or("or first move the cluster to an endpoint with a proxy, such as ", Remedy.ANY_VIP.mention());
     }
 
