@@ -177,6 +177,7 @@ class OtherInstallersTest {
     void kubespraysClusterIsAdoptedAndWhatWouldNotReachItsNodesIsRefused() {
         givenKubespray();
         var found = kha.adopt(HOSTS.get(1));
+        assertFalse(found.warnings().toString().contains("nginx-proxy"), "new workers do get that pod");
         assertEquals(Endpoint.existing("127.0.0.1", 6443), found.endpoint());
         says(found.kubeadm().kubelet(), "clusterDNS=[169.254.25.10]", "shutdownGracePeriod=60s");
         assertEquals("2", found.kubeadm().extraArgs(Component.KUBELET).get("v"));

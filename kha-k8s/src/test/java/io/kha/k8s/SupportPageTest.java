@@ -109,7 +109,7 @@ class SupportPageTest {
     private static Map<String, String> evidence() throws IOException {
         var kinds = new HashMap<String, String>();
         Pattern.compile(
-                        "(?m)^  \"\\$1\" (\\S+) \\d+ \".*?\".* (life|hosts|upgrades|quickstart|released|conformance)\\b")
+                        "(?m)^  \"\\$1\" (\\S+) \\d+ \".*?\".* (life|hosts|upgrades|quickstart|released|conformance|built_by)\\b")
                 .matcher(Files.readString(ROOT.resolve("bin/proof")))
                 .results()
                 .forEach(part -> kinds.put(part.group(1), "real"));

@@ -52,7 +52,7 @@ public final class Losses {
                 "they keep it until the next upgrade"));
         losses.installers(nodes);
         losses.drift(() -> losses.hosts(nodes));
-        losses.drift(() -> losses.all.addAll(Neighbours.warnings(nodes)));
+        losses.drift(() -> losses.all.addAll(Neighbours.warnings(nodes, cluster)));
         for (var node : nodes) {
             losses.kubelet(node);
             if (cluster.masters().contains(node.seen().host())) {

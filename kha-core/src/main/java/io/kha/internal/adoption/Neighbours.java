@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.Kubeconfig;
@@ -97,9 +98,13 @@ public final class Neighbours {
     }
 
     /** What an adoption says of them. */
-    static List<Diagnostic> warnings(List<NodeFiles> nodes) {
+    static List<Diagnostic> warnings(List<NodeFiles> nodes, Cluster cluster) {
         var all = new ArrayList<Diagnostic>();
-        var hosts = Lists.grouped(nodes, node -> of(node.seen()).names());
+        // A new worker gets a copy of kubespray's proxy.
+        var copied = cluster.endpoint().isLocal() ? List.of("nginx-proxy", "haproxy") : List.<String>of();
+        var hosts = Lists.grouped(nodes, node -> of(node.seen()).names().stream()
+                .filter(name -> !copied.contains(name))
+                .toList());
         var found = hosts.entrySet().stream()
                 .filter(it -> !it.getKey().isEmpty())
                 .map(it -> String.join(" and ", it.getKey()) + " on " + Lists.few(names(it.getValue().stream())))
