@@ -16,6 +16,7 @@ import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -37,6 +38,8 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
     /** The note of a kubelet whose fields nobody knows any more. */
     public static final String MISSED = "fields from before the host's absence";
 
+    private static final String ALREADY = "the node has the new settings already";
+
     /** What kubeadm and kha add to the definition's settings. */
     private static final List<String> ADDED = List.of(
             "--authorization-mode=Node,RBAC",
@@ -56,19 +59,14 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var recovered = recovered(seen, fleet);
-        return recovered instanceof Decision.Satisfied && Roles.isNode(seen)
-                ? Decision.of("the node has the new settings already", SettingsStored.notes(seen, fleet))
-                : recovered;
-    }
-
-    private static Decision recovered(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        if (!Roles.isNode(seen)
-                || !ControlPlane.allAnswer(fleet)
+        if (!Roles.isNode(seen)) {
+            return Decision.satisfied();
+        }
+        if (!ControlPlane.allAnswer(fleet)
                 || ControlPlane.existing(fleet).isEmpty()
                 || InitDocument.founder(fleet).isPresent()) {
-            return Decision.satisfied();
+            return Decision.of(ALREADY, SettingsStored.notes(seen, fleet));
         }
         var text = "";
         if (!Pending.upgrade(fleet) && fleet.answers(Fleet.API)) {
@@ -85,9 +83,12 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
         }
         var stored = SettingLines.in(text, cluster)
                 .filter(lines -> !lines.lines(SettingGroup.ENDPOINT).isEmpty());
+        var recovered = notes(stored, seen, fleet);
         return Decision.of(
-                "the settings in effect differ from the definition, and this node has no record of them; the master that ran kubeadm init had one, but is gone",
-                notes(stored, seen, fleet));
+                recovered.isEmpty()
+                        ? ALREADY
+                        : "the settings in effect differ from the definition, and this node has no record of them; the master that ran kubeadm init had one, but is gone",
+                Lists.concat(recovered, SettingsStored.notes(seen, fleet)));
     }
 
     /** The same plan may bring the API back; the next plan then compares. */
@@ -138,7 +139,9 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
                             .anyMatch(master -> SettingNotes.isNoted(group, fleet.seen(master)))) {
                 lines = Set.of(MISSED);
             }
-            if (!lines.equals(wanted)) {
+            // A ConfigMap lacks a master's own address, and edits by hand that the definition has taken in.
+            if (!lines.equals(wanted)
+                    && !SettingsStored.hasAll(group, SettingLines.changed(lines, wanted), seen.host(), fleet)) {
                 ops.addAll(SettingNotes.write(group, lines, seen));
             }
         }

@@ -194,10 +194,7 @@ public final class SettingsStored extends NamedStep implements MaintenanceStep {
             var wanted = SettingNotes.wanted(group, seen.host(), fleet);
             var changed =
                     SettingLines.changed(SettingNotes.inForce(group, node, now).orElse(wanted), wanted);
-            if (!changed.isEmpty()
-                    && isAtRest(group, List.of(node))
-                    && changed.stream().allMatch(name -> has(group, name, node, now))
-                    && now.answers(Fleet.API)) {
+            if (!changed.isEmpty() && hasAll(group, changed, seen.host(), fleet)) {
                 if (group == SettingGroup.KUBELET_FLAGS) { // set-kubelet removes only the flags that are listed there
                     var names = seen.text(FLAG_NAMES.path()) + String.join("\n", changed) + "\n";
                     ops.addAll(NeededOps.text(seen, FLAG_NAMES.path(), names));
@@ -209,6 +206,15 @@ public final class SettingsStored extends NamedStep implements MaintenanceStep {
             ops.addAll(StackedFlags.note(seen, now));
         }
         return ops;
+    }
+
+    /** Whether a node's files have the definition's value for each of these settings. */
+    static boolean hasAll(SettingGroup group, List<String> names, Host host, Fleet fleet) {
+        var now = PlannedFleet.advisory(fleet);
+        var node = now.seen(host);
+        return isAtRest(group, List.of(node))
+                && names.stream().allMatch(name -> has(group, name, node, now))
+                && now.answers(Fleet.API);
     }
 
     /** A flag that no master has noted would stay when the definition drops it. */
