@@ -171,6 +171,18 @@ class EditsImportedTest {
         says(LeafCheck.names(master.text("/etc/kubernetes/pki/apiserver.crt")), SAN);
     }
 
+    /** Without the first master, kha reads the settings from kubeadm's ConfigMap, which has no master's own address. */
+    @Test
+    void ownAddressesOutlastTheFirstMaster() {
+        var bound = CLUSTER.with(c -> c.masters(MASTERS.subList(0, 2))
+                .workers(List.of())
+                .kubeadm(k -> k.extraArgs(Component.SCHEDULER, Map.of("bind-address", "{address}"))));
+        kha.apply(kha.plan(bound)).orThrow();
+        var plan = kha.plan(bound.with(c -> c.masters(MASTERS.subList(1, 2)).leaving(MASTERS.subList(0, 1))));
+        assertEquals(List.of(), plan.errors());
+        assertFalse(plan.steps().stream().anyMatch(step -> step.id().startsWith("settings/")), plan::summary);
+    }
+
     private void editMasters() {
         for (int i = 0; i < 3; i++) {
             host(i).write(CA, host(0).text("/etc/kubernetes/pki/ca.crt"));
