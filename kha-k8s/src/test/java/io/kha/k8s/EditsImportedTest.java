@@ -223,7 +223,8 @@ class EditsImportedTest {
         var found = kha.adopt(HOSTS.get(0));
         says(found.warnings(), "kube-scheduler", "--v");
         assertFalse(
-                found.warnings().toString().matches(".*(oidc|/enc|metrics|bind|" + SAN + ").*"), found.warnings()::toString);
+                found.warnings().toString().matches(".*(oidc|/enc|metrics|bind|" + SAN + ").*"),
+                found.warnings()::toString);
 
         var file = folder.resolve("cluster.yaml");
         assertFalse((Definition.write(file, found) + Files.readString(file)).contains(KEY));
@@ -266,7 +267,8 @@ class EditsImportedTest {
         edit(host(1), "etcd", "--listen-client-http-urls=https://10.0.0.12:2382");
         var report = kha.verify(CLUSTER);
         says(report, "the SAN " + SAN, "http://{address}:2381", "{bind-address: \"{address}\"}", "//0.0.0.0:2382");
-        var advice = report + kha.plan(CLUSTER.with(c -> c.kubernetes("1.35.6"))).summary();
+        var advice =
+                report + kha.plan(CLUSTER.with(c -> c.kubernetes("1.35.6"))).summary();
         assertFalse(advice.matches("(?s).*listen-metrics-urls: \\S*//10\\..*"), advice);
 
         var file = Files.writeString(folder.resolve("cluster.yaml"), "# ours\n" + Definition.toYaml(CLUSTER));
@@ -290,9 +292,9 @@ class EditsImportedTest {
         says(kha.verify(cluster.with(c -> c.masters(HOSTS.subList(0, 4)))), "--bind-address was set by hand");
 
         // kubeadm's configuration is the same for both values.
-        var four = cluster.with(c -> c.masters(HOSTS.subList(0, 4))
-                .etcd(Etcd.stacked())
-                .kubeadm(k -> k.extraArgs(Component.CONTROLLER_MANAGER, Map.of("bind-address", "0.0.0.0"))
+        var four = cluster.with(
+                c -> c.masters(HOSTS.subList(0, 4)).etcd(Etcd.stacked()).kubeadm(k -> k.extraArgs(
+                                Component.CONTROLLER_MANAGER, Map.of("bind-address", "0.0.0.0"))
                         .extraArgs(Component.SCHEDULER, Map.of("bind-address", "{address}"))));
         Converged.to(kha, four);
         for (int i : List.of(0, 3)) {

@@ -51,8 +51,10 @@ public record ForeignKubelet(Seen seen) {
                 && whole.variables().stream() // kha's command has only the one that another drop-in may set
                         .filter(name -> !name.equals(ExtraArgs.NAME))
                         .allMatch(name -> whole.value(name).equals(command().value(name)))
-                && Set.of(CONFIG.path(), NodeFiles.KUBELET_PATH).contains(ownFlags().getOrDefault("config", ""))
-                && words.stream().filter(word -> word.startsWith("-")).count() == ownFlags().size()
+                && Set.of(CONFIG.path(), NodeFiles.KUBELET_PATH)
+                        .contains(ownFlags().getOrDefault("config", ""))
+                && words.stream().filter(word -> word.startsWith("-")).count()
+                        == ownFlags().size()
                 && words.stream().allMatch(KubeletCommand::isPlain);
     }
 

@@ -25,10 +25,10 @@ public record KubeletCommand(Seen seen, String unit) {
     static final Read.Command UNIT = Read.command("systemctl", "cat", "kubelet.service");
     static final String KUBEADMS = "KUBELET_KUBEADM_ARGS";
     static final Read.File KUBESPRAYS_FILE = Read.text("/etc/kubernetes/kubelet.env");
-    static final List<Read.File> WRITTEN =
-            Stream.of(ForeignKubelet.UNIT_PATH, UnitFiles.KUBEADM_DROP_IN, KubeletUnit.INSTALLERS_DROP_IN)
-                    .map(Read::text)
-                    .toList();
+    static final List<Read.File> WRITTEN = Stream.of(
+                    ForeignKubelet.UNIT_PATH, UnitFiles.KUBEADM_DROP_IN, KubeletUnit.INSTALLERS_DROP_IN)
+            .map(Read::text)
+            .toList();
 
     private static final Pattern COMMAND = Pattern.compile("(?m)^[ \\t]*ExecStart=[-@+!]*(.*)");
     private static final Pattern FILE = Pattern.compile("(?m)^[ \\t]*EnvironmentFile=[ \\t]*-?(\\S*)");
@@ -154,7 +154,8 @@ public record KubeletCommand(Seen seen, String unit) {
 
     /** The flags of the command or of a part of it. */
     Map<String, String> flags(String part) {
-        var words = words(part).stream().map(word -> word.replaceAll("[\"']", "")).toList();
+        var words =
+                words(part).stream().map(word -> word.replaceAll("[\"']", "")).toList();
         var flags = new TreeMap<String, String>();
         for (int i = 0; i < words.size(); i++) {
             int end = i + 1 < words.size() && !words.get(i + 1).startsWith("-") ? i + 2 : i + 1;

@@ -46,7 +46,8 @@ public final class Neighbours {
     /** Whether a program runs that moves addresses between hosts, and kha has not found which ones. */
     public boolean runsUnreadFailover() {
         return lines("runs").stream()
-                .anyMatch(program -> !program.equals("haproxy") && lines(program).isEmpty());
+                .anyMatch(
+                        program -> !program.equals("haproxy") && lines(program).isEmpty());
     }
 
     /** The static pods that are not kubeadm's. */

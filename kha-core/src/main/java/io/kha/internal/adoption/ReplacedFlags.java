@@ -18,10 +18,12 @@ public record ReplacedFlags(Seen seen) {
         var now = KubeletCommand.of(seen);
         var later = now.replaced();
         var kept = later.flags(later.line());
-        kept.putIfAbsent("cgroup-driver", node.kubeletDocument().path("cgroupDriver").asText());
+        kept.putIfAbsent(
+                "cgroup-driver", node.kubeletDocument().path("cgroupDriver").asText());
         var flags = now.flags(now.line());
-        flags.entrySet().removeIf(flag -> kept.containsKey(flag.getKey())
-                && items(kept.get(flag.getKey())).equals(items(flag.getValue())));
+        flags.entrySet()
+                .removeIf(flag -> kept.containsKey(flag.getKey())
+                        && items(kept.get(flag.getKey())).equals(items(flag.getValue())));
         flags.keySet().removeAll(Set.of("bootstrap-kubeconfig", PoolKubelet.TAINTS)); // they count only for a join
         return flags;
     }

@@ -96,7 +96,9 @@ final class Effects {
         var bound = step.open()
                 && step.host().equals(Fleet.API.name())
                 && StepId.of(step.id()).isPresent();
-        return bound || Trait.KEEPS_PODS.isOf(step.id()) ? List.of() : plan.ops().apply(step);
+        return bound || Trait.KEEPS_PODS.isOf(step.id())
+                ? List.of()
+                : plan.ops().apply(step);
     }
 
     /** The steps of add-ons have no placement of their own. */

@@ -11,7 +11,6 @@ import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.step.Scope;
-import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;

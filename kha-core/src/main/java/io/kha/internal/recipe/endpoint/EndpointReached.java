@@ -101,7 +101,9 @@ public final class EndpointReached extends NamedCheck implements NeedsControlPla
                                 host.name(),
                                 Statement.of("the host cannot connect to " + target)
                                         .aside(why(answer))
-                                        .detail(". ", "If that stays so, the apply fails after the apiservers' restart"),
+                                        .detail(
+                                                ". ",
+                                                "If that stays so, the apply fails after the apiservers' restart"),
                                 help));
     }
 

@@ -65,8 +65,8 @@ public final class OtherInstallers {
                     Help.of("keep ", Remedy.PROGRAMS_PRESENT).or("or first ", NodeFiles.HAND_OVER)));
         }
         hosts(fleet, others, Trait.INSTALLS_PROGRAMS, host -> isUnitReplaced(fleet.seen(host), fleet.cluster()))
-                .forEach(host -> Known.orEmpty(() -> lostFlags(fleet.seen(host), fleet))
-                        .ifPresent(problems::add));
+                .forEach(host ->
+                        Known.orEmpty(() -> lostFlags(fleet.seen(host), fleet)).ifPresent(problems::add));
         var deaf = hosts(fleet, others, Trait.SETS_KUBELET, host -> new NodeFiles(fleet.seen(host)).ignoresKubeadm());
         if (!deaf.isEmpty()) {
             problems.add(Reported.error(

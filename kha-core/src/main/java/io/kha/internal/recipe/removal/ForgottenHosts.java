@@ -94,9 +94,8 @@ final class ForgottenHosts {
         var fleet = plan.fleet();
         var dropped = History.of(fleet).entries().stream()
                 .takeWhile(entry -> !entry.ended())
-                .flatMap(
-                        entry ->
-                                Edits.between(entry.form(), NormalForm.of(fleet.cluster(), fleet.inventory())).stream())
+                .flatMap(entry ->
+                        Edits.between(entry.form(), NormalForm.of(fleet.cluster(), fleet.inventory())).stream())
                 .filter(edit -> edit.subject().matches("(masters|etcd\\.members)\\..*"))
                 .flatMap(edit -> edit.hosts().stream())
                 .collect(Collectors.toSet());

@@ -204,9 +204,7 @@ public final class ProvidersReview {
                     daemonSet
                             ? "the new master provides " + endpoint + " only if kube-vip's DaemonSet selects it"
                             : "the new master will not provide " + endpoint + ", which depends on " + hosts,
-                    daemonSet
-                            ? "check the DaemonSet's node selector and tolerations"
-                            : remedy(first.get()));
+                    daemonSet ? "check the DaemonSet's node selector and tolerations" : remedy(first.get()));
         }
         var omitting = providers.omitting(master).stream()
                 .map(Providers.Provider::host)

@@ -76,8 +76,8 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
         // A host that is dead, or has never joined, needs no endpoint to leave.
         if (fleet.answering(cluster.leaving()).stream()
                 .map(PlannedFleet.advisory(fleet)::seen)
-                .anyMatch(it ->
-                        it.get(Roles.KUBELET).exists() || it.file(Notes.ETCD_FORMED).exists())) {
+                .anyMatch(it -> it.get(Roles.KUBELET).exists()
+                        || it.file(Notes.ETCD_FORMED).exists())) {
             var former = inUse(seen, fleet).findFirst();
             return Optional.of(Reported.refused(
                     fleet,

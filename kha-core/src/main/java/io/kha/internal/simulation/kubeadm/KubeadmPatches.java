@@ -60,8 +60,10 @@ public record KubeadmPatches(SimulatedHost host, String folder) {
             var line = "    " + each.getKey() + ": " + each.getValue() + PATCHED;
             text = text.replaceFirst("\n  annotations:.*\n", "$0" + Matcher.quoteReplacement(line));
         }
-        for (var operation :
-                patches.stream().filter(JsonNode::isArray).flatMap(Lists::stream).toList()) {
+        for (var operation : patches.stream()
+                .filter(JsonNode::isArray)
+                .flatMap(Lists::stream)
+                .toList()) {
             var line = "        - " + operation.path("value").asText() + "\n";
             if (operation.path("path").asText().equals("/spec/containers/0/command/-") && !text.contains(line)) {
                 text = text.replaceFirst("\n      command:\n( {8}.*\n)++", "$0" + Matcher.quoteReplacement(line));
