@@ -62,8 +62,11 @@ final class Adoption {
         var edited = found.cluster();
         var left = new ArrayList<>(run.otherDrift(checks, inventory));
         if (!left.isEmpty() && !edited.equals(cluster)) { // another check may report an edit that is imported now
-            left.retainAll(
-                    new EditsRun(resources.engine(), edited, resources.resolved(edited)).otherDrift(checks, inventory));
+            var again =
+                    new EditsRun(resources.engine(), edited, resources.resolved(edited)).otherDrift(checks, inventory);
+            if (again.stream().allMatch(it -> it.code().equals(ErrorCode.DRIFT))) { // otherwise a host was not read
+                left.retainAll(again);
+            }
         }
         var warnings = Lists.concat(found.warnings(), left);
         return new Cluster(

@@ -336,6 +336,8 @@ class EditsImportedTest {
                 .toList();
         says(named, "not imported: " + file, "--max-pods");
         assertEquals(2, named.size(), named::toString);
+        host(4).write(HandEdit.CONFIG, "maxPods: [\n");
+        says(kha.adoptEdits(cluster).warnings(), "not imported: " + HandEdit.CONFIG + " is not valid YAML");
     }
 
     @Test

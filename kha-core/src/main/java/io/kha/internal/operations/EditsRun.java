@@ -72,10 +72,10 @@ public record EditsRun(Engine engine, Cluster given, Cluster resolved) {
                 .map(check -> check instanceof DriftCheck drift ? drift.withoutEdits() : check)
                 .toList();
         return engine.verify(resolved, inventory, others, List.of(), all -> all).diagnostics().stream()
-                .filter(it -> it.code().equals(ErrorCode.DRIFT))
+                .filter(it -> it.code().equals(ErrorCode.DRIFT) || it.code().equals(ErrorCode.HOST_UNREACHABLE))
                 .map(it -> Statement.of(it)
-                        .prefixed("not imported: ")
-                        .detail(". ", "To keep the difference, put it into the definition before the next apply")
+                        .prefixed(it.code().equals(ErrorCode.DRIFT) ? "not imported: " : "not compared: ")
+                        .detail(". ", "The next apply may restore what the definition says")
                         .to(it.as(Problem.Severity.WARNING, it.where())))
                 .toList();
     }

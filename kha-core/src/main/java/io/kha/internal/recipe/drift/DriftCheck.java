@@ -73,12 +73,15 @@ public final class DriftCheck extends NamedCheck implements SymptomCheck {
                     || Roles.isNode(seen)
                     || ConfigsRewritten.lacksKubeconfig(seen, fleet.cluster())) {
                 comparisons(host, fleet.cluster()).stream()
-                        .filter(each -> withEdits || !(each instanceof EditsByHand))
-                        .flatMap(each -> each.drift(seen, fleet).stream())
+                        .flatMap(each -> each.drift(seen, fleet).stream().filter(drift -> reports(each, drift)))
                         .forEach(drift -> found.add(symptom(fleet, host.name(), drift)));
             }
         }
         return found;
+    }
+
+    private boolean reports(Comparison comparison, Drift drift) {
+        return withEdits || !(comparison instanceof EditsByHand) || drift.kind() != Drift.Kind.EDITED;
     }
 
     private Symptom symptom(Fleet fleet, String host, Drift drift) {
