@@ -71,12 +71,11 @@ public final class NeededFiles {
     private static boolean keeps(Artifact artifact, Fleet fleet, Host host) {
         return artifact != Artifact.ETCD
                 && artifact != Artifact.HELM
-                && Known.orElse(
-                        () -> KeptPrograms.on(fleet.seen(host), fleet.cluster())
+                && Known.asked(() -> KeptPrograms.on(fleet.seen(host), fleet.cluster())
                                 && !(artifact == Artifact.KUBEADM
                                         && KeptPrograms.lacksKubeadm(fleet.seen(host), fleet.cluster()))
-                                && !(artifact == Artifact.KUBECTL && KeptPrograms.lacksKubectl(fleet.seen(host))),
-                        false);
+                                && !(artifact == Artifact.KUBECTL && KeptPrograms.lacksKubectl(fleet.seen(host))))
+                        .orElse(false);
     }
 
     private static boolean needsRuntime(Artifact artifact, Fleet fleet, Host host) {
