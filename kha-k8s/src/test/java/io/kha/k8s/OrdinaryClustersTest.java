@@ -108,6 +108,10 @@ class OrdinaryClustersTest {
         assertFalse(kha.status(found).health().differs());
         assertEquals(List.of(), kha.status(found).unfinished());
 
+        host(0).delete("/etc/kubernetes/kubelet.conf");
+        host(0).stop("kubelet.service");
+        assertFalse(converge(found).diff().contains("/usr/bin/"), "a repair keeps the binaries");
+
         var grown = found.with(c -> c.workers(hosts.subList(1, 3)));
         converge(grown);
         assertEquals(kubelet, host(1).file("/usr/bin/kubelet"));

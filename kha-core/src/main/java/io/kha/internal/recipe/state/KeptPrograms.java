@@ -3,6 +3,7 @@ package io.kha.internal.recipe.state;
 import io.kha.Cluster;
 import io.kha.Version;
 import io.kha.internal.nodes.KubeletSkew;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.releases.Release;
@@ -33,7 +34,12 @@ public final class KeptPrograms {
         return (KubeletSkew.isKept(seen, cluster) || (Roles.isUnadopted(seen) && !Roles.isNode(seen)))
                 && cluster.binaries().isEmpty()
                 && !isReleased(seen, cluster)
-                && (seen.unit(Names.KUBELET).isActive() || seen.get(KUBELET).ok());
+                && (runs(seen) || seen.get(KUBELET).ok());
+    }
+
+    /** False also if an earlier step repairs the kubelet: then its binary tells. */
+    private static boolean runs(Seen seen) {
+        return Known.asked(() -> seen.unit(Names.KUBELET).isActive()).orElse(false);
     }
 
     /** An upgrade through the cluster's own version gives that version to the kubelets that have another. */
