@@ -31,12 +31,10 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
-import io.kha.internal.util.Matches;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Seen;
@@ -162,11 +160,10 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         var kubeconfig = Read.secret(Roles.KUBELET.path());
         var manifest = Apiservers.manifest("kube-apiserver");
         var host = ofMaster(List.of(kubeconfig, manifest));
-        var kubelet = host.get(kubeconfig).secret();
-        if (kubelet == null || host.get(manifest).exists()) {
+        if (host.get(kubeconfig).secret() == null || host.get(manifest).exists()) {
             return Statement.of("the host has no " + Credentials.ADMIN.path());
         }
-        var server = Matches.of(RunningSettings.SERVER, kubelet.revealText()).findFirst();
+        var server = Roles.server(host, Roles.KUBELET);
         return Statement.of("the host is a worker")
                 .detail(". ", server.map("Its kubelet uses the API at "::concat).orElse(""));
     }

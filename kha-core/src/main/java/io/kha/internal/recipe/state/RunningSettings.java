@@ -32,7 +32,7 @@ public record RunningSettings(Seen master, Cluster cluster) {
     private static final Read.File ENVIRONMENT = Read.text("/etc/kubernetes/apiserver");
     private static final Read.File NOTES = Read.text(Notes.MASTER);
     private static final Read.File BRIDGE = Read.file(BridgeCni.PATH);
-    public static final Pattern SERVER = Pattern.compile("(?m)^ *server: \"?https://([^\\s\"/]+)");
+    private static final Pattern SERVER = Pattern.compile("(?m)^ *server: \"?https://([^\\s\"/]+)");
 
     public static List<Read<?>> reads() {
         return Lists.with(Pending.versionReads(), KUBELET, ENVIRONMENT, NOTES, BRIDGE, Roles.ADMIN);
