@@ -155,7 +155,7 @@ public record Lab(Map<String, String> env) {
     }
 
     /** The cluster on all hosts in the layout that {@code KHA_LAB_LAYOUT} names: external (the default), stacked or binaries. */
-    Cluster inLayout() {
+    public Cluster inLayout() {
         return switch (layout()) {
             case "external" -> withGivenEtcd(cluster());
             case "stacked" -> stacked(cluster());

@@ -8,7 +8,7 @@ import java.util.stream.DoubleStream;
 
 /**
  * How long a plan with nothing to do takes on the lab's hosts: the first of a process, and those over open connections. It also runs with
- * the classes of commit a77b103, so it uses only what they have.
+ * the classes of earlier commits, so it uses only what a77b103 has.
  */
 final class PlanBench {
     private static final int PLANS = 15;

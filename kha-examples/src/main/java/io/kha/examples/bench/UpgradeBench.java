@@ -54,7 +54,7 @@ final class UpgradeBench {
 
     private static Cluster withApplication(Lab lab) {
         var image = Path.of(lab.env().get("LAB_IMAGES"), "nginx.tar");
-        return lab.cluster()
+        return lab.inLayout()
                 .with(c -> c.images(i -> i.archives(
                         Stream.concat(i.archives().stream(), Stream.of(image)).toArray(Path[]::new))));
     }
