@@ -367,7 +367,10 @@ class RandomEditsTest {
             affected(compose(text), List.of("workers"), affected);
         }
         if (changes.contains(List.of("workers"))
-                && !YamlTrees.read(edited.replace("\ufeff", "")).get(0).has("workers")) {
+                && YamlTrees.read(edited.replace("\ufeff", ""))
+                        .get(0)
+                        .path("workers")
+                        .isEmpty()) {
             affected(compose(text), List.of("leaving"), affected); // a name there has lost its address
         }
         var old = text.replace("\ufeff", "").replace(",", "").lines().toList();
