@@ -104,6 +104,9 @@ final class Resources implements AutoCloseable {
     void beginCall(String cluster, String run, Calls.Kind kind) {
         lookup.beginCall();
         engine.beginCall(run, kind.owners(), kind == Calls.Kind.PLANNING || kind == Calls.Kind.FINDING);
+        if (kind == Calls.Kind.REPORTING) {
+            engine.giveUpDeadHostsEarly();
+        }
         if (kind == Calls.Kind.PLANNING) {
             engine.reportWaits(cluster, listener, () -> {});
         }
@@ -228,6 +231,7 @@ final class Resources implements AutoCloseable {
     }
 
     List<Cluster> stages(Cluster cluster) throws InterruptedException {
+        engine.giveUpDeadHostsEarly();
         try {
             return UpgradeStages.of(engine, cluster, resolved(cluster));
         } catch (KhaException e) {
@@ -249,6 +253,7 @@ final class Resources implements AutoCloseable {
     Plan plan(Cluster cluster, Recipe recipe, Consumer<? super Event> progress, String... absent)
             throws InterruptedException {
         engine.reportWaits(cluster.name(), listener.andThen(event -> progress.accept(event.event())), () -> {});
+        engine.giveUpDeadHostsEarly();
         var resolved = addressed(cluster);
         var names = HostNames.of(resolved, absent);
         return inventories.plan(resolved, progress, files -> ordinary(resolved, recipe, files, names));

@@ -124,6 +124,11 @@ abstract class ChangingCommand extends ClusterCommand {
     }
 
     @Override
+    final boolean applies() {
+        return true;
+    }
+
+    @Override
     final int run(Kha kha, Cluster cluster) throws IOException {
         if (isSimulated()) {
             timeline = Timeline.simulated();

@@ -42,6 +42,7 @@ abstract class ClusterCommand extends HostsCommand {
             "--known-hosts",
             "--pin",
             "--no-handover",
+            "--connect-timeout",
             "--cache");
 
     @Spec
@@ -90,6 +91,11 @@ abstract class ClusterCommand extends HostsCommand {
         }
     }
 
+    /** Whether the command applies the plans that it makes. */
+    boolean applies() {
+        return false;
+    }
+
     /** Whether simulated hosts first get the cluster. */
     boolean needsCluster() {
         return true;
@@ -111,6 +117,9 @@ abstract class ClusterCommand extends HostsCommand {
         var cluster = builds ? files().read() : definition();
         if (isSimulated()) {
             login.check(cluster, terminal());
+        }
+        if (applies()) {
+            login.bePatient();
         }
         var hosts =
                 simulated ? SimulatedFleet.of(cluster) : hosts(login, folder -> SimulatedFleet.keptIn(folder, cluster));

@@ -3,14 +3,17 @@ package io.kha.cli;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Inventory;
+import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.Wording;
 import io.kha.ssh.Ssh;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -63,6 +66,18 @@ final class Login {
             description = "Upload all binaries and images from this machine, instead of copying them between hosts.")
     private boolean noHandover;
 
+    @Option(
+            names = "--connect-timeout",
+            paramLabel = "SECONDS",
+            description =
+                    "How long each of three attempts waits for a host to accept the SSH connection. Default: 10, but plan, verify and status stop waiting 4 seconds after the other hosts have answered.")
+    private @Nullable Integer connectSeconds;
+
+    /** Makes plans wait for a host as long as their apply would. */
+    void bePatient() {
+        connectSeconds = Objects.requireNonNullElse(connectSeconds, 10);
+    }
+
     boolean usesSystemSsh(Map<String, String> environment) {
         if (system != null) {
             return system;
@@ -100,6 +115,13 @@ final class Login {
                 .map(Secret::of)
                 .map(ssh::sudoPassword)
                 .orElse(ssh);
+        if (connectSeconds != null) {
+            if (connectSeconds < 1) {
+                throw new KhaException(
+                        ErrorCode.INVALID_CALL, "--connect-timeout must be 1 or more seconds, not " + connectSeconds);
+            }
+            ssh = ssh.connectTimeout(Duration.ofSeconds(connectSeconds));
+        }
         ssh = noHandover ? ssh.withoutHandover() : ssh;
         ssh = config == null ? ssh : ssh.config(config);
         ssh = knownHosts.isEmpty() ? ssh : ssh.knownHosts(knownHosts.toArray(Path[]::new));

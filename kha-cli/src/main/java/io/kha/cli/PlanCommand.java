@@ -3,6 +3,8 @@ package io.kha.cli;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Kha;
+import io.kha.Plan;
+import io.kha.Problem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,7 +55,9 @@ final class PlanCommand extends ClusterCommand {
     int run(Kha kha, Cluster cluster) throws IOException {
         var plan = kha.plan(cluster, absent.names());
         // A saved plan stays refused: its apply would succeed without reaching the definition's version.
-        var stages = plan.errors().isEmpty() || out != null ? List.of(cluster) : stagesAfterRefusal(kha, cluster);
+        var stages = plan.errors().isEmpty() || out != null || missesHost(plan)
+                ? List.of(cluster)
+                : stagesAfterRefusal(kha, cluster);
         if (stages.size() > 1) {
             announce(stages, 0);
             plan = kha.plan(stages.get(0), absent.names());
@@ -75,5 +79,11 @@ final class PlanCommand extends ClusterCommand {
                     Stream.concat(Stream.of("apply"), arguments).toArray(String[]::new));
         }
         return plan.isUpToDate() && stages.size() == 1 ? Main.DONE : Main.DIFFERS;
+    }
+
+    /** Then the plan of a stage would be refused too, after further waits for that host. */
+    private static boolean missesHost(Plan plan) {
+        return plan.diagnostics().stream()
+                .anyMatch(it -> it.severity() == Problem.Severity.ERROR && it.code().equals(ErrorCode.HOST_UNREACHABLE));
     }
 }

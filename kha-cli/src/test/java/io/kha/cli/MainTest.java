@@ -188,6 +188,10 @@ class MainTest {
         kha(0, "apply --yes");
         Files.writeString(folder.resolve("cluster.yaml"), text);
         kha(1, "plan --out ./plan.json").says("`kha apply` without a saved plan");
+        fleet.cut(fleet.host("ip-10-0-0-12"));
+        var refused = kha(1, "plan").says("error[host-unreachable]");
+        assertFalse(refused.err().contains("Stage 1") || refused.out().contains("Stage 1"), refused::out);
+        fleet.heal(fleet.host("ip-10-0-0-12"));
         Files.writeString(
                 folder.resolve("plan.json"),
                 kha(2, "plan --json").says("Stage 1 of 3").out());

@@ -8,11 +8,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Calls that might wait for a host for ever. Each runs beside the caller, so that the caller can give up. */
 @SuppressWarnings("FutureReturnValueIgnored") // results and exceptions arrive by futures of its own
 final class Bounded {
+    private static final Duration POLL = Duration.ofMillis(100);
+
     private Bounded() {}
 
     /**
@@ -23,11 +26,23 @@ final class Bounded {
      */
     static <T> T call(BackgroundThreads background, String name, Duration limit, Callable<T> work, Runnable abort)
             throws Exception {
+        return call(background, name, limit, () -> false, work, abort);
+    }
+
+    /** The same, but the time has also passed as soon as {@code overdue} holds. */
+    static <T> T call(
+            BackgroundThreads background,
+            String name,
+            Duration limit,
+            BooleanSupplier overdue,
+            Callable<T> work,
+            Runnable abort)
+            throws Exception {
         var task = new FutureTask<>(work);
         background.start(name, task);
         boolean ended = false;
         try {
-            T result = task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            T result = await(task, System.nanoTime() + limit.toNanos(), overdue);
             ended = true;
             return result;
         } catch (ExecutionException e) {
@@ -37,6 +52,19 @@ final class Bounded {
             if (!ended) {
                 abort.run();
                 task.cancel(true);
+            }
+        }
+    }
+
+    private static <T> T await(FutureTask<T> task, long end, BooleanSupplier overdue)
+            throws ExecutionException, InterruptedException, TimeoutException {
+        while (true) {
+            try {
+                return task.get(Math.min(end - System.nanoTime(), POLL.toNanos()), TimeUnit.NANOSECONDS);
+            } catch (TimeoutException e) {
+                if (System.nanoTime() - end >= 0 || overdue.getAsBoolean()) {
+                    throw e;
+                }
             }
         }
     }

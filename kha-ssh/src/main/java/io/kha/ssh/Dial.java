@@ -4,9 +4,12 @@ import io.kha.Host;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Statement;
 import io.kha.internal.shell.BackgroundThreads;
+import io.kha.internal.util.Ip;
+import io.kha.internal.util.Patience;
 import io.kha.ssh.SharedConnection.Share;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
+import io.kha.transport.Tunnel;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -37,9 +40,15 @@ final class Dial {
     private final Host host;
     private final BackgroundThreads background;
     private final HostKeyCheck check;
+    private final FirstAnswer answer;
     private volatile @Nullable Socket socket;
 
     Dial(Settings settings, Config config, Settings.Reached reached, BackgroundThreads background) {
+        this(settings, config, reached, background, FirstAnswer.patient());
+    }
+
+    Dial(Settings settings, Config config, Settings.Reached reached, BackgroundThreads background, FirstAnswer answer) {
+        this.answer = answer;
         this.settings = settings;
         this.config = config;
         this.host = reached.dialled();
@@ -73,6 +82,7 @@ final class Dial {
                     background,
                     "kha-" + host.name() + "-connect",
                     settings.connectTimeout.plus(LOGIN),
+                    answer::isOverdue,
                     () -> {
                         client.connect(host.address(), host.port());
                         if (login) {
@@ -133,18 +143,26 @@ final class Dial {
         if (refused != null) {
             return refused;
         }
+        if (e instanceof TimeoutException && answer.isOverdue()) {
+            return silent(where + " within " + Patience.SILENCE.toSeconds() + " s after the other hosts", e);
+        }
+        if (e instanceof SocketTimeoutException) {
+            return silent(where + " within " + settings.connectTimeout.toSeconds() + " s", e);
+        }
+        if (isMute(client, e)) {
+            answer.mute();
+            return unreachable(
+                    Statement.of(where + " accepted the connection, but sshd sent nothing for "
+                                    + silence(settings).toSeconds() + " s")
+                            .aside("check the host's load and its disks"),
+                    e);
+        }
         if (e instanceof TimeoutException) {
             return new TransportException(
                     Kind.UNREACHABLE,
                     host.name(),
                     where + " accepted the connection, but SSH authentication did not finish within "
                             + settings.connectTimeout.plus(LOGIN).toSeconds() + " s",
-                    e);
-        }
-        if (e instanceof SocketTimeoutException) {
-            return unreachable(
-                    Statement.of("no answer from " + where + " within " + settings.connectTimeout.toSeconds() + " s")
-                            .aside("check that the host is up and the address right"),
                     e);
         }
         if (e instanceof ConnectException) {
@@ -170,6 +188,23 @@ final class Dial {
         return unreachable(Statement.of(where + ": " + message), e);
     }
 
+    private TransportException silent(String whereAndHowLong, Exception cause) {
+        return unreachable(
+                Statement.of("no answer from " + whereAndHowLong)
+                        .aside("check that the host is up and the address right")
+                        .detail(". ", "To wait longer, use " + Remedy.CONNECT_TIMEOUT.in(settings.wording)),
+                cause);
+    }
+
+    /** Whether the host took the connection, and then sent nothing until the socket gave up. */
+    private static boolean isMute(SSHClient client, Exception e) {
+        return innermost(e) instanceof SocketTimeoutException && !identified(client);
+    }
+
+    private static Throwable innermost(Throwable e) {
+        return e.getCause() == null ? e : innermost(e.getCause());
+    }
+
     private TransportException unreachable(Statement what, Exception cause) {
         var otherWay = "If ssh reaches the host, use " + Remedy.SYSTEM_SSH.in(settings.wording)
                 + (settings.configGiven
@@ -185,10 +220,7 @@ final class Dial {
         if (s == null || !s.isConnected()) {
             return false;
         }
-        Throwable inner = e;
-        while (inner.getCause() != null) {
-            inner = inner.getCause();
-        }
+        Throwable inner = innermost(e);
         boolean ended = inner instanceof SocketException
                 || String.valueOf(inner.getMessage()).startsWith("Server closed connection during identification");
         return ended && !identified(client);
@@ -214,17 +246,21 @@ final class Dial {
         public Socket createSocket() throws IOException {
             Duration silence = silence(settings);
             try {
-                socket = way == null
-                        ? new WatchedSocket(silence)
-                        : new TunnelSocket(
-                                way.shell().tunnel(host.address(), host.port(), settings.connectTimeout),
-                                host,
-                                silence);
+                socket = way == null ? new WatchedSocket(silence, answer) : new TunnelSocket(tunnel(way), host, silence);
                 return socket;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw (IOException) new InterruptedIOException().initCause(e);
             }
+        }
+
+        private Tunnel tunnel(Share way) throws InterruptedException {
+            if (!Ip.isDnsName(host.address())) { // the jump host's lookup of a name may be what takes the time
+                answer.dialling();
+            }
+            var tunnel = way.shell().tunnel(host.address(), host.port(), settings.connectTimeout);
+            answer.accepted();
+            return tunnel;
         }
 
         @Override

@@ -65,6 +65,7 @@ final class Settings extends Copyable<Settings> {
     Map<String, Ssh> hosts = Map.of(); // by name, DNS name or address
     Map<String, Ssh> pools = Map.of();
     Duration connectTimeout = Duration.ofSeconds(10);
+    boolean patienceGiven; // a timeout or a number of attempts, which no call cuts short
     boolean handover = true;
     Wording wording = Wording.JAVA;
     int connectAttempts = 3;

@@ -15,6 +15,7 @@ import io.kha.internal.shell.Elevation;
 import io.kha.internal.shell.ShellConnection;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Patience;
 import io.kha.transport.Connection;
 import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
@@ -364,9 +365,16 @@ public final class Ssh implements Transport {
         return with(s -> s.wording = Objects.requireNonNull(wording, "wording"));
     }
 
-    /** How long a host is given to take a connection; 10 seconds unless set. To log in it is given 30 seconds more. */
+    /**
+     * How long a host is given to take a connection; 10 seconds unless set. To log in it is given 30 seconds more. Unless this or
+     * {@link #connectAttempts} is set, a plan, a verification and a status give up a host that has taken no connection 4 seconds after the
+     * other hosts.
+     */
     public Ssh connectTimeout(Duration timeout) {
-        return with(s -> s.connectTimeout = positive(timeout));
+        return with(s -> {
+            s.connectTimeout = positive(timeout);
+            s.patienceGiven = true;
+        });
     }
 
     /**
@@ -378,7 +386,10 @@ public final class Ssh implements Transport {
         if (attempts < 1) {
             throw new IllegalArgumentException("connectAttempts is at least 1, not " + attempts);
         }
-        return with(s -> s.connectAttempts = attempts);
+        return with(s -> {
+            s.connectAttempts = attempts;
+            s.patienceGiven = true;
+        });
     }
 
     /** How often a sign of life is asked for, in whole seconds; 5 seconds unless set. After five without one a connection is given up. */
@@ -440,22 +451,25 @@ public final class Ssh implements Transport {
                     () -> System.nanoTime() - deadline < 0,
                     () -> system.connect(login.settings, host, dnsName, handover));
         }
-        return new ShellConnection(login.reach(host, dnsName), login.settings.elevation.in(login.settings.wording))
-                .handingOn(handover);
+        var answer = login.settings.patienceGiven ? FirstAnswer.patient() : new FirstAnswer(Patience.current());
+        var shell = login.reach(host, dnsName, answer);
+        return new ShellConnection(shell, login.settings.elevation.in(login.settings.wording)).handingOn(handover);
     }
 
+    /** Reaches a jump host with all patience, because other calls may wait for the same connection. */
     SshShell reach(Host host) throws InterruptedException {
-        return resolved(host, () -> configured(host, Optional.empty())).reach(host, Optional.empty());
+        return resolved(host, () -> configured(host, Optional.empty()))
+                .reach(host, Optional.empty(), FirstAnswer.patient());
     }
 
     /** Connects and logs in, as often as it may be tried. */
-    private SshShell reach(Host host, Optional<String> dnsName) throws InterruptedException {
+    private SshShell reach(Host host, Optional<String> dnsName, FirstAnswer answer) throws InterruptedException {
         var reached = settings.reached(host, dnsName);
         Login.requireKeys(settings, host);
         SharedConnection jump = settings.jump;
         var onTheWay = new AtomicBoolean(); // what was tried there as often as it may be is not tried again
-        return Attempts.of(settings, host, () -> !onTheWay.get(), () -> {
-            var dial = new Dial(settings, config, reached, background);
+        return Attempts.of(settings, host, () -> !onTheWay.get() && !answer.isOverdue(), () -> {
+            var dial = new Dial(settings, config, reached, background, answer);
             onTheWay.set(true);
             SharedConnection.Share way = jump == null ? null : jump.take();
             onTheWay.set(false);

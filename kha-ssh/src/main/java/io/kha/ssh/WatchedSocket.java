@@ -4,6 +4,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -15,10 +16,19 @@ import java.time.Duration;
  */
 final class WatchedSocket extends Socket {
     private final Duration silence;
+    private final FirstAnswer answer;
 
-    WatchedSocket(Duration silence) throws SocketException {
+    WatchedSocket(Duration silence, FirstAnswer answer) throws SocketException {
         this.silence = silence;
+        this.answer = answer;
         setTcpNoDelay(true);
+    }
+
+    @Override
+    public void connect(SocketAddress address, int timeout) throws IOException {
+        answer.dialling();
+        super.connect(address, timeout);
+        answer.accepted();
     }
 
     @Override

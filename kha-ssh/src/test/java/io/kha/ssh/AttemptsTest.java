@@ -10,11 +10,8 @@ import io.kha.transport.TransportException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
-import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,31 +61,16 @@ class AttemptsTest {
 
     @Test
     void a_host_behind_another_is_given_the_same_time_to_take_a_connection() throws Exception {
-        InetAddress here = InetAddress.getByName(Sshd.ADDRESS);
-        var fillers = new ArrayList<Socket>();
         try (var gate = Sshd.start(folder);
-                var full = new ServerSocket(0, 1, here)) {
-            for (boolean taken = true; taken; ) { // until its system drops those who come after
-                var filler = new Socket();
-                fillers.add(filler);
-                try {
-                    filler.connect(full.getLocalSocketAddress(), 300);
-                } catch (SocketTimeoutException e) {
-                    taken = false;
-                }
-            }
+                var full = new FullPort()) {
             Ssh ssh = Ssh.as("ops")
                     .password(Secret.of("none"))
                     .connectAttempts(1)
                     .connectTimeout(Duration.ofSeconds(2))
                     .jump(gate.host(), gate.ssh());
-            Host inner = Host.of("inner", Sshd.ADDRESS).port(full.getLocalPort());
+            Host inner = Host.of("inner", Sshd.ADDRESS).port(full.port());
             var e = assertThrows(TransportException.class, () -> ssh.connect(inner));
             assertTrue(e.getMessage().contains(" within 2 s "), e.getMessage());
-        } finally {
-            for (Socket filler : fillers) {
-                filler.close();
-            }
         }
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,7 +25,12 @@ final class Relay implements AutoCloseable {
     private volatile State state = State.UP;
 
     Relay(int target) throws IOException {
-        new Thread(() -> accept(target)).start();
+        this(target, Duration.ZERO);
+    }
+
+    /** One that takes a connection at once, and passes it on after a time. */
+    Relay(int target, Duration delay) throws IOException {
+        new Thread(() -> accept(target, delay)).start();
     }
 
     int port() {
@@ -47,11 +53,12 @@ final class Relay implements AutoCloseable {
         }
     }
 
-    private void accept(int target) {
+    private void accept(int target, Duration delay) {
         try {
             while (true) {
                 var client = server.accept();
                 sockets.add(client);
+                Thread.sleep(delay.toMillis());
                 if (state == State.RESETTING) {
                     client.close();
                 } else if (state == State.UP) {
@@ -61,7 +68,7 @@ final class Relay implements AutoCloseable {
                     new Thread(() -> copy(host, client)).start();
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException | InterruptedException e) {
             // the relay is closed
         }
     }

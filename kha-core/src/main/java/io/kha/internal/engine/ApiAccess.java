@@ -6,11 +6,14 @@ import io.kha.Secret;
 import io.kha.step.ClusterApi;
 import io.kha.transport.Connection;
 import io.kha.transport.Digests;
+import io.kha.transport.ForwardingConnection;
 import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
+import io.kha.transport.Tunnel;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,18 +50,23 @@ record ApiAccess(Cluster cluster, ClusterApi provider, List<Secret> kubeconfigs)
      * because each would take as long again.
      *
      * @param hosts masters with an open connection each
+     * @param rollCall that of the running call, which the connection may outlive
      * @throws TransportException if no answer came in time, or no kubeconfig works. The exception is the first that may go away by itself,
      *     otherwise the first
      */
-    Opened open(Transport transport, Map<Host, Connection> hosts) throws TransportException, InterruptedException {
+    Opened open(Transport transport, Map<Host, Connection> hosts, Supplier<@Nullable RollCall> rollCall)
+            throws TransportException, InterruptedException {
         var own = transport.cluster(cluster);
         if (own.isPresent()) {
             return new Opened(own.get(), cluster, "", Map.of());
         }
+        var ways = hosts.entrySet().stream()
+                .map(it -> heeding(rollCall, it.getKey(), it.getValue()))
+                .toList();
         @Nullable TransportException trouble = null;
         for (var config : kubeconfigs) {
             try {
-                var connection = provider.connect(cluster, config, List.copyOf(hosts.values()));
+                var connection = provider.connect(cluster, config, ways);
                 return new Opened(connection, cluster, digest(config), hosts);
             } catch (TransportException e) {
                 if (e.kind() == TransportException.Kind.TIMEOUT) {
@@ -68,6 +76,16 @@ record ApiAccess(Cluster cluster, ClusterApi provider, List<Secret> kubeconfigs)
             }
         }
         throw Objects.requireNonNull(trouble, "at least one kubeconfig");
+    }
+
+    private static Connection heeding(Supplier<@Nullable RollCall> rollCall, Host host, Connection connection) {
+        return new ForwardingConnection(connection) {
+            @Override
+            public Tunnel tunnel(String address, int port) throws InterruptedException {
+                var roll = rollCall.get();
+                return roll == null ? super.tunnel(address, port) : roll.tunnel(host, connection, address, port);
+            }
+        };
     }
 
     private static boolean passes(TransportException trouble) {

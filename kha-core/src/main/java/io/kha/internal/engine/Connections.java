@@ -44,6 +44,7 @@ public final class Connections implements AutoCloseable {
     private volatile boolean closed;
     private volatile @Nullable Cluster cluster;
     private volatile @Nullable Handover handover;
+    private volatile @Nullable RollCall rollCall;
 
     private volatile ApiAccess.@Nullable Opened api;
 
@@ -67,7 +68,9 @@ public final class Connections implements AutoCloseable {
 
     /** Executes a batch on a host, connecting first where there is no connection. A connection that broke is dropped. */
     Reply execute(Host host, Batch batch, Watch watch) throws TransportException, InterruptedException {
-        return execute(host, connection(host), batch, watch, executions);
+        var reply = execute(host, connection(host), batch, watch, executions);
+        Optional.ofNullable(rollCall).ifPresent(it -> it.answered(host)); // perhaps on the connection of an earlier call
+        return reply;
     }
 
     private Connection connection(Host host) throws TransportException, InterruptedException {
@@ -131,7 +134,7 @@ public final class Connections implements AutoCloseable {
             access.cluster().masters().stream()
                     .filter(host -> !writes || leases.containsKey(host))
                     .forEach(host -> Optional.ofNullable(connections.get(host)).ifPresent(c -> through.put(host, c)));
-            var opened = access.open(transport, through);
+            var opened = access.open(transport, through, () -> rollCall);
             api = opened;
             connection = keep(Fleet.API, opened.connection());
         }
@@ -270,7 +273,15 @@ public final class Connections implements AutoCloseable {
     /** Opens a connection to a host that belongs to the caller. */
     public Connection separate(Host host) throws TransportException, InterruptedException {
         var its = cluster;
-        return log.timed(host, "connect", () -> its == null ? transport.connect(host) : transport.connect(host, its));
+        var roll = rollCall;
+        Tasks.Work<Connection> connect = () ->
+                log.timed(host, "connect", () -> its == null ? transport.connect(host) : transport.connect(host, its));
+        return roll == null ? connect.run() : roll.connect(host, connect);
+    }
+
+    /** Sets who knows the dead hosts of the running call; nobody in a call that waits for them. */
+    void heed(@Nullable RollCall rollCall) {
+        this.rollCall = rollCall;
     }
 
     /** Sets the cluster whose hosts are connected to from now on, and closes the connections of any other. */

@@ -114,7 +114,13 @@ public final class Engine implements AutoCloseable {
         return listener.andThen(heartbeat::heard);
     }
 
+    /** Makes the rest of this call, which changes nothing, wait for a dead host briefly, and once. */
+    public void giveUpDeadHostsEarly() {
+        connections.heed(new RollCall());
+    }
+
     public void endCall() {
+        connections.heed(null);
         connections.cancelWhen(() -> false);
         connections.tasks().whileWaiting(running -> {});
     }

@@ -101,6 +101,7 @@ public enum Remedy {
     PIN(".pin(\"%s\", \"%s\")", "--pin %s=%s"),
     KNOWN_HOSTS(".knownHosts(..)", "--known-hosts FILE"),
     SSH_CONFIG(".config(..)", "--ssh-config FILE"),
+    CONNECT_TIMEOUT(".connectTimeout(..)", "--connect-timeout SECONDS"),
     SYSTEM_SSH("Ssh.system()", "--system-ssh"),
     PASSWORDS_AND_JUMPS(
             "set passwords and jump hosts in Ssh",

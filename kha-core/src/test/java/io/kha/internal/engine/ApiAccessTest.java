@@ -15,15 +15,18 @@ import io.kha.step.Recipe;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Connection;
+import io.kha.transport.ForwardingConnection;
 import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
+import io.kha.transport.Tunnel;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -87,6 +90,42 @@ class ApiAccessTest {
             var findings = kha.verify(bench.cluster).findings().toString();
             assertTrue(findings.contains("etcd is gone"), findings);
             assertEquals(2, api.dials.size(), "once for the plan, and once for verify");
+        }
+    }
+
+    @Test
+    @Timeout(20)
+    void aCallAsksForADeadMasterOnce_andItsPeersBriefly() {
+        admin(bench.fleet, "same", "same", "same");
+        var dead = bench.cluster.masters().get(0);
+        var attempts = new AtomicInteger();
+        var tunnels = new AtomicInteger();
+        Transport hosts = host -> {
+            if (host.equals(dead)) {
+                attempts.incrementAndGet();
+                throw new TransportException(Kind.UNREACHABLE, host.name(), "no answer");
+            }
+            return new ForwardingConnection(bench.fleet.connect(host)) {
+                @Override
+                public Tunnel tunnel(String address, int port) throws InterruptedException {
+                    tunnels.incrementAndGet();
+                    Thread.sleep(Long.MAX_VALUE);
+                    throw new AssertionError();
+                }
+            };
+        };
+        api.dialling = peers ->
+                peers.forEach(peer -> assertThrows(TransportException.class, () -> peer.tunnel(dead.address(), 6443)));
+        var roll = new RollCall();
+        for (int round = 0; round < 2; round++) {
+            assertThrows(TransportException.class, () -> roll.connect(dead, () -> hosts.connect(dead)));
+        }
+        assertEquals(1, attempts.getAndSet(0));
+        try (var kha = Kha.over(hosts, o -> o.api(api).recipe(Recipe.of(List.of())))) {
+            assertFalse(kha.verify(bench.cluster).healthy());
+            assertEquals(1, tunnels.get());
+            assertFalse(kha.status(bench.cluster).host(dead.name()).reachable());
+            assertEquals(2, attempts.get(), "the next call asks again");
         }
     }
 

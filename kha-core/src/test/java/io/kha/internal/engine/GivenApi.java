@@ -54,6 +54,9 @@ final class GivenApi implements ClusterApi {
     /** Counted down when a wait has begun. */
     final CountDownLatch waiting = new CountDownLatch(1);
 
+    /** Gets the hosts through which a connection is made. */
+    Consumer<List<Connection>> dialling = hosts -> {};
+
     /** Refuses a kubeconfig, if it is to be refused. */
     Consumer<String> check = config -> {};
 
@@ -104,6 +107,7 @@ final class GivenApi implements ClusterApi {
     public Connection connect(Cluster cluster, Secret kubeconfig, List<Connection> hosts) {
         dials.add(cluster.name() + " " + kubeconfig.revealText());
         mastersWithKubeconfig.add(hosts.size());
+        dialling.accept(hosts);
         check.accept(kubeconfig.revealText());
         return new Door(objects.computeIfAbsent(cluster.name(), n -> new ConcurrentHashMap<>()));
     }
