@@ -30,6 +30,7 @@ import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.KubeadmTimeouts;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.shell.Words;
 import io.kha.internal.step.Advice;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -314,7 +315,8 @@ public record StaticPods(Cluster cluster) implements Components {
         // kubeadm has to stay: it puts the earlier manifests back, and a stacked etcd's data.
         var script = HostScript.of("upgrade", version, "kubeadm", "upgrade")
                 .awaiting(Awaiting.KUBEADM.toTheEnd())
-                .with(argv);
+                .with(argv)
+                .using("node=" + Words.quote(List.of(node.name())) + "\n");
         if (cluster.etcd().isStacked() && cluster.masters().contains(node)) {
             script = script.defining("etcd_size", List.of("du", "-sb", EtcdFolder.path(cluster)))
                     .using(cluster.masters().size() > 1 ? "other_masters=yes\n" : "");

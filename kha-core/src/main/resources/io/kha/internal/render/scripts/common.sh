@@ -54,8 +54,9 @@ ended() {
   local delay=0
   [[ ! $(tr '\0' ' ' 2>/dev/null <"/proc/$1/cmdline") =~ --shutdown-delay-duration=(([0-9]+)m)?(([0-9]+)s)?\  ]] ||
     delay=$((10#${BASH_REMATCH[2]:-0} * 60 + 10#${BASH_REMATCH[4]:-0}))
-  timeout $(($2 + delay)) tail --pid "$1" -f /dev/null || kill -KILL "$1" || true
+  gone "$1" $(($2 + delay)) || { kill -KILL "$1" && gone "$1" 1; } || true
 }
+gone() { timeout "$2" tail --pid "$1" -s 0.1 -f /dev/null; }
 
 # end PROGRAM: ends a program of the control plane, if it runs.
 end() {
@@ -64,7 +65,6 @@ end() {
   kill "$old" || true
   # Requests under way end meanwhile, and load balancers notice. Watches would keep an apiserver for a minute.
   ended "$old" 8
-  sleep 1
 }
 
 # guarded COMMAND..: runs kubeadm with a copy of its files aside. A power cut leaves them empty or missing; the next run puts those back.

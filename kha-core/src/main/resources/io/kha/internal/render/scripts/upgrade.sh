@@ -1,6 +1,7 @@
 # plan: $2..
 # effect: none: only a master restarts its pods, which its step declares
 # Runs a command of kubeadm that upgrades this host to a version.
+# shellcheck disable=SC2154 # HostScript sets the node
 version=$1
 shift
 has=$(kubeadm version -o short)
@@ -15,21 +16,52 @@ nodes_ready() {
   done
 }
 upgrade() {
-  [ ! -e /etc/kubernetes/admin.conf ] || within 240 'not all masters are Ready' nodes_ready
-  local old
-  old=$(process kube-apiserver) || old=''
-  { said=$({ "$@" | follow "$old" >&3; } 2>&1); } 3>&1 || fail "$said$(advice)"
+  local without_workloads=''
+  if [ -e /etc/kubernetes/admin.conf ]; then
+    within 240 'not all masters are Ready' nodes_ready
+    within 60 'the API does not list the pods' as_admin get pods --all-namespaces --field-selector "spec.nodeName=$node,status.phase=Running" \
+      -o 'jsonpath={range .items[*]}owner={.metadata.ownerReferences[0].kind}{"\n"}{end}'
+    grep '^owner=' <<<"$said" | grep -vxE 'owner=(Node|DaemonSet)' >/dev/null || without_workloads=yes
+  fi
+  { said=$({ "$@" | follow >&3; } 2>&1); } 3>&1 || fail "$said$(advice)"
 }
-# follow APISERVER: passes kubeadm's output on. Watches would keep the former apiserver, and the new one from starting, for half a minute.
+# follow: passes kubeadm's output on, and shortens its waits for the kubelet.
 follow() {
-  local line old=$1
+  local line old
+  old=$(process kube-apiserver) || old=''
   while IFS= read -r line || [ -n "$line" ]; do
     printf '%s\n' "$line"
     case $line in
       *'Preparing for "etcd" upgrade'*) [ -z "${other_masters:-}" ] || end_etcd ;;
       *'Preparing for "kube-apiserver" upgrade'*) old=$(process kube-apiserver) || old='' ;;
-      *'new manifest to "/etc/kubernetes/manifests/kube-apiserver.yaml"'*) [ -z "$old" ] || ended "$old" 12 ;;
+      *'new manifest to "/etc/kubernetes/manifests/kube-apiserver.yaml"'*) [ -z "$old" ] || replace_apiserver "$old" ;;
+      *'new manifest to "/etc/kubernetes/manifests/kube-controller-manager.yaml"'*) wake_kubelet kube-controller-manager ;;
+      *'new manifest to "/etc/kubernetes/manifests/kube-scheduler.yaml"'*) wake_kubelet kube-scheduler ;;
     esac
+  done
+}
+# The kubelet backs off from the apiserver of its own host, and would wait up to a minute before it reports the new one.
+# A restart ends that pause. It also makes the node's pods unready until their next probe, so a master with workloads waits instead.
+replace_apiserver() (
+  [ -n "$without_workloads" ] || { ended "$1" 12 && exit; }
+  trap "within 60 'the kubelet does not start' systemctl start kubelet" EXIT
+  (within 12 '' deaf "$1") 2>/dev/null || true # a long shutdown delay is waited for below
+  systemctl stop kubelet
+  # An apiserver that has just restarted with etcd has only their watches. Without those it ends after its last request.
+  end kube-controller-manager
+  end kube-scheduler
+  ended "$1" 8
+)
+deaf() { local listening && listening=$(ss -ltnp) && [[ $listening != *"pid=$1,"* ]]; }
+# The kubelet puts a new static pod off for 10 to 15 s, because the former one is still ending. A change of the mirror pod makes it look again.
+# The UID keeps the change off the new mirror pod, and so ends the loop. This only saves time: kubeadm tells what does not start.
+wake_kubelet() {
+  local uid turn
+  uid=$(as_admin -n kube-system get pod "$1-$node" -o 'jsonpath={.metadata.uid}' 2>/dev/null) || return 0
+  for turn in {1..15}; do
+    sleep 0.7
+    as_admin -n kube-system patch pod "$1-$node" --type merge \
+      -p "{\"metadata\": {\"uid\": \"$uid\", \"annotations\": {\"io.kha/replaced\": \"$turn\"}}}" &>/dev/null || return 0
   done
 }
 # The apiserver uses only this member, so it ends first, and its clients go to other masters. Otherwise their requests would hang,
