@@ -37,7 +37,7 @@ public final class ReadName {
     }
 
     /** Without the text of a script, which is named after its text: {@code sh -c TEXT NAME ARGUMENT...}. */
-    private static List<String> words(List<String> argv) {
+    public static List<String> words(List<String> argv) {
         var script =
                 argv.size() > 3 && argv.get(0).endsWith("sh") && argv.get(1).equals("-c");
         return script ? argv.subList(3, argv.size()) : argv;

@@ -1,5 +1,6 @@
 package io.kha.internal.shell;
 
+import io.kha.internal.model.ReadName;
 import io.kha.transport.Engine;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -13,9 +14,13 @@ final class Questions {
     private static final int COMMANDS_AT_ONCE = 4;
     private static final int BRIEF_SECONDS = 5;
 
-    /** Programs that usually answer at once. They run under one limit first, and each under its own only if they meet that. */
+    /**
+     * Programs and scripts that usually answer at once. They run under one limit first, and each under its own only if they meet that.
+     */
     private static final Set<String> BRIEF =
-            Set.of("apt-config cat containerd date df grep id ip ls modprobe runc systemctl uname".split(" "));
+            Set.of(("apt-config cat containerd date df grep id ip ls modprobe runc systemctl uname"
+                            + " host-routes kubeconfig-fields kubelet-process neighbours running-pods")
+                    .split(" "));
 
     private final String state;
     private final Set<Read<?>> reads;
@@ -171,12 +176,18 @@ final class Questions {
     }
 
     private static boolean isBrief(Read.Command command) {
-        return BRIEF.contains(command.argv().get(0)) && command.timeout().toSeconds() >= BRIEF_SECONDS;
+        return BRIEF.contains(ReadName.words(command.argv()).get(0))
+                && command.timeout().toSeconds() >= BRIEF_SECONDS;
     }
 
+    /** Deals the jobs out to background queues, so that a slow one holds up only its own queue, and no read of a file. */
     private static void start(Script script, List<String> jobs) {
-        for (int k = 1; k <= jobs.size(); k++) {
-            script.line(jobs.get(k - 1) + (k % COMMANDS_AT_ONCE == 0 ? " & wait" : " &"));
+        for (int first = 0; first < Math.min(COMMANDS_AT_ONCE, jobs.size()); first++) {
+            script.line("{");
+            for (int k = first; k < jobs.size(); k += COMMANDS_AT_ONCE) {
+                script.line(jobs.get(k));
+            }
+            script.line("} &");
         }
     }
 

@@ -213,6 +213,7 @@ containers() {
 
 # index, seconds, program and arguments: leaves exit status, output and error output in files
 command_() {
+    [ -d "$W" ] || return # the script has ended before this command's turn
     timeout -k 2 "$2" /bin/sh -c '
         w=$0
         shift 2

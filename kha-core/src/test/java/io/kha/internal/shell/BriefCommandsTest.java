@@ -10,6 +10,7 @@ import io.kha.transport.Watch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +49,7 @@ class BriefCommandsTest {
                 cat("it's $(odd)\n*", "\na\0b"),
                 missing,
                 Read.command("echo", "alone"),
-                Read.command("grep", "^PPid", "/proc/self/status"));
+                Read.command("sh", "-c", "exec grep ^PPid /proc/self/status", "running-pods"));
         assertTrue(all.get(0).out().startsWith("PPid"));
         assertEquals(all.get(0), all.get(4));
         assertEquals(new CommandAnswer(0, "\na\0b", ""), all.get(1));
@@ -64,6 +65,22 @@ class BriefCommandsTest {
                     List.of(answers(shell, large).get(0), new CommandAnswer(0, "Linux\n", "")),
                     answers(shell, large, LAST));
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("io.kha.internal.shell.Shells#all")
+    void aSlowCommandHoldsUpOnlyItsOwnQueue(List<String> shell) throws Exception {
+        var file = folder + "/last";
+        var reads = new ArrayList<Read<?>>();
+        reads.add(new Read.Command(
+                List.of("sh", "-c", "until [ -e \"$0\" ]; do sleep 0.05; done", file), Duration.ofSeconds(5)));
+        Stream.of("a", "b", "c", "d").forEach(word -> reads.add(Read.command("echo", word)));
+        reads.add(Read.command("touch", file));
+        assertEquals(
+                List.of(0, 0, 0, 0, 0, 0),
+                answers(shell, reads.toArray(Read<?>[]::new)).stream()
+                        .map(CommandAnswer::exit)
+                        .toList());
     }
 
     @Test
