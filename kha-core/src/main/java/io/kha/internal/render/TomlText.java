@@ -95,7 +95,7 @@ public record TomlText(String text) {
 
     /** Whether two files have the same values, wherever their lines are. */
     public boolean saysTheSameAs(TomlText other) {
-        return values().equals(other.values());
+        return equals(other) || values().equals(other.values());
     }
 
     /** The values by the parts of their whole names. A table's header has an empty one. */

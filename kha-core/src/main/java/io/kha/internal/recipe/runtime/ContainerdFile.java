@@ -6,6 +6,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.TomlText;
+import io.kha.internal.step.FleetCache;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
@@ -17,6 +18,9 @@ public final class ContainerdFile {
     private static final String PUBLIC = "registry.k8s.io";
 
     private record Setting(String table, String key, String value) {}
+
+    /** All that the file depends on of a host. Most hosts have the same, and several decisions on each need the file. */
+    private record Source(String text, boolean isNode, ContainerdSettings settings, boolean format4) {}
 
     private ContainerdFile() {}
 
@@ -51,14 +55,19 @@ public final class ContainerdFile {
 
     /** Empty if the file is written in a way that kha cannot edit. */
     static Optional<TomlText> wanted(String text, Seen seen, Fleet fleet, boolean format4) {
-        var base = base(text, seen, fleet, format4);
+        var source = new Source(text, seen.get(Roles.KUBELET).exists(), settings(seen, fleet.cluster()), format4);
+        return FleetCache.forRun(fleet, source, () -> wanted(source, fleet));
+    }
+
+    private static Optional<TomlText> wanted(Source source, Fleet fleet) {
+        var base = base(source, fleet);
         var file = Optional.of(base).filter(any -> !ContainerdRegistries.needsVersion(base.text()));
         // Files that lie unread on a node, or beside the host's own configuration, stay so.
         boolean imports = !DropIns.of(fleet.cluster()).isEmpty()
                 || (base.text().startsWith("# Written by kha")
-                        && (!seen.get(Roles.KUBELET).exists() || DropIns.areImported(new TomlText(text))));
+                        && (!source.isNode() || DropIns.areImported(new TomlText(source.text()))));
         for (var plugin : ContainerdRegistries.plugins(base.text())) {
-            for (var each : changes(base, "plugins." + plugin, imports, settings(seen, fleet.cluster()))) {
+            for (var each : changes(base, "plugins." + plugin, imports, source.settings())) {
                 file = file.flatMap(before -> before.with(each.table(), each.key(), each.value()));
             }
         }
@@ -66,13 +75,13 @@ public final class ContainerdFile {
     }
 
     /** A node keeps the image of its sandboxes: it has that one, and may reach no other. */
-    private static TomlText base(String text, Seen seen, Fleet fleet, boolean format4) {
+    private static TomlText base(Source source, Fleet fleet) {
         var cluster = fleet.cluster();
-        var file = new TomlText(text.isBlank() ? "version = 2\n" : text).givenBack();
+        var file = new TomlText(source.text().isBlank() ? "version = 2\n" : source.text()).givenBack();
         var sandbox = Optional.of(ContainerdConfig.sandbox(cluster, archived(fleet)))
-                .filter(any -> !seen.get(Roles.KUBELET).exists());
+                .filter(any -> !source.isNode());
         if (ContainerdConfig.driver(file.text()).isPresent()) {
-            return new TomlText(ContainerdConfig.renewed(file.text(), sandbox, format4));
+            return new TomlText(ContainerdConfig.renewed(file.text(), sandbox, source.format4()));
         }
         // A mirror that was filled from kubeadm's list lacks containerd's own default.
         var mirrored = sandbox.filter(any -> cluster.images().mirrors().containsKey(PUBLIC));
