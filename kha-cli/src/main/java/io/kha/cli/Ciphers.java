@@ -1,12 +1,14 @@
 package io.kha.cli;
 
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyPairGenerator;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 import javax.crypto.Cipher;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLEngineResult;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
 
 /** Loads the JDK's code for SSH and TLS on another core, while the definition is read. */
@@ -19,13 +21,17 @@ final class Ciphers {
         ForkJoinPool.commonPool().submit(Ciphers::load);
     }
 
-    private static SSLEngine load() throws GeneralSecurityException {
+    private static SSLEngineResult load() throws GeneralSecurityException, SSLException {
         Cipher.getInstance("AES/GCM/NoPadding");
         for (var curve : List.of("X25519", "Ed25519")) {
             KeyPairGenerator.getInstance(curve).generateKeyPair();
         }
         var tls = SSLContext.getInstance("TLS");
         tls.init(null, new TrustManager[0], null);
-        return tls.createSSLEngine();
+        var client = tls.createSSLEngine();
+        client.setUseClientMode(true);
+        // The first ClientHello computes the tables of P-256. This one goes nowhere.
+        return client.wrap(
+                ByteBuffer.allocate(0), ByteBuffer.allocate(client.getSession().getPacketBufferSize()));
     }
 }
