@@ -42,6 +42,9 @@ have_java() {
   command -v mvn >/dev/null || die "no Maven found: install it (Debian and Ubuntu: apt-get install maven)$hint"
 }
 
+# The directory of JDK 25; nothing if there is none.
+java_25() { echo "${KHA_JAVA_25:-$(compgen -G '/usr/lib/jvm/*-25-*' | head -1 || true)}"; }
+
 # Under sudo, what is written to a user's clone has to stay theirs.
 in_users_clone() { [[ $EUID = 0 && ${SUDO_USER:-root} != root && -n $(find "$root/." -maxdepth 0 -user "$SUDO_USER") ]]; }
 

@@ -30,13 +30,14 @@ class InstalledTest {
     @Test
     void archive_runsTheTutorial() throws IOException {
         types("sudo tar -xzf release/kha-*.tar.gz -C /opt && sudo ln -s /opt/kha-*/bin/kha /usr/local/bin/kha");
-        types("KHA_JAVA_OPTS=-Xshare:on kha --version"); // fails without the runtime's own archive of classes
+        types("KHA_JAVA_OPTS=-XX:AOTMode=on kha --version"); // fails unless the AOT cache fits
         followsTheTutorial("from-archive");
     }
 
     @Test
     void package_runsTheTutorial_completes_andLeavesNothing() throws IOException {
         types("sudo apt-get install -y ./release/kha_*.deb");
+        types("KHA_JAVA_OPTS=-XX:AOTMode=on kha --version");
         followsTheTutorial("from-package");
         types("bash -c '. /usr/share/bash-completion/completions/kha && complete -p kha'");
         assertEquals("", types("dpkg --verify kha"));
