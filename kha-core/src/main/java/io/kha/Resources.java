@@ -231,7 +231,6 @@ final class Resources implements AutoCloseable {
     }
 
     List<Cluster> stages(Cluster cluster) throws InterruptedException {
-        engine.giveUpDeadHostsEarly();
         try {
             return UpgradeStages.of(engine, cluster, resolved(cluster));
         } catch (KhaException e) {
@@ -253,7 +252,9 @@ final class Resources implements AutoCloseable {
     Plan plan(Cluster cluster, Recipe recipe, Consumer<? super Event> progress, String... absent)
             throws InterruptedException {
         engine.reportWaits(cluster.name(), listener.andThen(event -> progress.accept(event.event())), () -> {});
-        engine.giveUpDeadHostsEarly();
+        if (cluster.leaving().isEmpty()) { // a leaving host that seems dead is removed without a drain or a reset
+            engine.giveUpDeadHostsEarly();
+        }
         var resolved = addressed(cluster);
         var names = HostNames.of(resolved, absent);
         return inventories.plan(resolved, progress, files -> ordinary(resolved, recipe, files, names));

@@ -1,5 +1,5 @@
-# A restart of the kubelet would make the pod of the ReplicaSet unready.
+# A further restart of the kubelet would make the pod of the ReplicaSet unready.
 use: without-workloads
 answers:
-  as_admin get pods *: printf 'owner=%s\n' Node ReplicaSet DaemonSet
-calls: [kubeadm version -o short, ..., kubeadm upgrade node, kill -KILL kube-apiserver]
+  as_admin get pods *: printf 'owner=%s\n' 'Node kube-apiserver-m1 1' 'ReplicaSet web-x 2'
+calls: [..., kill etcd, systemctl start kubelet, kill -KILL kube-apiserver]

@@ -25,11 +25,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How a plan tells a dead host from a slow one. */
+@Tag("slow")
 class DeadHostTest {
     private static final Cluster CLUSTER = Cluster.of("shop", c -> c.kubernetes("1.36.2")
             .masters(Host.of("quick", "192.0.2.1"))
@@ -75,23 +77,35 @@ class DeadHostTest {
         }
     }
 
+    /** A leaving host that seems dead is removed without a drain. */
+    @Test
+    void a_plan_that_removes_a_host_waits_the_full_time() throws Exception {
+        var cluster = CLUSTER.with(c -> c.workers(List.of()).leaving(List.of(Host.of("dead", "192.0.2.3"))));
+        var recipe = Recipe.of(List.of(Placement.on(Cluster::masters, new Nothing("stays")), Placement.on(Cluster::leaving, new Nothing("leaves"))));
+        try (var sshd = Sshd.start(folder);
+                var dead = new FullPort()) {
+            var ssh = sshd.ssh().acceptUnknownHostKeysInsecurely();
+            Transport transport = host -> ssh.connect(
+                    at(host, host.name().equals("dead") ? dead.port() : sshd.host().port()));
+            try (var kha = Kha.over(transport, o -> o.recipe(recipe))) {
+                var said = kha.plan(cluster).diagnostics().toString();
+                assertTrue(said.contains("within 10 s"), said);
+            }
+        }
+    }
+
     private static Host at(Host host, int port) {
         return new Host(host.name(), Sshd.ADDRESS, port);
     }
 
     private static Map<String, String> errors(Transport transport) {
-        var recipe = Recipe.of(List.of(Placement.on(Cluster::hosts, new Nothing())));
+        var recipe = Recipe.of(List.of(Placement.on(Cluster::hosts, new Nothing("nothing"))));
         try (var kha = Kha.over(transport, o -> o.recipe(recipe))) {
             return kha.plan(CLUSTER).errors().stream().collect(Collectors.toMap(Problem::where, Problem::what));
         }
     }
 
-    private record Nothing() implements Step {
-        @Override
-        public String id() {
-            return "nothing";
-        }
-
+    private record Nothing(String id) implements Step {
         @Override
         public String title() {
             return "nothing";

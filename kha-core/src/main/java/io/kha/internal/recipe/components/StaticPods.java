@@ -316,7 +316,7 @@ public record StaticPods(Cluster cluster) implements Components {
         var script = HostScript.of("upgrade", version, "kubeadm", "upgrade")
                 .awaiting(Awaiting.KUBEADM.toTheEnd())
                 .with(argv)
-                .using("node=" + Words.quote(List.of(node.name())) + "\n");
+                .using(cluster.masters().contains(node) ? "master=" + Words.quote(List.of(node.name())) + "\n" : "");
         if (cluster.etcd().isStacked() && cluster.masters().contains(node)) {
             script = script.defining("etcd_size", List.of("du", "-sb", EtcdFolder.path(cluster)))
                     .using(cluster.masters().size() > 1 ? "other_masters=yes\n" : "");

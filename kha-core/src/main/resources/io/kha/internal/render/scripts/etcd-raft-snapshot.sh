@@ -18,7 +18,7 @@ has_snapshot() {
 
 # Each listing is a raft entry that changes no data.
 list_alarms() {
-  ! curl_etcd --silent --fail --fail-early --max-time 30 --parallel --parallel-max 16 --data '{}' "$url/v3/maintenance/alarm?[1-1000]" &>/dev/null || return 0
+  ! curl_etcd --silent --fail --fail-early --max-time 30 --parallel --parallel-max 64 --data '{}' "$url/v3/maintenance/alarm?[1-1000]" &>/dev/null || return 0
   # Without curl 7.66 or etcd's JSON gateway, health checks do the same, but each needs a TLS handshake. One that finds an alarm counts too.
   local urls=$url
   for _ in {3..50}; do urls+=,$url; done

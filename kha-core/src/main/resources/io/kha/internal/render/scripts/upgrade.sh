@@ -1,7 +1,6 @@
 # plan: $2..
 # effect: none: only a master restarts its pods, which its step declares
-# Runs a command of kubeadm that upgrades this host to a version.
-# shellcheck disable=SC2154 # HostScript sets the node
+# Runs a command of kubeadm that upgrades this host to a version. On a master, $master is its name.
 version=$1
 shift
 has=$(kubeadm version -o short)
@@ -16,51 +15,68 @@ nodes_ready() {
   done
 }
 upgrade() {
-  local without_workloads=''
-  if [ -e /etc/kubernetes/admin.conf ]; then
-    within 240 'not all masters are Ready' nodes_ready
-    within 60 'the API does not list the pods' as_admin get pods --all-namespaces --field-selector "spec.nodeName=$node,status.phase=Running" \
-      -o 'jsonpath={range .items[*]}owner={.metadata.ownerReferences[0].kind}{"\n"}{end}'
-    grep '^owner=' <<<"$said" | grep -vxE 'owner=(Node|DaemonSet)' >/dev/null || without_workloads=yes
+  local pods=''
+  [ ! -e /etc/kubernetes/admin.conf ] || within 240 'not all masters are Ready' nodes_ready
+  if [ -n "${master:-}" ]; then
+    within 60 'the API does not list the pods' as_admin get pods --all-namespaces --field-selector "spec.nodeName=$master,status.phase=Running" \
+      -o 'jsonpath={range .items[*]}owner={.metadata.ownerReferences[0].kind} {.metadata.name} {.metadata.uid}{"\n"}{end}'
+    pods=$said
   fi
   { said=$({ "$@" | follow >&3; } 2>&1); } 3>&1 || fail "$said$(advice)"
 }
+has_workloads() { grep '^owner=' <<<"$pods" | grep -vE '^owner=(Node|DaemonSet) ' >/dev/null; }
+
 # follow: passes kubeadm's output on, and shortens its waits for the kubelet.
 follow() {
-  local line old
+  local line old restarted=''
   old=$(process kube-apiserver) || old=''
   while IFS= read -r line || [ -n "$line" ]; do
     printf '%s\n' "$line"
     case $line in
-      *'Preparing for "etcd" upgrade'*) [ -z "${other_masters:-}" ] || end_etcd ;;
+      *'Preparing for "etcd" upgrade'*) [ -z "${other_masters:-}" ] || { end_etcd && restarted=yes; } ;;
       *'Preparing for "kube-apiserver" upgrade'*) old=$(process kube-apiserver) || old='' ;;
-      *'new manifest to "/etc/kubernetes/manifests/kube-apiserver.yaml"'*) [ -z "$old" ] || replace_apiserver "$old" ;;
+      *'new manifest to "/etc/kubernetes/manifests/kube-apiserver.yaml"'*)
+        # A restart of the kubelet makes the node's pods unready until their next probe, so a master with workloads waits instead.
+        if [[ -n $old && -n $restarted ]] && ! has_workloads; then end_again "$old"; elif [ -n "$old" ]; then ended "$old" 12; fi
+        ;;
       *'new manifest to "/etc/kubernetes/manifests/kube-controller-manager.yaml"'*) wake_kubelet kube-controller-manager ;;
       *'new manifest to "/etc/kubernetes/manifests/kube-scheduler.yaml"'*) wake_kubelet kube-scheduler ;;
     esac
   done
 }
-# The kubelet backs off from the apiserver of its own host, and would wait up to a minute before it reports the new one.
-# A restart ends that pause. It also makes the node's pods unready until their next probe, so a master with workloads waits instead.
-replace_apiserver() (
-  [ -n "$without_workloads" ] || { ended "$1" 12 && exit; }
+# end_again APISERVER: ends the one that has just restarted with etcd. Only this host's programs watch it, so without them it ends by itself.
+# The kubelet's restart also ends its backoff from that apiserver, which would hide the new pod from kubeadm for up to a minute.
+end_again() (
   trap "within 60 'the kubelet does not start' systemctl start kubelet" EXIT
-  (within 12 '' deaf "$1") 2>/dev/null || true # a long shutdown delay is waited for below
-  systemctl stop kubelet
-  # An apiserver that has just restarted with etcd has only their watches. Without those it ends after its last request.
+  (within 12 '' port_closed "$1") 2>/dev/null || true # a long shutdown delay is waited for below
+  systemctl stop kubelet || { ended "$1" 8; exit; }
   end kube-controller-manager
   end kube-scheduler
   ended "$1" 8
+  delete_mirror_pod kube-apiserver
 )
-deaf() { local listening && listening=$(ss -ltnp) && [[ $listening != *"pid=$1,"* ]]; }
+port_closed() { local listening && listening=$(ss -ltnp) && [[ $listening != *"pid=$1,"* ]]; }
+
+# mirror_pod PROGRAM: prints the UID that its mirror pod had before the upgrade.
+mirror_pod() { awk -v name="$1-${master:-}" '$1 == "owner=Node" && $2 == name { print $3 }' <<<"$pods"; }
+
+# A kubelet that starts creates a missing mirror pod at once, but may take 90 s to replace an outdated one. This only saves time.
+delete_mirror_pod() {
+  local uid
+  uid=$(mirror_pod "$1")
+  [ -z "$uid" ] || as_admin --request-timeout 3s delete --raw "/api/v1/namespaces/kube-system/pods/$1-$master" -f - &>/dev/null \
+    <<<"{\"gracePeriodSeconds\": 0, \"preconditions\": {\"uid\": \"$uid\"}}" || true
+}
+
 # The kubelet puts a new static pod off for 10 to 15 s, because the former one is still ending. A change of the mirror pod makes it look again.
 # The UID keeps the change off the new mirror pod, and so ends the loop. This only saves time: kubeadm tells what does not start.
 wake_kubelet() {
   local uid turn
-  uid=$(as_admin -n kube-system get pod "$1-$node" -o 'jsonpath={.metadata.uid}' 2>/dev/null) || return 0
+  uid=$(mirror_pod "$1")
+  [ -n "$uid" ] || return 0
   for turn in {1..15}; do
     sleep 0.7
-    as_admin -n kube-system patch pod "$1-$node" --type merge \
+    as_admin -n kube-system patch pod "$1-$master" --type merge \
       -p "{\"metadata\": {\"uid\": \"$uid\", \"annotations\": {\"io.kha/replaced\": \"$turn\"}}}" &>/dev/null || return 0
   done
 }
@@ -68,7 +84,7 @@ wake_kubelet() {
 # and so would the kubelet's before it starts the new etcd. Meanwhile kubeadm waits for the kubelet.
 end_etcd() (
   trap "within 60 'the kubelet does not start' systemctl start kubelet" EXIT
-  systemctl stop kubelet && end kube-apiserver && end etcd
+  systemctl stop kubelet && end kube-apiserver && end etcd && delete_mirror_pod etcd
 )
 # kubeadm names a flag of its own, which the user cannot pass.
 advice() {

@@ -1,0 +1,14 @@
+# The former mirror pod of the scheduler is changed until it is gone.
+use: apiserver-stays
+functions: |
+  master=m1
+answers:
+  as_admin get pods --all-namespaces --field-selector spec.nodeName=m1,status.phase=Running *: |
+    printf 'owner=%s\n' 'Node kube-apiserver-m1 1' 'Node kube-scheduler-m1 former' 'DaemonSet kube-proxy-x 2'
+  as_admin -n kube-system patch pod kube-scheduler-m1 *: now; ((now < 2))
+calls:
+  - kubeadm version -o short
+  - as_admin get pods *
+  - kubeadm upgrade node
+  - 'as_admin -n kube-system patch pod kube-scheduler-m1 *"uid": "former"*"1"*'
+  - 'as_admin -n kube-system patch pod kube-scheduler-m1 *"uid": "former"*"2"*'
