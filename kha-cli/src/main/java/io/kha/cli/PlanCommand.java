@@ -84,6 +84,7 @@ final class PlanCommand extends ClusterCommand {
     /** Then the plan of a stage would be refused too, after further waits for that host. */
     private static boolean missesHost(Plan plan) {
         return plan.diagnostics().stream()
-                .anyMatch(it -> it.severity() == Problem.Severity.ERROR && it.code().equals(ErrorCode.HOST_UNREACHABLE));
+                .anyMatch(it ->
+                        it.severity() == Problem.Severity.ERROR && it.code().equals(ErrorCode.HOST_UNREACHABLE));
     }
 }

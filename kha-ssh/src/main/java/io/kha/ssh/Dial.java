@@ -246,7 +246,8 @@ final class Dial {
         public Socket createSocket() throws IOException {
             Duration silence = silence(settings);
             try {
-                socket = way == null ? new WatchedSocket(silence, answer) : new TunnelSocket(tunnel(way), host, silence);
+                socket =
+                        way == null ? new WatchedSocket(silence, answer) : new TunnelSocket(tunnel(way), host, silence);
                 return socket;
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

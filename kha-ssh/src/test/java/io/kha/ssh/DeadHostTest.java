@@ -62,9 +62,8 @@ class DeadHostTest {
                 case "dead" -> ssh.connect(at(host, dead.port()));
                 case "behind" -> ssh.jump(sshd.host(), ssh).connect(at(host, dead.port()));
                 case "mute" -> ssh.keepAlive(Duration.ofSeconds(1)).connect(at(host, mute.getLocalPort()));
-                default -> ssh.connectTimeout(Duration.ofSeconds(6))
-                        .connectAttempts(1)
-                        .connect(at(host, dead.port()));
+                default ->
+                    ssh.connectTimeout(Duration.ofSeconds(6)).connectAttempts(1).connect(at(host, dead.port()));
             });
             var expected = Map.of(
                     "dead", "within 4 s after the other hosts",
@@ -81,12 +80,14 @@ class DeadHostTest {
     @Test
     void a_plan_that_removes_a_host_waits_the_full_time() throws Exception {
         var cluster = CLUSTER.with(c -> c.workers(List.of()).leaving(List.of(Host.of("dead", "192.0.2.3"))));
-        var recipe = Recipe.of(List.of(Placement.on(Cluster::masters, new Nothing("stays")), Placement.on(Cluster::leaving, new Nothing("leaves"))));
+        var recipe = Recipe.of(List.of(
+                Placement.on(Cluster::masters, new Nothing("stays")),
+                Placement.on(Cluster::leaving, new Nothing("leaves"))));
         try (var sshd = Sshd.start(folder);
                 var dead = new FullPort()) {
             var ssh = sshd.ssh().acceptUnknownHostKeysInsecurely();
-            Transport transport = host -> ssh.connect(
-                    at(host, host.name().equals("dead") ? dead.port() : sshd.host().port()));
+            Transport transport = host -> ssh.connect(at(
+                    host, host.name().equals("dead") ? dead.port() : sshd.host().port()));
             try (var kha = Kha.over(transport, o -> o.recipe(recipe))) {
                 var said = kha.plan(cluster).diagnostics().toString();
                 assertTrue(said.contains("within 10 s"), said);

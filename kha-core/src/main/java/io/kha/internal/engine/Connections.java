@@ -69,7 +69,8 @@ public final class Connections implements AutoCloseable {
     /** Executes a batch on a host, connecting first where there is no connection. A connection that broke is dropped. */
     Reply execute(Host host, Batch batch, Watch watch) throws TransportException, InterruptedException {
         var reply = execute(host, connection(host), batch, watch, executions);
-        Optional.ofNullable(rollCall).ifPresent(it -> it.answered(host)); // perhaps on the connection of an earlier call
+        Optional.ofNullable(rollCall)
+                .ifPresent(it -> it.answered(host)); // perhaps on the connection of an earlier call
         return reply;
     }
 

@@ -78,8 +78,8 @@ public final class ContainerdFile {
     private static TomlText base(Source source, Fleet fleet) {
         var cluster = fleet.cluster();
         var file = new TomlText(source.text().isBlank() ? "version = 2\n" : source.text()).givenBack();
-        var sandbox = Optional.of(ContainerdConfig.sandbox(cluster, archived(fleet)))
-                .filter(any -> !source.isNode());
+        var sandbox =
+                Optional.of(ContainerdConfig.sandbox(cluster, archived(fleet))).filter(any -> !source.isNode());
         if (ContainerdConfig.driver(file.text()).isPresent()) {
             return new TomlText(ContainerdConfig.renewed(file.text(), sandbox, source.format4()));
         }
