@@ -77,8 +77,8 @@ final class RollCall {
             if (Thread.interrupted()) {
                 throw (InterruptedException) new InterruptedException("opening a tunnel").initCause(e);
             }
-            var why = new SocketTimeoutException("no connection in " + TimeUnit.NANOSECONDS.toMillis(limit) + " ms");
-            var silent = new TransportException(Kind.UNREACHABLE, through.name(), why.getMessage(), why);
+            String why = "no connection in " + TimeUnit.NANOSECONDS.toMillis(limit) + " ms";
+            var silent = new TransportException(Kind.UNREACHABLE, through.name(), why, new SocketTimeoutException(why));
             silentPorts.put(List.of(address, port), silent);
             throw silent;
         }
