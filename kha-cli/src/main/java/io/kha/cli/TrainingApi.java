@@ -38,8 +38,9 @@ final class TrainingApi {
     @SuppressWarnings("FutureReturnValueIgnored") // a failure ends the connection, and the client reports that
     static int serveOnce(SimulatedHost master) {
         try {
-            var listener = (SSLServerSocket)
-                    tls(master).getServerSocketFactory().createServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+            var listener = (SSLServerSocket) tls(master)
+                    .getServerSocketFactory()
+                    .createServerSocket(0, 1, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
             listener.setNeedClientAuth(true);
             var thread = Executors.newSingleThreadExecutor();
             thread.submit(() -> {

@@ -23,7 +23,6 @@ import io.kha.transport.TransportException.Kind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -77,7 +76,7 @@ public final class Ssh implements Transport {
 
     /** Logs in as this user. A user other than root needs {@link #sudo()} or {@link #sudoPassword}. */
     public static Ssh as(String typed) {
-        return new Ssh(new Settings(name("user", typed)), new Algorithms(), new BackgroundThreads());
+        return new Ssh(new Settings(Given.name("user", typed)), new Algorithms(), new BackgroundThreads());
     }
 
     /** Logs in as this user, with settings. */
@@ -109,7 +108,7 @@ public final class Ssh implements Transport {
     /** Logs in as another user, with all other settings as they are. After {@link #config}, this user goes before that of the file. */
     public Ssh user(String user) {
         return with(s -> {
-            s.user = name("user", user);
+            s.user = Given.name("user", user);
             s.userGiven = true;
             s.userOverConfig = !s.config.isEmpty();
         });
@@ -140,7 +139,8 @@ public final class Ssh implements Transport {
 
     /** Reaches the hosts of a {@link Pool} with other SSH settings, as {@link #forHost} does. Hosts that are leaving are in no pool. */
     public Ssh forPool(String pool, Ssh login) {
-        return with(s -> s.pools = Settings.with(s.pools, name("pool", pool), Objects.requireNonNull(login, "login")));
+        return with(s ->
+                s.pools = Settings.with(s.pools, Given.name("pool", pool), Objects.requireNonNull(login, "login")));
     }
 
     /**
@@ -257,7 +257,7 @@ public final class Ssh implements Transport {
 
     /** The password to log in with, should no key do. A line end after it is no part of it. */
     public Ssh password(Secret password) {
-        return with(s -> s.password = line(password));
+        return with(s -> s.password = Given.line(password));
     }
 
     /** Becomes root by sudo, which must not ask for a password. */
@@ -267,7 +267,7 @@ public final class Ssh implements Transport {
 
     /** Becomes root by sudo with this password, which is used only when sudo asks. It appears in no process list on the host. */
     public Ssh sudoPassword(Secret password) {
-        return with(s -> s.elevation = Elevation.sudo(line(password)));
+        return with(s -> s.elevation = Elevation.sudo(Given.line(password)));
     }
 
     /** Looks for host keys in these files instead of OpenSSH's. A file that is not there is empty. After {@link #config}, they go before those that it names. */
@@ -372,7 +372,7 @@ public final class Ssh implements Transport {
      */
     public Ssh connectTimeout(Duration timeout) {
         return with(s -> {
-            s.connectTimeout = positive(timeout);
+            s.connectTimeout = Given.positive(timeout);
             s.patienceGiven = true;
         });
     }
@@ -394,7 +394,7 @@ public final class Ssh implements Transport {
 
     /** How often a sign of life is asked for, in whole seconds; 5 seconds unless set. After five without one a connection is given up. */
     public Ssh keepAlive(Duration interval) {
-        return with(s -> s.keepAlive = positive(interval));
+        return with(s -> s.keepAlive = Given.positive(interval));
     }
 
     @Override
@@ -495,14 +495,6 @@ public final class Ssh implements Transport {
         return new Ssh(settings.with(change), config, background);
     }
 
-    private static String name(String of, String typed) {
-        String name = typed.strip();
-        if (name.isBlank() || name.chars().anyMatch(c -> c <= ' ' || c == 127)) {
-            throw new IllegalArgumentException("the name of a " + of + " was expected, not '" + name + "'");
-        }
-        return name;
-    }
-
     private String noKey(String path) {
         if (KeyFile.isKey(path)) {
             throw new IllegalArgumentException(
@@ -510,22 +502,5 @@ public final class Ssh implements Transport {
                             + Remedy.KEY_ITSELF.in(settings.wording));
         }
         return path;
-    }
-
-    /** A secret without the line end of the file or the program that it comes from. */
-    private static Secret line(Secret typed) {
-        byte[] bytes = typed.reveal();
-        int end = bytes.length;
-        while (end > 0 && (bytes[end - 1] == '\n' || bytes[end - 1] == '\r')) {
-            end--;
-        }
-        return Secret.of(Arrays.copyOf(bytes, end));
-    }
-
-    private static Duration positive(Duration d) {
-        if (d.toSeconds() < 1) {
-            throw new IllegalArgumentException("a time of at least a second was expected, not " + d.toMillis() + " ms");
-        }
-        return d;
     }
 }

@@ -14,7 +14,6 @@ import io.kha.transport.Reply;
 import io.kha.transport.Transport;
 import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,7 +73,7 @@ public final class Connections implements AutoCloseable {
         return reply;
     }
 
-    private Connection connection(Host host) throws TransportException, InterruptedException {
+    Connection connection(Host host) throws TransportException, InterruptedException {
         var connection = connections.get(host);
         if (connection == null) {
             connection = keep(host, separate(host));
@@ -252,18 +251,6 @@ public final class Connections implements AutoCloseable {
         var own = transport.cluster();
         own.ifPresent(Connection::close);
         return own.isEmpty();
-    }
-
-    /** Returns the work of opening a tunnel to a port of the host and closing it again. */
-    Tasks.Work<Host> tunnel(Host host, int port) {
-        return () -> {
-            try {
-                connection(host).tunnel("127.0.0.1", port).close();
-                return host;
-            } catch (IOException e) {
-                throw new TransportException(TransportException.Kind.UNREACHABLE, host.name(), "the tunnel broke", e);
-            }
-        };
     }
 
     /** The API of simulated hosts; empty for real ones. */

@@ -18,7 +18,6 @@ import io.kha.transport.Read;
 import io.kha.transport.Reply;
 import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads hosts and the cluster's API into facts, in one remote execution a host. */
@@ -251,29 +249,11 @@ final class Survey {
         if (!tunnels || graph.on(Fleet.API).isEmpty() || !kubeconfigs().isEmpty()) {
             return List.of();
         }
-        var refused = new ArrayList<String>();
-        for (var master : cluster.masters()) {
-            if (facts.silence(master) == null) {
-                connections
-                        .tasks()
-                        .submit(
-                                master,
-                                connections.tunnel(master, cluster.kubeadm().bindPort()),
-                                (done, trouble) -> {
-                                    if (trouble != null && trouble.kind() == TransportException.Kind.REFUSED) {
-                                        refused.add(master.name());
-                                    }
-                                });
-            }
-        }
-        connections.tasks().drain();
-        return refused.isEmpty()
-                ? List.of()
-                : List.of(
-                        Problem.warning(
-                                refused.stream().sorted().collect(Collectors.joining(", ")),
-                                "sshd does not allow forwarding, which kha needs to reach the Kubernetes API",
-                                "set `AllowTcpForwarding local` in sshd_config there, or use an API client that needs no forwarding"));
+        var answering = cluster.masters().stream()
+                .filter(master -> facts.silence(master) == null)
+                .toList();
+        return ForwardingCheck.warnings(
+                connections, answering, cluster.kubeadm().bindPort());
     }
 
     /**

@@ -55,7 +55,10 @@ end_again() (
   ended "$1" 8
   delete_mirror_pod kube-apiserver
 )
-port_closed() { local listening && listening=$(ss -ltnp) && [[ $listening != *"pid=$1,"* ]]; }
+port_closed() {
+  local listening
+  listening=$(ss -ltnp) && [[ $listening != *"pid=$1,"* ]]
+}
 
 # mirror_pod PROGRAM: prints the UID that its mirror pod had before the upgrade.
 mirror_pod() { awk -v name="$1-${master:-}" '$1 == "owner=Node" && $2 == name { print $3 }' <<<"$pods"; }
