@@ -24,12 +24,7 @@ led() {
     ((renewed - since >= 10))
 }
 
-# The kubelet first probes a new pod after 10 s or more. This asks the same at once, at kubeadm's default addresses.
-declare -A probe=([kube-apiserver]=https://127.0.0.1:6443/readyz [etcd]=http://127.0.0.1:2381/health
-  [kube-controller-manager]=https://127.0.0.1:10257/healthz [kube-scheduler]=https://127.0.0.1:10259/healthz)
-healthy() { curl -q --silent --fail --insecure --max-time 2 --output /dev/null "${probe[$1]}" 2>/dev/null; }
-
-# Whether each program runs in a pod that the present kubelet wants, and is Ready or healthy.
+# Whether each program runs in a pod that the present kubelet wants, and that is Ready.
 kept() {
   local wanted shown program pod
   shown=$(as_admin -n kube-system get pods -l tier=control-plane --field-selector "spec.nodeName=$node" \
@@ -38,8 +33,7 @@ kept() {
   for program in kube-apiserver kube-controller-manager kube-scheduler etcd; do
     [ -e "/etc/kubernetes/manifests/$program.yaml" ] || continue
     pod=$(grep -osm 1 'pods/[0-9a-f]\{32\}/' "/proc/$(process $program)/mountinfo") &&
-      [[ $wanted = *"\"${pod:5:32}\""* ]] || return
-    [[ $shown = *"${pod:5:32}=True"* ]] || healthy $program || return
+      [[ $wanted = *"\"${pod:5:32}\""* && $shown = *"${pod:5:32}=True"* ]] || return
   done
 }
 
