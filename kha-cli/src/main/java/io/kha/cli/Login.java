@@ -69,6 +69,7 @@ final class Login {
     @Option(
             names = "--connect-timeout",
             paramLabel = "SECONDS",
+            converter = Seconds.class,
             description =
                     "How long each of three attempts waits for a host to accept the SSH connection. Default: 10, but plan, verify and status stop waiting 4 seconds after the other hosts have answered.")
     private @Nullable Integer connectSeconds;
@@ -116,9 +117,10 @@ final class Login {
                 .map(ssh::sudoPassword)
                 .orElse(ssh);
         if (connectSeconds != null) {
-            if (connectSeconds < 1) {
+            if (connectSeconds < 1 || connectSeconds > Duration.ofDays(1).toSeconds()) {
                 throw new KhaException(
-                        ErrorCode.INVALID_CALL, "--connect-timeout must be 1 or more seconds, not " + connectSeconds);
+                        ErrorCode.INVALID_CALL,
+                        "--connect-timeout must be between 1 second and a day, not " + connectSeconds + " seconds");
             }
             ssh = ssh.connectTimeout(Duration.ofSeconds(connectSeconds));
         }

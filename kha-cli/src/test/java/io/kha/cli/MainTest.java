@@ -794,6 +794,14 @@ class MainTest {
     }
 
     @Test
+    void theConnectTimeoutIsANumberOfSecondsUpToADay() throws IOException {
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
+        kha(1, "validate --connect-timeout 0").says("between 1 second and a day");
+        kha(1, "validate --connect-timeout 2147484").says("between 1 second and a day");
+        kha(1, "validate --connect-timeout 5s").says("a number of seconds");
+    }
+
+    @Test
     void etcdIsUnknownIfNoneOfItsHostsCanBeRead() throws IOException {
         Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
         fleet.failAlways(point -> true, Fault.lostBefore());

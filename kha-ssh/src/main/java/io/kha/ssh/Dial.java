@@ -107,7 +107,7 @@ final class Dial {
     SSHClient client(@Nullable Share way) {
         var client = new SSHClient(config);
         client.addHostKeyVerifier(check);
-        client.setConnectTimeout((int) settings.connectTimeout.toMillis());
+        client.setConnectTimeout((int) Math.min(Integer.MAX_VALUE, settings.connectTimeout.toMillis()));
         client.setTimeout((int) settings.keepAlive.toMillis());
         client.setSocketFactory(new Sockets(way));
         var connection = client.getConnection();

@@ -225,8 +225,7 @@ final class Exchange implements AutoCloseable {
             super(
                     Kind.UNREACHABLE,
                     host,
-                    "the connection broke" + (cause == null ? "" : ": " + cause.getMessage())
-                            + "; the running operation may have taken effect",
+                    "the connection broke" + (cause == null ? "" : ": " + cause.getMessage()),
                     cause == null ? new EOFException("end of output") : cause);
         }
 

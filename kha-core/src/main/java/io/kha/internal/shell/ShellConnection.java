@@ -120,7 +120,7 @@ public final class ShellConnection implements Connection {
                 try {
                     section = exchange.next(PULSE_MILLIS);
                 } catch (EndedException e) {
-                    throw begun ? e : notBegun(exchange, e);
+                    throw withEffect(begun ? e : notBegun(exchange, e));
                 }
                 if (exchange.sent() > told) {
                     told = exchange.sent();
@@ -137,16 +137,21 @@ public final class ShellConnection implements Connection {
                     }
                 }
                 if (closed) { // the output of a local script stays open until its running program ends
-                    throw new EndedException(host.name(), null);
+                    throw withEffect(new EndedException(host.name(), null));
                 }
                 if (System.nanoTime() - deadline > 0) { // a host that says something now and then ends all the same
-                    throw new TransportException(
-                            Kind.TIMEOUT,
-                            host.name(),
-                            "no answer within " + limit.toSeconds()
-                                    + " s; the running operation may have taken effect");
+                    throw withEffect(new TransportException(
+                            Kind.TIMEOUT, host.name(), "no answer within " + limit.toSeconds() + " s"));
                 }
             }
+        }
+
+        /** Reads change nothing, so only a batch with operations leaves a doubt. */
+        private TransportException withEffect(TransportException e) {
+            return batch.ops().isEmpty() || e.kind() == Kind.REFUSED
+                    ? e
+                    : new TransportException(
+                            e.kind(), host.name(), e.reason() + "; the running operation may have taken effect", e);
         }
 
         /** The script ends with its next sign of life, which nobody reads any more. */

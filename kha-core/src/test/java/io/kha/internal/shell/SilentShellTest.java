@@ -69,7 +69,7 @@ class SilentShellTest {
     void a_read_ends_by_its_deadline(String silent) throws Exception {
         var c = connect(silent);
         timeout(
-                "silent: no answer within 3 s; the running operation may have taken effect",
+                "silent: no answer within 3 s",
                 Duration.ofSeconds(3),
                 () -> c.execute(
                         Batch.reading(List.of(new Read.Command(List.of("true"), Duration.ofSeconds(2)))), Watch.NONE));
