@@ -93,7 +93,7 @@ public final class KubernetesFiles extends NamedStep {
         }
         var reads = new ArrayList<Read<?>>(
                 List.of(Read.text(UNIT), Read.text(UnitFiles.KUBEADM_DROP_IN), new Read.Unit("kubelet.service")));
-        reads.addAll(Lists.concat(KeptPrograms.READS, KeptPrograms.KUBECTL));
+        reads.addAll(Lists.concat(KeptPrograms.READS, KeptPrograms.KUBECTL, List.of(KeptPrograms.KUBEADM)));
         reads.addAll(Machine.reads(scope.inventory()));
         if (wantsCrictl(scope.cluster(), scope.inventory())) {
             reads.add(CRICTL);

@@ -17,10 +17,8 @@ import java.util.List;
 public final class KeptPrograms {
     public static final Read.Command KUBELET = Read.command("kubelet", "--version");
     public static final Read.Command KUBEADM = Read.command("kubeadm", "version", "-o", "short");
-    /** Without the two versions: these binaries are slow to start, and only nodes that keep them are asked. */
     public static final List<Read<?>> READS =
             Lists.with(Roles.reads(), KubeletSkew.ADOPTED, Read.text(Notes.CLUSTER), new Read.Unit(Names.KUBELET));
-
     public static final List<Read.File> KUBECTL =
             List.of(Read.file("/usr/bin/kubectl"), Read.file("/usr/local/bin/kubectl"));
 
