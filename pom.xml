@@ -29,6 +29,7 @@
     <module>kha-k8s</module>
     <module>kha-cli</module>
     <module>kha-examples</module>
+    <module>kha-tests</module>
   </modules>
 
   <properties>

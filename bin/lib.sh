@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034 # its variables are for the scripts that source it
 # Sourced by the scripts beside it: where things are, and how they are built.
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
-lab=$root/kha-examples/lab/lab
+lab=$root/kha-tests/lab/lab
 cache=${KHA_LAB_CACHE:-$HOME/.cache/kha-lab}
 short_run=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1) # for a JVM that ends before optimizing would pay
 no_commit=-Dkha.commit=unknown # for builds that tests use: a new commit in kha-core's jar would have the other modules compiled again
@@ -85,17 +85,18 @@ build() { # [tests]
     quietly "building kha" "$root/target/build.log" mvn -B -f "$root/pom.xml" "$skip" "$no_commit" -Dkha.jar.skip package
     build_ended "${kinds[@]}"
   fi
-  classpath=$root/kha-examples/target/classes:$(cat "$root/kha-examples/target/classpath")
+  classpath=$root/kha-tests/target/classes:$(cat "$root/kha-tests/target/classpath")
 }
 
 # Builds an earlier commit in target/released, unless that was the last one built there, and prints its class path.
 build_commit() { # COMMIT
-  local old=$root/target/released
+  local old=$root/target/released module=kha-tests
   [ -f "$old/built-$1" ] || {
     rm -rf "$old" && mkdir -p "$old" && git -C "$root" archive "$1" | tar -x -C "$old" &&
       mvn -B -q -f "$old/pom.xml" -Dmaven.test.skip -Dspotless.check.skip package >&2 && touch "$old/built-$1"
   } || return
-  echo "$old/kha-examples/target/classes:$(cat "$old/kha-examples/target/classpath")"
+  [ -d "$old/$module" ] || module=kha-examples # which had the benchmarks before
+  echo "$old/$module/target/classes:$(cat "$old/$module/target/classpath")"
 }
 
 # Makes a local Maven repository of links to what the usual one has of others.
@@ -111,7 +112,7 @@ repository_without_kha() { # FOLDER
 changed() { # main|tests
   local sources=("$root"/{LICENSE,pom.xml} "$root"/kha-*/pom.xml "$root"/kha-*/src/main)
   [ "$1" = main ] || sources+=("$root"/kha-*/src/test)
-  [ ! -f "$root/target/built-$1" ] || [ ! -s "$root/kha-examples/target/classpath" ] || [ ! -d "$root/kha-core/target/classes" ] ||
+  [ ! -f "$root/target/built-$1" ] || [ ! -s "$root/kha-tests/target/classpath" ] || [ ! -d "$root/kha-core/target/classes" ] ||
     [ -n "$(find "${sources[@]}" -newer "$root/target/built-$1" -print -quit)" ]
 }
 

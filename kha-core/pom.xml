@@ -13,6 +13,7 @@
 
   <properties>
     <kha.core.tests.skip>false</kha.core.tests.skip> <!-- for a run of other modules' tests -->
+    <kha.core.tests>**/*.java</kha.core.tests> <!-- those that are compiled -->
     <maven.test.skip>${kha.core.tests.skip}</maven.test.skip>
   </properties>
 
@@ -80,6 +81,20 @@
             </copy>
           </target>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
+        <configuration><testIncludes><include>${kha.core.tests}</include></testIncludes></configuration>
+      </plugin>
+      <!-- The fixtures, for kha-tests. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><includes><include>io/kha/fixtures/**</include></includes></configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>

@@ -9,13 +9,11 @@
   </parent>
   <artifactId>kha-examples</artifactId>
   <name>kha-examples</name>
-  <description>Examples that are compiled and run, the quickstart, and the lab.</description>
+  <description>Examples that are compiled and run, and the quickstart.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
-    <!-- These need a lab: bin/lab-tests runs them. -->
-    <excludedGroups>lab,proof,recording</excludedGroups>
   </properties>
 
   <dependencyManagement>
@@ -32,12 +30,8 @@
     <dependency><groupId>io.kha</groupId><artifactId>kha-ssh</artifactId></dependency>
     <dependency><groupId>io.kha</groupId><artifactId>kha-k8s</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId></dependency>
-    <!-- "provided" keeps Temporal off the class path of the other examples; bin/fleet adds target/temporal-classpath. -->
+    <!-- "provided" keeps Temporal off the class path of the other examples. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId><version>${temporal.version}</version><scope>provided</scope></dependency>
-    <dependency><groupId>io.temporal</groupId><artifactId>temporal-test-server</artifactId><version>${temporal.version}</version><scope>provided</scope></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>3.1.0</version><scope>test</scope></dependency>
-    <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-tree</artifactId><version>9.9.1</version><scope>test</scope></dependency>
-    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -51,24 +45,6 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputFile>${project.build.directory}/classpath</outputFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>temporal-classpath</id>
-            <phase>package</phase>
-            <goals><goal>build-classpath</goal></goals>
-            <configuration>
-              <includeScope>provided</includeScope>
-              <outputFile>${project.build.directory}/temporal-classpath</outputFile>
-            </configuration>
-          </execution>
-          <execution>
-            <id>test-classpath</id>
-            <phase>package</phase>
-            <goals><goal>build-classpath</goal></goals>
-            <configuration>
-              <includeScope>test</includeScope>
-              <outputFile>${project.build.directory}/test-classpath</outputFile>
             </configuration>
           </execution>
         </executions>

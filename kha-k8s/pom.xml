@@ -35,23 +35,17 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <!-- The fixtures of kha-core's tests, as source: a test jar would be missing in a build that skips tests. -->
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compileSourceRoots><root>${project.basedir}/src/test/java</root><root>${project.basedir}/../kha-core/src/test/java</root></compileSourceRoots>
-              <testIncludes><include>io/kha/k8s/**/*.java</include><include>io/kha/fixtures/*.java</include></testIncludes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive><manifestEntries><Automatic-Module-Name>io.kha.k8s</Automatic-Module-Name></manifestEntries></archive>
         </configuration>
+        <executions>
+          <!-- The helpers of these tests, for kha-tests. -->
+          <execution>
+            <goals><goal>test-jar</goal></goals>
+            <configuration><excludes><exclude>**/*Test.class</exclude><exclude>**/*Test$*.class</exclude></excludes></configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

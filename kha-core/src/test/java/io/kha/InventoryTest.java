@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Inventories of Ansible as hosts, pools and logins. AnsibleAgreesTest in kha-examples asks Ansible about the same files. */
+/** Inventories of Ansible as hosts, pools and logins. AnsibleAgreesTest in kha-tests asks Ansible about the same files. */
 class InventoryTest {
     private static final Path INI = Path.of("src/test/resources/inventories/ini/hosts");
     private static final Path YAML = Path.of("src/test/resources/inventories/yaml/hosts");

@@ -281,7 +281,7 @@ class MainTest {
         kha(1, "destroy").says("kha reset --cluster");
     }
 
-    /** The scenarios of kha-k8s and kha-examples take their first layout from that file. */
+    /** The scenarios of kha-tests take their first layout from that file. */
     @Test
     void initWritesItsResourceUnchanged() throws IOException {
         kha(0, "init");

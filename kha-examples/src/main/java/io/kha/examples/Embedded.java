@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** kha in a program that does more than this. */
-final class Embedded {
+public final class Embedded {
     private Embedded() {}
 
     static Outcome listened(Kha kha, Cluster cluster, Consumer<String> log) {
@@ -106,7 +106,7 @@ final class Embedded {
         return cluster;
     }
 
-    static int nodes(Kha kha, Cluster cluster, Transport ssh) throws ApiException {
+    public static int nodes(Kha kha, Cluster cluster, Transport ssh) throws ApiException {
         // tag::client[]
         try (var client = ClusterClient.through(ssh, cluster, kha.access(cluster))) {
             var nodes = new CoreV1Api(client.api()).listNode().execute();

@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /** Programs of the pages under docs: one for real hosts, on the lab's addresses, and what to do when not all is well. */
-final class FirstProgram {
+public final class FirstProgram {
     private FirstProgram() {}
 
     public static void main(String[] args) {
@@ -33,7 +33,7 @@ final class FirstProgram {
     }
 
     /** On the lab's hosts, which have no Internet, and with the lab's version. */
-    static Cluster cluster(Lab lab) {
+    public static Cluster cluster(Lab lab) {
         return lab.offline(cluster(Path.of(lab.get("LAB_APT_KEY")), Path.of(lab.get("LAB_PROGRAMS")))
                 .with(c -> c.kubernetes(lab.get("LAB_VERSION"))));
     }
@@ -52,7 +52,7 @@ final class FirstProgram {
         return cluster;
     }
 
-    static Cluster cluster(Path key, Path etcd) {
+    public static Cluster cluster(Path key, Path etcd) {
         // spotless:off
         // tag::first[]
         var cluster = Cluster.of("prod", c -> c

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.Map;
 
 /** Clusters without kubeadm. */
-final class FromBinaries {
+public final class FromBinaries {
     private FromBinaries() {}
 
     static Cluster today() {
@@ -44,7 +44,7 @@ final class FromBinaries {
         // end::credentials[]
     }
 
-    static Cluster of2015(Host master, Host first, Host second) {
+    public static Cluster of2015(Host master, Host first, Host second) {
         // tag::of2015[]
         var admission = Map.of("admission-control", "NamespaceAutoProvision,LimitRanger,ResourceQuota");
         var layout = Binaries.units()

@@ -30,11 +30,11 @@ public record Lab(Map<String, String> env) {
     }
 
     /** Whether there is one. */
-    boolean present() {
+    public boolean present() {
         return env.containsKey("LAB_MASTERS");
     }
 
-    String get(String name) {
+    public String get(String name) {
         var value = env.get(name);
         if (value == null) {
             throw new IllegalStateException(
@@ -43,7 +43,7 @@ public record Lab(Map<String, String> env) {
         return value;
     }
 
-    Version version() {
+    public Version version() {
         return Version.parse(get("LAB_VERSION"));
     }
 
@@ -55,7 +55,7 @@ public record Lab(Map<String, String> env) {
         return new Lab(changed);
     }
 
-    List<Host> hosts(String role) {
+    public List<Host> hosts(String role) {
         var names = get("LAB_" + role + "_NAMES").split(" ");
         var addresses = get("LAB_" + role + "S").split(" ");
         var hosts = new ArrayList<Host>();
@@ -73,7 +73,7 @@ public record Lab(Map<String, String> env) {
     }
 
     /** The way to its hosts as one of their users. */
-    Ssh ssh(String user) {
+    public Ssh ssh(String user) {
         return Ssh.as(user).key(get("LAB_KEY")).knownHosts(Path.of(get("LAB_KNOWN_HOSTS")));
     }
 
@@ -109,7 +109,7 @@ public record Lab(Map<String, String> env) {
     }
 
     /** The same cluster for hosts without Internet: programs and images come from the controller. */
-    Cluster offline(Cluster cluster) {
+    public Cluster offline(Cluster cluster) {
         var folder = Path.of(get("LAB_IMAGES"));
         var names = new ArrayList<>(
                 List.of("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", "pause"));
@@ -175,12 +175,12 @@ public record Lab(Map<String, String> env) {
                         c -> c.etcd(cluster.etcd().programs(Path.of(env.getOrDefault("KHA_LAB_ETCD", ""), minor))));
     }
 
-    String layout() {
+    public String layout() {
         return env.getOrDefault("KHA_LAB_LAYOUT", "external");
     }
 
     /** The same cluster with kubeadm's own etcd. */
-    Cluster stacked(Cluster cluster) {
+    public Cluster stacked(Cluster cluster) {
         return cluster.with(c -> c.etcd(Etcd.stacked())
                 .images(i -> i.archives(
                         Stream.concat(i.archives().stream(), Stream.of(Path.of(get("LAB_IMAGES"), "etcd.tar")))
@@ -189,7 +189,7 @@ public record Lab(Map<String, String> env) {
     }
 
     /** The name under which the lab has the image of a program in this release. */
-    String imageOf(String program) {
+    public String imageOf(String program) {
         try (var names = Files.lines(Path.of(get("LAB_IMAGES")).resolveSibling("image-names"))) {
             return names.filter(name -> name.contains("/" + program))
                     .findFirst()
@@ -201,7 +201,7 @@ public record Lab(Map<String, String> env) {
     }
 
     /** The same cluster with Kubernetes from the lab's apt repository; etcd as a unit still comes from the controller. */
-    Cluster packages(Cluster cluster) {
+    public Cluster packages(Cluster cluster) {
         return cluster.with(c -> {
             c.programs(Programs.apt(a -> a.uri(get("LAB_APT")).key(Path.of(get("LAB_APT_KEY")))));
             if (!get("LAB_RUNTIME").equals("docker")) {
@@ -211,7 +211,7 @@ public record Lab(Map<String, String> env) {
     }
 
     /** The same cluster on hosts of the RHEL family, with Kubernetes and the runtime from RPMs. */
-    Cluster rpms(Cluster cluster) {
+    public Cluster rpms(Cluster cluster) {
         var docker = "[docker-ce-stable]\nname=Docker CE Stable\nbaseurl=" + get("LAB_DOCKER_RPM")
                 + "\ngpgcheck=1\ngpgkey=" + get("LAB_DOCKER_RPM") + "/repodata/repomd.xml.key\n";
         return cluster.with(
@@ -221,7 +221,7 @@ public record Lab(Map<String, String> env) {
     }
 
     /** What the lab's kernel and sandbox need of kubeadm, the kubelet and kube-proxy; hosts of one's own need none of it. */
-    Kubeadm kubeadm() {
+    public Kubeadm kubeadm() {
         Map<String, Object> kubelet = version().atLeast(1, 35)
                 ? Map.of("failSwapOn", false, "failCgroupV1", false)
                 : Map.of("failSwapOn", false);

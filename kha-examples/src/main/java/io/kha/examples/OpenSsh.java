@@ -5,11 +5,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A transport around OpenSSH's own client. */
-final class OpenSsh {
+public final class OpenSsh {
     private OpenSsh() {}
 
     // tag::openssh[]
-    static CommandTransport transport(Path config) {
+    public static CommandTransport transport(Path config) {
         return CommandTransport.ofLine(host -> List.of(
                 "ssh",
                 "-F" + config, // users, keys, jump hosts

@@ -9,10 +9,10 @@ import io.kha.Programs;
 import io.kha.testing.SimulatedFleet;
 
 /** The same job on hosts in memory, where no real ones can be had. */
-final class Simulated {
+public final class Simulated {
     private Simulated() {}
 
-    static Cluster cluster() {
+    public static Cluster cluster() {
         return Cluster.of("simulated", c -> c.kubernetes("1.36.2")
                 .masters(
                         Host.of("master-1", "192.168.60.71"),
@@ -25,7 +25,7 @@ final class Simulated {
                 .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     }
 
-    static SimulatedFleet fleet(Cluster cluster) {
+    public static SimulatedFleet fleet(Cluster cluster) {
         return SimulatedFleet.of(cluster);
     }
 }

@@ -27,12 +27,12 @@ class GuidesTest {
             """;
 
     @Test
-    void threeMastersWithAnApplication(@TempDir Path folder) throws IOException {
+    void threeMastersWithAnApplication(@TempDir Path folder) throws Exception {
         Files.writeString(
                 folder.resolve("manifest.json"), "[{\"RepoTags\": [\"nginx:1.28\", \"nginx:1.29\"], \"Layers\": []}]");
         var images = folder.resolve("images.tar");
-        Command.run(List.of("tar", "-cf", images.toString(), "-C", folder.toString(), "manifest.json"))
-                .orFail("tar");
+        var tar = new ProcessBuilder("tar", "-cf", images.toString(), "-C", folder.toString(), "manifest.json");
+        assertEquals(0, tar.start().waitFor());
         var cluster = ThreeMasters.cluster(images);
         var fleet = SimulatedFleet.of(cluster);
         fleet.hosts().forEach(host -> host.write("/etc/os-release", ROCKY));
@@ -58,7 +58,8 @@ class GuidesTest {
     void theClusterForApplicationsIsValid_alsoWithoutHardening(@TempDir Path folder) throws IOException {
         Files.writeString(
                 folder.resolve("local-path-storage.yaml"), "{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}");
-        var hardened = PlatformTest.example(folder);
+        var hardened = Files.readString(Path.of("applications.yaml"))
+                .replaceAll("manifests: https:\\S*/", "manifests: " + folder + "/");
         var plain = hardened.replace("hardening: cis\n", "");
         assertTrue(Definition.parse(hardened).hardening().isPresent());
         assertTrue(Definition.parse(plain).hardening().isEmpty());

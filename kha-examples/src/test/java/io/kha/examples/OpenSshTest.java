@@ -30,14 +30,14 @@ class OpenSshTest {
     Path folder;
 
     @BeforeEach
-    void prepare() throws IOException {
+    void prepare() throws Exception {
         assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
         assumeTrue(Files.isExecutable(Path.of("/usr/sbin/sshd")), "needs OpenSSH's sshd");
         Files.createDirectories(Path.of("/run/sshd"));
         Files.createDirectory(folder.resolve("var"));
         for (var key : List.of("host", "user")) {
-            Command.run(List.of("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", folder + "/" + key))
-                    .orFail("ssh-keygen");
+            var keygen = new ProcessBuilder("ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", folder + "/" + key);
+            assertEquals(0, keygen.start().waitFor());
         }
         known("host.pub");
         write("sshd_config", """

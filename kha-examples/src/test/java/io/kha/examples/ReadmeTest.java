@@ -257,26 +257,6 @@ class ReadmeTest {
     }
 
     @Test
-    void tutorial_hasValidDefinitions(@TempDir Path folder) throws IOException {
-        var init = Definition.read(Path.of("../kha-cli/src/main/resources/io/kha/cli/cluster.yaml"));
-        var versions = new ArrayList<String>();
-        for (var action : Tutorial.actions(Tutorial.page())) {
-            if (action instanceof Tutorial.Write write) {
-                var file = Files.writeString(folder.resolve(write.file()), write.text());
-                if (write.file().equals(Tutorial.DEFINITION)) {
-                    var cluster = Definition.read(file);
-                    assertEquals(List.of(), cluster.warnings());
-                    assertEquals(
-                            List.of(init.endpoint(), init.network(), init.etcd()),
-                            List.of(cluster.endpoint(), cluster.network(), cluster.etcd()));
-                    versions.add(cluster.kubernetes().toString());
-                }
-            }
-        }
-        assertEquals(List.of("1.35.8", "1.35.8", "1.36.4"), versions);
-    }
-
-    @Test
     void coordinates_areThoseOfTheBuild() throws IOException {
         var pom = Files.readString(Path.of("..", "pom.xml"));
         var version = pom.substring(pom.indexOf("<version>"), pom.indexOf("</version>") + 10);

@@ -32,7 +32,7 @@ public final class LoopbackHost implements Connection {
 
     /** What a real connection's buffers still have of what came over it last. */
     @Nullable
-    Object lastRead;
+    public Object lastRead;
 
     /** From now on this address leads to that port. */
     public LoopbackHost route(String address, int port) {
@@ -46,11 +46,11 @@ public final class LoopbackHost implements Connection {
     }
 
     /** From now on tunnels to this address do not open until {@link #letGo}. */
-    void hangOn(String address) {
+    public void hangOn(String address) {
         hanging.add(address);
     }
 
-    void letGo() {
+    public void letGo() {
         gate.countDown();
     }
 

@@ -34,28 +34,30 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 
 /** A TLS server that asks for a client's certificate and can stop answering at any point. It answers {@code /version} unless silent. */
-final class TlsServer implements AutoCloseable {
+public final class TlsServer implements AutoCloseable {
+    public static final String VIP = "192.168.60.80";
+
     /** Never says a word, not even TLS's. */
-    volatile boolean silent;
+    public volatile boolean silent;
 
     /** Whether requests but that for the version are answered. */
-    volatile boolean answer = true;
+    public volatile boolean answer = true;
 
     /** Answers with a byte every 100 ms, without end. */
-    volatile boolean trickle;
+    public volatile boolean trickle;
 
     /** Answers with all that is taken. */
-    volatile boolean flood;
+    public volatile boolean flood;
 
     /** How long a POST takes. */
-    volatile Duration writing = Duration.ZERO;
+    public volatile Duration writing = Duration.ZERO;
     /** Ends a connection after each answer, without having said so. */
-    volatile boolean leaves;
+    public volatile boolean leaves;
 
     /** Opened by the first request that is not answered. */
-    final CountDownLatch asked = new CountDownLatch(1);
+    public final CountDownLatch asked = new CountDownLatch(1);
 
-    final AtomicInteger posts = new AtomicInteger();
+    public final AtomicInteger posts = new AtomicInteger();
 
     private final Queue<Socket> sockets = new ConcurrentLinkedQueue<>();
     private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
@@ -67,17 +69,17 @@ final class TlsServer implements AutoCloseable {
     /** In a busy JVM, new RSA keys can take longer than a test may. */
     private static final SimulatedFleet KEYS = SimulatedFleet.of(Examples.ha());
 
-    TlsServer() throws Exception {
+    public TlsServer() throws Exception {
         this(LeafRequest.YEAR);
     }
 
     /** One whose certificate lasts so long. */
-    TlsServer(Duration validity) throws Exception {
+    public TlsServer(Duration validity) throws Exception {
         this(validity, () -> KEYS.simulatedKey().orElseThrow());
     }
 
     /** One with keys that nothing else holds. Pooled keys stay on the heap. */
-    static TlsServer withNewKeys() throws Exception {
+    public static TlsServer withNewKeys() throws Exception {
         return new TlsServer(LeafRequest.YEAR, KeyMaker.rsa(new SecureRandom()));
     }
 
@@ -89,7 +91,7 @@ final class TlsServer implements AutoCloseable {
         tls = context(
                 issuer.leaf(
                         authority,
-                        LeafRequest.host(Profile.PEER, "kube-apiserver", List.of(ApiServer.VIP))
+                        LeafRequest.host(Profile.PEER, "kube-apiserver", List.of(VIP))
                                 .validity(validity),
                         now),
                 authority);
@@ -97,13 +99,13 @@ final class TlsServer implements AutoCloseable {
         daemon(this::accept);
     }
 
-    int port() {
+    public int port() {
         return listener.getLocalPort();
     }
 
-    Secret kubeconfig() {
+    public Secret kubeconfig() {
         return io.kha.internal.render.Kubeconfig.withClient(
-                "kubernetes", "https://" + ApiServer.VIP + ":8443", authority.certificate(), "kubernetes-admin", admin);
+                "kubernetes", "https://" + VIP + ":8443", authority.certificate(), "kubernetes-admin", admin);
     }
 
     private static SSLContext context(Leaf leaf, CertificateAuthority authority) throws Exception {

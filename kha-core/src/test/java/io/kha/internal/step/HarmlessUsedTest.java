@@ -54,7 +54,7 @@ class HarmlessUsedTest {
 
     private static Set<Use> tested() throws IOException {
         var uses = new HashSet<Use>();
-        for (var plan : files("../kha-k8s/src/test/resources/plans", 1)) {
+        for (var plan : files("../kha-tests/src/test/resources/plans", 1)) {
             var step = Optional.<StepId>empty();
             for (var line : Files.readAllLines(plan)) {
                 if (line.startsWith(" ")) {

@@ -1,12 +1,12 @@
 package io.kha.k8s.internal.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Hosts;
 import io.kha.Programs;
-import io.kha.fixtures.Needs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -37,7 +37,7 @@ class DnsLookupTest {
 
     @Test
     void theHostAsksAndThenASecondPodIfTheFirstCannot() throws Exception {
-        Needs.root();
+        assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
         standIn("lsns", "printf '%s\\n' '1 /sbin/init' '20 /pause' '21 nginx' '22 /pause' '23 /pause'");
         standIn("nsenter", "[ \"$1\" = --net=/proc/22/ns/net ] && shift && exec \"$@\"");
         var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")

@@ -1,0 +1,86 @@
+package io.kha.project;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.kha.Cluster;
+import io.kha.k8s.KubernetesApi;
+import io.kha.ssh.Ssh;
+import io.kha.step.Step;
+import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Transport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Programs that were written against a released kha compile and run with this one: what the modules offer is listed in their
+ * {@code api.txt}, from which nothing may be taken. What is new is added by {@code -Dkha.api=add}, and is reviewed with the change.
+ */
+class ApiListingTest {
+
+    @Test
+    void core() throws IOException {
+        check("kha-core", ApiListing.of(Cluster.class, Step.class, Transport.class, SimulatedFleet.class));
+    }
+
+    @Test
+    void ssh() throws IOException {
+        check("kha-ssh", ApiListing.of(Ssh.class));
+    }
+
+    @Test
+    void kubernetes() throws IOException {
+        check("kha-k8s", ApiListing.of(KubernetesApi.class));
+    }
+
+    /** With wildcard imports, a name that two packages have does not compile. JShell imports these packages of the JDK. */
+    @Test
+    void noFurtherTypeSharesItsName() throws IOException {
+        var jdk = "lang io math net nio/file util util/concurrent util/function util/prefs util/regex util/stream";
+        var types = new TreeSet<String>();
+        for (var module : List.of("kha-core", "kha-ssh", "kha-k8s")) {
+            Files.readAllLines(Path.of("..", module, "api.txt")).forEach(line -> types.add(line.split("[ $]")[0]));
+        }
+        var names = new TreeSet<String>();
+        var shared = new TreeSet<String>();
+        for (var type : types) {
+            var name = type.substring(type.lastIndexOf('.') + 1);
+            if (!names.add(name)
+                    || Stream.of(jdk.split(" "))
+                            .anyMatch(in ->
+                                    ClassLoader.getSystemResource("java/" + in + "/" + name + ".class") != null)) {
+                shared.add(type);
+            }
+        }
+        assertEquals(
+                List.of("io.kha.step.Inventory", "io.kha.testing.Failure"),
+                List.copyOf(shared),
+                "give the new type another name");
+    }
+
+    private static void check(String module, SortedSet<String> offered) throws IOException {
+        var file = Path.of("..", module, "api.txt");
+        var listed = new TreeSet<>(Files.readAllLines(file));
+        var gone = new TreeSet<>(listed);
+        gone.removeAll(offered);
+        assertEquals(
+                List.of(),
+                List.copyOf(gone),
+                "programs may rely on this, and " + module + " does not offer it any more");
+        if ("add".equals(System.getProperty("kha.api"))) {
+            Files.write(file, offered);
+        } else {
+            offered.removeAll(listed);
+            assertEquals(
+                    List.of(),
+                    List.copyOf(offered),
+                    module + " offers this for good once it is released; when that is meant:"
+                            + " bin/test ApiListingTest -Dkha.api=add");
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.kha.project;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.lab.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** {@code bin/proof} has a part for every test that the build leaves out or shortens. */
+class ProofPartsTest {
+    private static final Path PROOF = Path.of("..", "bin", "proof");
+
+    @Test
+    void everyTestOnRealHostsIsInAPart() throws IOException {
+        assertEquals(Set.of(), without(tests("(?m)^@Tag\\(\"(lab|proof)\"\\)"), named("")));
+    }
+
+    @Test
+    void everyTestThatTakesAStrideIsInASweep() throws IOException {
+        var striding = tests("\"kha\\.stride\"|\\bConverged\\.(stumbling|rotated)\\(");
+        assertEquals(Set.of(), without(striding, named("\" sweep ")));
+    }
+
+    @Test
+    void everyTestOfAPartExists() throws IOException {
+        assertEquals(Set.of(), without(named(""), tests("")));
+    }
+
+    @Test
+    void partsHaveNamesOfTheirOwn_andAreEstimatedAtNoMoreThan45Minutes() {
+        var parts = proof("--list").orFail("bin/proof --list").lines().toList();
+        var names = new TreeSet<String>();
+        for (var part : parts) {
+            var words = part.split(" +", -1);
+            assertTrue(names.add(words[0]) && Integer.parseInt(words[1]) <= 45, part);
+        }
+        assertTrue(names.contains("life"), names::toString);
+    }
+
+    @Test
+    void anUnknownPartIsRefusedBeforeAnyRuns() {
+        assertEquals(
+                new Command(1, "kha: there is no part 'lief': bin/proof --list names them\n"),
+                proof("two-cards", "lief"));
+    }
+
+    @Test
+    void aPartWhoseProgramsCannotBeHadIsNotGreen() {
+        var said = proof("two-cards");
+        assertEquals(1, said.exit(), said.out());
+        assertTrue(said.out().contains("not proven: the lab cannot fetch flanneld"), said.out());
+    }
+
+    private static Command proof(String... arguments) {
+        var argv = new ArrayList<>(List.of("env", "KHA_LAB_CACHE=target/no-cache", PROOF.toString()));
+        argv.addAll(List.of(arguments));
+        return Command.run(argv);
+    }
+
+    /** The test classes on those lines of the script that have this text. */
+    private static Set<String> named(String text) throws IOException {
+        return Files.readAllLines(PROOF).stream()
+                .filter(line -> line.contains(text))
+                .flatMap(line ->
+                        Pattern.compile("\\b[A-Z]\\w+Test\\b").matcher(line).results())
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
+    }
+
+    /** The test classes of all modules in whose source this is found. */
+    private static Set<String> tests(String regex) throws IOException {
+        var pattern = Pattern.compile(regex);
+        var found = new TreeSet<String>();
+        for (var module : List.of("kha-core", "kha-ssh", "kha-k8s", "kha-examples", "kha-tests")) {
+            try (var files = Files.walk(Path.of("..", module, "src", "test", "java"))) {
+                for (var file :
+                        files.filter(f -> f.toString().endsWith("Test.java")).toList()) {
+                    if (pattern.matcher(Files.readString(file)).find()) {
+                        found.add(file.getFileName().toString().replace(".java", ""));
+                    }
+                }
+            }
+        }
+        assertFalse(found.isEmpty(), regex);
+        return found;
+    }
+
+    private static Set<String> without(Set<String> all, Set<String> some) {
+        var rest = new TreeSet<>(all);
+        rest.removeAll(some);
+        return rest;
+    }
+}

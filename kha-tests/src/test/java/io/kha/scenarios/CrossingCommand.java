@@ -1,0 +1,70 @@
+package io.kha.scenarios;
+
+import io.kha.Backup;
+import io.kha.Host;
+import io.kha.Kha;
+import io.kha.Plan;
+import io.kha.Rotation;
+import java.io.ByteArrayInputStream;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/**
+ * A command that plans and applies, with the definition as it is then.
+ *
+ * @param job the method of {@link Kha} that makes its plan
+ */
+record CrossingCommand(String job, String arguments, BiFunction<Kha, CrossingSite, Plan> plan) {
+
+    static final CrossingCommand APPLY =
+            new CrossingCommand("plan", "", (kha, site) -> kha.plan(site.definition, absent(site)));
+    static final CrossingCommand APPLY_FORMER =
+            new CrossingCommand("plan", "former", (kha, site) -> kha.plan(site.former, absent(site)));
+    static final CrossingCommand RENEW =
+            new CrossingCommand("renew", "", (kha, site) -> kha.renew(site.definition, absent(site)));
+    static final CrossingCommand RESTORE = new CrossingCommand(
+            "restore",
+            "",
+            (kha, site) -> kha.restore(
+                    site.definition, Backup.from(new ByteArrayInputStream(site.backup)), absentWorkers(site)));
+    static final CrossingCommand UNDO = new CrossingCommand(
+            "undoRestore", "", (kha, site) -> kha.undoRestore(site.definition, absentWorkers(site)));
+    static final CrossingCommand RESET =
+            new CrossingCommand("resetCluster", "", (kha, site) -> kha.resetCluster(site.definition, absent(site)));
+
+    static CrossingCommand rotate(Rotation stage) {
+        return new CrossingCommand(
+                "rotate", stage.name(), (kha, site) -> kha.rotate(site.definition, stage, Rotation.Key.values()));
+    }
+
+    /** Once the hosts have left the definition, it is the apply that takes them out. */
+    static CrossingCommand reset(List<Host> hosts) {
+        return new CrossingCommand(
+                "resetHosts",
+                hosts.toString(),
+                (kha, site) -> site.definition.hosts().containsAll(hosts)
+                        ? kha.resetHosts(site.definition, CrossingSite.names(hosts))
+                        : APPLY.plan.apply(kha, site));
+    }
+
+    private static String[] absent(CrossingSite site) {
+        return CrossingSite.names(site.absent);
+    }
+
+    private static String[] absentWorkers(CrossingSite site) {
+        return CrossingSite.names(CrossingSite.without(List.copyOf(site.absent), site.definition.masters()));
+    }
+
+    boolean destroys() {
+        return List.of(RESTORE, UNDO, RESET).contains(this);
+    }
+
+    boolean isStage() {
+        return job.equals("rotate");
+    }
+
+    @Override
+    public String toString() {
+        return (job + " " + arguments).strip();
+    }
+}

@@ -1,0 +1,143 @@
+package io.kha.scenarios;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Addons;
+import io.kha.Chart;
+import io.kha.Cni;
+import io.kha.Loss;
+import io.kha.Plan;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Hosts that have another network than the definition's, and clusters whose network is replaced or dropped. */
+class OtherNetworksTest extends WithSeededHosts {
+    private static final String CNI = "/etc/cni/net.d/";
+    private static final String CILIUM_HOST = "/sys/class/net/cilium_host";
+    private static final Cni CALICO = Cni.manifest(
+            PODS,
+            NETWORK
+                    + "\n---\n{apiVersion: v1, kind: ConfigMap, metadata: {name: calico-config, namespace: kube-system},"
+                    + " data: {name: 10-calico.conflist}}");
+
+    private Addons helm() {
+        return Addons.none().helm(write("helm", "#!/bin/sh\n"));
+    }
+
+    private Chart agent(String name) {
+        write(name + "/Chart.yaml", "{apiVersion: v2, name: " + name + ", version: 1.0.0}");
+        write(name + "/templates/agent.yaml", """
+                apiVersion: apps/v1
+                kind: DaemonSet
+                metadata: {name: %s}
+                spec:
+                  selector: {matchLabels: {app: %1$s}}
+                  template:
+                    metadata: {labels: {app: %1$s}}
+                    spec:
+                      hostNetwork: true
+                      tolerations: [{operator: Exists}]
+                      containers: [{name: agent, image: "registry.example.org/agent:1"}]
+                      volumes: [{name: cni, hostPath: {path: /etc/cni/net.d}}]
+                """.formatted(name));
+        return Chart.of(name, folder.resolve(name)).namespace("kube-system");
+    }
+
+    private static void isRefused(Plan plan, String words) {
+        assertTrue(plan.errors().toString().contains(words), plan.errors()::toString);
+    }
+
+    private static void passes(Plan plan) {
+        assertEquals(List.of(), plan.errors());
+    }
+
+    private static List<String> lostNetworks(Plan plan) {
+        passes(plan);
+        return plan.destroys().stream()
+                .filter(loss -> loss.kind().equals(Loss.NETWORK))
+                .map(Loss::name)
+                .toList();
+    }
+
+    @Test
+    void aFreshHostWithAnotherNetworksFileIsRefused() {
+        var cilium = Cni.chart(PODS, agent("cilium"));
+        fleet.host("w1").write(CNI + "87-podman-bridge.conflist", "{}");
+        fleet.host("w1").write(CNI + "05-cilium.conflist", "{}");
+        isRefused(planWith(c -> c.network(CALICO)), "`rm " + CNI + "05-cilium.conflist`");
+        passes(planWith(c -> c.network(cilium).addons(helm())));
+        passes(planWith(c -> c.network(Cni.none(PODS))));
+
+        fleet.host("w1").write(CNI + "10-weave.conflist", "{}");
+        isRefused(planWith(c -> c.network(cilium).addons(helm())), "`rm " + CNI + "10-weave.conflist`");
+    }
+
+    @Test
+    void aHostMayJoinWithTheFilesThatTheMastersHave() {
+        running(c -> {});
+        fleet.host("m2").write(CNI + "00-multus.conf", "{}");
+        isRefused(planWith(c -> c.workers(w1, m2)), "00-multus.conf");
+        fleet.host("m1").write(CNI + "00-multus.conf", "{}");
+        passes(planWith(c -> c.workers(w1, m2)));
+    }
+
+    @Test
+    void afterCiliumAHostJoinsOnlyTheSameClusterUntilItHasBooted() {
+        running(c -> {});
+        var worker = fleet.host("w1");
+        var gone = List.of(CILIUM_HOST, CNI + "10-canal.conflist", CNI + "10-kuberouter.conflist");
+        gone.forEach(path -> worker.write(path, ""));
+        var reset = kha.resetHosts(cluster, "w1");
+        assertTrue(reset.problems().toString().contains("parts of Cilium can stay"), reset.problems()::toString);
+        kha.apply(reset).orThrow();
+        gone.forEach(path -> assertFalse(worker.file(path).exists(), path));
+        passes(kha.plan(cluster));
+
+        kha.apply(kha.resetCluster(cluster)).orThrow();
+        isRefused(kha.plan(cluster), "reboot the host");
+        fleet.crash(worker);
+        fleet.boot(worker);
+        passes(kha.plan(cluster));
+        worker.write(CILIUM_HOST, ""); // as `kubeadm reset` leaves it
+        isRefused(kha.plan(cluster), "reboot the host");
+    }
+
+    @Test
+    void aRunningNetworkIsNotReplaced() {
+        running(c -> {});
+        var master = fleet.host("m1");
+        master.write(CNI + "10-flannel.conflist", "{}");
+        isRefused(planWith(c -> c.network(CALICO)), "the cluster runs the network flannel");
+        isRefused(planWith(c -> c.network(Cni.bridge(PODS))), "the cluster runs the network flannel");
+        passes(planWith(c -> c.network(Cni.none(PODS))));
+
+        master.delete(CNI + "10-flannel.conflist");
+        master.write(CNI + "10-flannel.conflist.cilium_bak", "{}");
+        master.write(CNI + "05-cilium.conflist", "{}");
+        passes(kha.plan(cluster));
+    }
+
+    @Test
+    void droppingTheNetworksChartIsNamed() {
+        var cilium = agent("cilium");
+        var multus = agent("multus");
+        given(c -> c.network(Cni.chart(PODS, cilium)).addons(helm().install(List.of(multus))));
+        var none = cluster.with(c -> c.network(Cni.none(PODS)).addons(helm()));
+
+        assertEquals(List.of("cilium"), lostNetworks(kha.plan(none)));
+        assertEquals(List.of(), lostNetworks(kha.plan(none.with(c -> c.addons(helm().keep("cilium"))))));
+        assertEquals(List.of(), lostNetworks(kha.plan(none.with(c -> c.addons(helm().install(List.of(cilium)))))));
+        assertEquals(List.of(), lostNetworks(planWith(c -> c.network(Cni.chart(PODS, cilium.name("pods"))))));
+    }
+
+    @Test
+    void verifyAsksForANetworkOnlyIfTheDefinitionHasNone() {
+        running(c -> c.network(Cni.none(PODS)));
+        assertTrue(kha.verify(cluster).findings().toString().contains("the definition brings none"));
+        var findings =
+                kha.verify(cluster.with(c -> c.network(CALICO))).findings().toString();
+        assertTrue(findings.contains("network not ready") && !findings.contains("brings none"), findings);
+    }
+}

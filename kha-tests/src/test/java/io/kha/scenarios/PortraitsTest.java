@@ -1,0 +1,237 @@
+package io.kha.scenarios;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cluster;
+import io.kha.Definition;
+import io.kha.Kha;
+import io.kha.Problem;
+import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.testing.Executed;
+import io.kha.testing.Program;
+import io.kha.testing.SimulatedFleet;
+import io.kha.testing.SimulatedHost;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The tutorial's cluster on the machines that installers and cloud images leave. */
+class PortraitsTest {
+    private static final Cluster TUTORIAL = Definition.parse("""
+            name: prod
+            kubernetes: 1.35.8
+            masters: [10.0.0.11, 10.0.0.12, 10.0.0.13]
+            workers: [10.0.0.21, 10.0.0.22]
+            endpoint: {vip: 10.0.0.10}
+            network: {bridge: 10.244.0.0/16}
+            """);
+    private static final Cluster SMALL = Definition.parse("""
+            name: prod
+            kubernetes: 1.35.8
+            masters: [10.0.0.11]
+            workers: [10.0.0.21]
+            endpoint: nodeProxy
+            network: {bridge: 10.244.0.0/16}
+            """);
+    private static final String DROP_IN = "/etc/systemd/system/kubelet.service.d/20-kha-swap.conf";
+
+    private Cluster cluster;
+    private SimulatedFleet fleet;
+    private Kha kha;
+    private SimulatedHost master;
+    private SimulatedHost worker;
+
+    private void fresh(Cluster defined, String portrait) {
+        cluster = defined;
+        fleet = SimulatedFleet.of(cluster);
+        fleet.hosts().forEach(host -> host.portrait(portrait));
+        master = fleet.host("ip-10-0-0-11");
+        worker = fleet.host("ip-10-0-0-21");
+        kha = Built.kha(fleet);
+    }
+
+    @AfterEach
+    void close() {
+        kha.close();
+    }
+
+    private void apply() {
+        kha.apply(kha.plan(cluster)).orThrow();
+    }
+
+    private void reboot() {
+        fleet.hosts().forEach(fleet::crash);
+        fleet.hosts().forEach(fleet::boot);
+    }
+
+    private void isDoneAfterABoot() {
+        reboot();
+        var plan = kha.plan(cluster);
+        assertTrue(plan.isEmpty(), plan::diff);
+        assertEquals(List.of(), plan.problems());
+        assertEquals(List.of(), kha.verify(cluster).findings());
+    }
+
+    private static boolean swaps(SimulatedHost host) {
+        return host.text("/proc/swaps").lines().count() > 1;
+    }
+
+    private static void says(Object problems, String words) {
+        assertTrue(problems.toString().contains(words), problems::toString);
+    }
+
+    /** Every host has a disk of so many GiB, of which so many MiB are free, for the folders that begin with a path. */
+    private void disk(String mount, int gib, int freeMib) {
+        fleet.program(
+                "df",
+                (host, argv, input) -> Program.ok(argv.stream()
+                        .skip(2)
+                        .map(folder -> folder.startsWith(mount)
+                                ? "/dev/vdb " + (gib << 20) + " 1 " + (freeMib << 10) + " 90% " + mount + "\n"
+                                : "/dev/vda1 40000000 1 36000000 10% /\n")
+                        .collect(Collectors.joining(
+                                "", "Filesystem 1024-blocks Used Available Capacity Mounted on\n", ""))));
+    }
+
+    @SlowAfterFirstCase
+    @ParameterizedTest
+    @MethodSource("io.kha.testing.SimulatedFleet#portraits")
+    void isBuiltAndRebooted(String portrait) {
+        fresh(TUTORIAL, portrait);
+        assertEquals(portrait.endsWith("-installer"), swaps(worker));
+        var plan = kha.plan(cluster);
+        var problems = plan.problems().stream().map(Problem::what).distinct().toList();
+        assertEquals(
+                portrait.startsWith("amazon")
+                        ? List.of(
+                                "only 6500 MiB are free on /, where the node keeps its images, which leaves little space for the images of your pods and of upgrades")
+                        : List.of(),
+                problems);
+        kha.apply(plan).orThrow();
+        isDoneAfterABoot();
+        assertFalse(swaps(worker));
+    }
+
+    @Test
+    void aClusterWhoseSwapWasOnlyTakenOutOfFstab_isMendedWithoutARestart() {
+        fresh(SMALL, "debian-13-installer");
+        apply();
+        for (var host : List.of(master, worker)) {
+            host.delete(DROP_IN);
+            host.delete("/etc/systemd/system/swap.target");
+            host.delete("/run/systemd/generator");
+        }
+        fleet.crash(worker);
+        fleet.boot(worker);
+        assertTrue(swaps(worker), "systemd finds the partition by its type");
+        assertFalse(worker.unit("kubelet.service").isActive());
+
+        fleet.forget();
+        apply();
+        assertEquals(
+                List.of("systemd: mask swap.target", "write " + DROP_IN + " 0644", "systemd: reload kubelet.service"),
+                fleet.log(master.name()).stream()
+                        .map(Executed::what)
+                        .filter(op -> !op.contains("/var/lib/kha/"))
+                        .toList());
+        reboot();
+        assertTrue(kha.plan(cluster).isEmpty());
+        assertTrue(worker.unit("kubelet.service").isActive());
+        assertFalse(swaps(master) || swaps(worker));
+    }
+
+    @Tag("slow")
+    @Test
+    void swapThatTheUserHasTurnedOffByHand_staysOff() {
+        fresh(SMALL, "debian-12-installer");
+        worker.write("/etc/fstab", "/dev/vda2 / ext4 defaults 0 1\n");
+        worker.write("/proc/swaps", "Filename\n");
+        apply();
+        isDoneAfterABoot();
+    }
+
+    @Tag("slow")
+    @Test
+    void zramAndAUnitStayOff_andASmallWorkerIsNamed() {
+        fresh(SMALL, "amazon-2023-cloud");
+        worker.write("/proc/meminfo", "MemTotal: 716800 kB\n");
+        master.write("/etc/systemd/system/spare.swap", "[Swap]\nWhat=/spare\n");
+        master.link("/etc/systemd/system/swap.target.wants/spare.swap", "../spare.swap");
+        reboot();
+        assertTrue(swaps(worker) && swaps(master));
+        says(
+                kha.plan(cluster).problems(),
+                "ip-10-0-0-21: the host has 700 MiB of memory, but a worker should have 850");
+        apply();
+        isDoneAfterABoot();
+    }
+
+    @Test
+    void cloudInitGivesAnotherHostName_andAResetLeavesItsTemplate() {
+        fresh(SMALL, "rocky-10-cloud");
+        var template = "/etc/cloud/templates/hosts.redhat.tmpl";
+        var before = worker.text(template);
+        assertThrows(IllegalArgumentException.class, () -> worker.portrait("rocky-7-cloud"));
+        apply();
+        assertEquals(
+                "6.12.0-124.8.1.el10_1.x86_64",
+                worker.installed("kernel-modules-extra").version());
+        worker.write("/etc/cloud/cloud.cfg.d/99-name.cfg", "hostname: web\n");
+        isDoneAfterABoot();
+        assertEquals("web", worker.sysctl("kernel.hostname"));
+        says(worker.text("/etc/hosts"), "127.0.0.1 web web\n");
+        says(worker.text("/etc/hosts"), "10.0.0.11 ip-10-0-0-11\n");
+
+        kha.apply(kha.resetCluster(cluster)).orThrow();
+        assertEquals(before, worker.text(template));
+    }
+
+    @Tag("slow")
+    @Test
+    void firewalldTrustsTheHostsUntilTheirReset() {
+        fresh(SMALL, "rocky-9-installer");
+        apply();
+        isDoneAfterABoot();
+        says(master.text("/etc/firewalld/zones/trusted.xml"), "10.0.0.21");
+        kha.apply(kha.resetCluster(cluster)).orThrow();
+        assertEquals("", master.text("/etc/firewalld/zones/trusted.xml"));
+    }
+
+    @Test
+    void twoGibBesideACrashKernel_areRefused() {
+        fresh(TUTORIAL, "ubuntu-26.04-installer");
+        fleet.hosts().forEach(host -> host.write("/proc/meminfo", "MemTotal: 1632256 kB\n"));
+        var errors = kha.plan(cluster).errors();
+        assertEquals(3, errors.size(), errors::toString);
+        says(errors, "1594 MiB of memory, after 320 were reserved for a crash kernel");
+    }
+
+    @Test
+    void aSmallDiskCountsBeforeTheBuild_andLaterOnlyForVerify() {
+        fresh(SMALL, "debian-13-cloud");
+        disk("/srv", 3, 1000);
+        assertEquals(List.of(), kha.plan(cluster).problems());
+        var moved = cluster.with(c -> c.system(s -> s.containerd(d -> d.root("/srv/images"))));
+        says(kha.plan(moved).errors(), "only 1000 MiB are free on /srv");
+        disk("/", 3, 300);
+        says(kha.plan(cluster).errors(), "only 300 MiB are free on /, but a new node needs 2048");
+        disk("/", 200, 20_000);
+        says(kha.plan(cluster).problems(), "the kubelet evicts pods once less than 15% are free");
+        apply();
+        disk("/", 3, 300);
+        isDoneAfterABoot();
+
+        for (var folder : List.of("/var/lib/containerd", "/var/lib/kubelet", "/var/lib/etcd")) {
+            disk(folder, 3, 103);
+            assertEquals(List.of(), kha.plan(cluster).problems());
+            says(kha.verify(cluster).findings(), "host/fit ip-10-0-0-11: only 103 MiB are free on " + folder);
+        }
+    }
+}

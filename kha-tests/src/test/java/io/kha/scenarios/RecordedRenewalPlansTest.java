@@ -1,0 +1,16 @@
+package io.kha.scenarios;
+
+import io.kha.Binaries;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** The plans that only renew certificates. */
+class RecordedRenewalPlansTest extends WithRecordedPlans {
+    @Test
+    void renewalAlone() {
+        refusal("renew/allowed", kha.renew(cluster));
+        given(c -> c.binaries(Binaries.units()).programs(programs("1.35.6")));
+        fleet.advance(Duration.ofDays(350));
+        record("from binaries", kha.renew(cluster));
+    }
+}

@@ -1,0 +1,237 @@
+package io.kha.scenarios;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.kha.Cluster;
+import io.kha.Finding;
+import io.kha.KeptSnapshot;
+import io.kha.Loss;
+import io.kha.Maintenance;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.Rotation;
+import io.kha.SnapshotTimer;
+import io.kha.testing.Fault;
+import io.kha.transport.Op;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The snapshots that members of etcd take by a timer. */
+class SnapshotTimerTest extends WithSnapshots {
+    private static final Duration HOUR = Duration.ofHours(1);
+    private static final SnapshotTimer TIMER = SnapshotTimer.every(HOUR).keep(2);
+
+    private Plan planWith(SnapshotTimer timer) {
+        cluster = cluster.with(c -> c.maintenance(m -> m.snapshots(timer)));
+        return kha.plan(cluster);
+    }
+
+    private void become(Plan plan) {
+        apply(plan);
+        var second = kha.plan(cluster);
+        assertTrue(second.isEmpty() && second.errors().isEmpty(), second::diff);
+        assertEquals(cluster.hosts().size(), second.executions());
+    }
+
+    private List<KeptSnapshot> taken() {
+        return kha.snapshots(cluster).stream().filter(KeptSnapshot::byTimer).toList();
+    }
+
+    private List<Finding> findings() {
+        return kha.verify(cluster).findings().stream()
+                .filter(finding -> finding.check().equals("etcd/snapshots"))
+                .toList();
+    }
+
+    private List<String> leftOn(int index) {
+        return host(index).below("/").stream()
+                .filter(path -> path.matches(".*(kha-snapshot\\.|/snapshot-folders|/etc/kha/snapshots|Z-timer).*"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"init", "containers", "stacked", "apart", "binaries"})
+    void aFewAreKept_andOneIsRestored(String layout) {
+        build(layout);
+        become(planWith(TIMER));
+        var first = taken().get(0);
+        assertEquals(cluster.etcdMembers(), List.of(first.master()));
+        fleet.advance(HOUR);
+        create("before");
+        fleet.advance(HOUR);
+        create("after");
+        assertEquals(2, taken().size());
+        assertFalse(taken().contains(first));
+        assertEquals(List.of(), findings());
+
+        var newest = taken().get(0);
+        var status = kha.status(cluster);
+        assertEquals(newest.taken(), status.etcd().get(0).snapshot().orElseThrow());
+        says("0 min old", status);
+        become(kha.restore(cluster, newest));
+        assertEquals(List.of(true, false), List.of(exists("before"), exists("after")));
+    }
+
+    @Test
+    void anEtcdThatHasLostItsDataIsRestored_alsoAfterAnInterruption() {
+        build("stacked");
+        create("before");
+        apply(planWith(TIMER.keep(1)));
+        var snapshot = taken().get(0);
+        fleet.crash(host(0));
+        host(0).delete("/var/lib/etcd/member");
+        fleet.boot(host(0));
+        fleet.advance(HOUR);
+        var cause = kha.verify(cluster).findings().stream()
+                .filter(finding -> finding.check().equals("etcd/health"))
+                .toList();
+        says("the member of etcd does not answer", cause);
+
+        fleet.failAt(
+                point -> point.op() instanceof Op.Exec exec && exec.argv().contains("restore-swap"),
+                Fault.exit(1, "interrupted"));
+        assertInstanceOf(Outcome.Failed.class, kha.apply(kha.restore(cluster, snapshot)));
+        fleet.advance(HOUR);
+        become(kha.restore(cluster, snapshot));
+        assertTrue(exists("before"));
+    }
+
+    @Test
+    void verifyNamesTheCause_andAFailureDeletesNothing() {
+        build("units");
+        var plan = planWith(TIMER.keep(1));
+        says("is not running", findings());
+        apply(plan);
+        var first = taken();
+        host(0).fillDisk();
+        fleet.advance(HOUR);
+        says("60 min old, and the timer's last run has failed: /var/lib/kha/backups/timer has 0 MiB free", findings());
+        assertEquals(Finding.Severity.WARNING, findings().get(0).severity());
+        fleet.advance(HOUR.multipliedBy(2));
+        assertEquals(Finding.Severity.ERROR, findings().get(0).severity());
+        assertEquals(first, taken());
+        host(0).freeDisk();
+        host(0).start("kha-snapshot.service");
+        assertEquals(List.of(), findings());
+
+        host(0).stop("kha-snapshot.timer");
+        says("apply a plan", findings());
+        become(kha.plan(cluster));
+        assertEquals(List.of(), findings());
+    }
+
+    @Test
+    void anotherFolder_noTimer_andAReset_nameWhatTheyDelete() {
+        build("units");
+        apply(planWith(TIMER));
+        host(0).write("/srv/snapshots/mine", "kept");
+        var moved = planWith(TIMER.folder("/srv/snapshots"));
+        says("snapshots in /var/lib/kha/backups/timer are deleted", moved.destroys());
+        become(moved);
+        assertEquals(2, taken().size(), "one from before the former folder went, and one from after");
+        assertEquals(List.of(), host(0).below("/var/lib/kha/backups/timer"));
+
+        Cluster timed = cluster;
+        cluster = cluster.with(c -> c.maintenance(m -> Maintenance.defaults()));
+        var dropped = kha.plan(cluster);
+        assertEquals(
+                List.of(Loss.SNAPSHOTS),
+                dropped.destroys().stream().map(Loss::kind).toList());
+        says("the snapshots of 1 etcd member", dropped.diff());
+        become(dropped);
+        fleet.advance(HOUR);
+        assertEquals(List.of(), leftOn(0));
+
+        apply(kha.plan(timed));
+        var reset = kha.resetCluster(cluster); // whose definition knows nothing of the timer
+        says("the snapshots in /srv/snapshots/kha-prod-" + hosts.get(0).name(), reset.destroys());
+        apply(reset);
+        assertEquals(List.of(), leftOn(0));
+        assertFalse(host(0).unit("kha-snapshot.timer").exists());
+        assertEquals("kept", host(0).text("/srv/snapshots/mine"));
+    }
+
+    @Test
+    void oneFromBeforeAnUpgrade_fitsTheSameHostsAndBareOnes() {
+        build("units");
+        create("before");
+        apply(planWith(TIMER));
+        var older = cluster;
+        var before = taken().get(0);
+        fleet.advance(Duration.ofSeconds(1));
+        cluster = cluster.with(c -> c.kubernetes("1.35.7"));
+        become(kha.plan(cluster));
+        assertEquals(List.of(), kha.restore(cluster, before).errors());
+        assertEquals(List.of(), kha.restore(cluster, taken().get(0)).errors());
+
+        var backup = newFile();
+        kha.copy(cluster, before, backup);
+        apply(kha.resetCluster(cluster));
+        cluster = older;
+        become(kha.restore(cluster, backup));
+        assertTrue(exists("before"));
+        assertEquals(List.of(), findings());
+    }
+
+    @Test
+    void oneWhoseKeysAreGone_orOfAnotherCluster_isRefused() {
+        build("apart");
+        apply(planWith(TIMER));
+        var before = taken().get(0);
+        for (var stage : Rotation.values()) {
+            apply(kha.rotate(cluster, stage, Rotation.Key.SERVICE_ACCOUNTS));
+        }
+        assertTrue(kha.plan(cluster).isEmpty());
+        assertEquals(List.of(), kha.restore(cluster, before).errors());
+        kha.snapshots(cluster).stream()
+                .filter(kept -> !kept.byTimer())
+                .forEach(kept -> fleet.host(kept.master().name()).delete("/var/lib/kha/backups/" + kept.name()));
+        says("have since been rotated", refusal(() -> kha.restore(cluster, before)));
+        var after = taken().get(0);
+        assertEquals(List.of(), kha.restore(cluster, after).errors());
+
+        host(4).write("/var/lib/kha/backups/timer/" + after.name() + "/identity", "a".repeat(32));
+        says("belongs to another cluster", refusal(() -> kha.copy(cluster, after, newFile())));
+    }
+
+    @Test
+    void membersThatComeGetATimer_andThoseThatLeaveLoseIt() {
+        build("stacked");
+        apply(planWith(TIMER));
+        cluster = cluster.with(c -> c.masters(hosts.subList(0, 3)));
+        become(kha.plan(cluster));
+        assertEquals(List.of(), findings());
+        for (int round = 0; round < 3; round++) {
+            var earlier = taken();
+            fleet.advance(Duration.ofMinutes(20));
+            assertEquals(
+                    1, taken().stream().filter(each -> !earlier.contains(each)).count());
+        }
+        cluster = cluster.with(c -> c.masters(hosts.get(0)).leaving(hosts.subList(1, 3)));
+        apply(kha.plan(cluster));
+        assertEquals(List.of(), leftOn(1));
+        assertEquals(List.of(), findings());
+    }
+
+    @Test
+    void aRestoreDeletesNone_andAFolderInsideTheFormerGetsOne() {
+        build("units");
+        var untimed = cluster;
+        apply(planWith(TIMER.folder("/srv/snapshots")));
+        var snapshot = taken().get(0);
+        planWith(TIMER.folder("/srv/snapshots/kha-prod-" + hosts.get(0).name()));
+        assertFalse(kha.restore(untimed, snapshot).diff().contains("timer/"));
+        apply(kha.restore(cluster, snapshot));
+        assertEquals(List.of(snapshot), taken());
+
+        become(kha.plan(cluster));
+        assertEquals(1, taken().size());
+        assertEquals(List.of(), findings());
+    }
+}
