@@ -28,6 +28,7 @@ site_fill() {
     need skopeo curl
     need_part "$lab_suite" docker-registry
     need_part "$lab_suite" runc
+    need_part "$lab_suite" containerd
     need_part sid containerd
     for each; do
         folder=$(version_folder "$each")
@@ -64,7 +65,7 @@ site_kubernetes() {
         pairs+=("$from/images/${short%:*}.tar" "${name#*/}")
     done <"$from/image-names"
     # containerd asks for a pause image of its own choice.
-    for program in "$(part sid containerd)/usr/bin/containerd" "$extras"/containerd-*/containerd; do
+    for program in "$(part "$lab_suite" containerd)/usr/bin/containerd" "$(part sid containerd)/usr/bin/containerd" "$extras"/containerd-*/containerd; do
         [ ! -x "$program" ] || pairs+=("$from/images/pause.tar" "$("$program" config default | grep -om 1 'pause:[0-9.]*')")
     done
     site_nginx "$from/images/nginx.tar" "$site/nginx"
@@ -93,6 +94,7 @@ site_tools() {
     site_archive "github.com/etcd-io/etcd/releases/download/v$etcd" "$name.tar.gz" SHA256SUMS "$work" "$name"
     name=cni-plugins-linux-amd64-v$cni.tgz
     site_archive "github.com/containernetworking/plugins/releases/download/v$cni" "$name" "$name.sha256" "$(part sid containernetworking-plugins)/usr/lib/cni" .
+    site_containerd "$(part "$lab_suite" containerd)/usr/bin" 1.6.20 # for tests that replace it
     site_containerd "$(part sid containerd)/usr/bin" "$containerd"
     real=$(newest_extra containerd-)
     [ -z "$real" ] || { containerd=${real##*-}; site_containerd "$real" "$containerd"; }

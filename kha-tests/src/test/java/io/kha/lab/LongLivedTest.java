@@ -1,246 +1,67 @@
 package io.kha.lab;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import io.kha.Cancellation;
+import io.kha.Addons;
+import io.kha.Chart;
 import io.kha.Cluster;
-import io.kha.Definition;
-import io.kha.Endpoint;
-import io.kha.Gate;
-import io.kha.MaintenanceWindow;
-import io.kha.Outcome;
-import io.kha.Progress;
-import io.kha.Rotation;
-import io.kha.Secret;
+import io.kha.Manifests;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.time.Duration;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.zip.ZipFile;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 
-/**
- * Operations on one cluster with a stacked etcd and a real cert-manager, on a master and two workers. {@code KHA_LAB_UPGRADES} has the next
- * two minor versions, and an earlier patch release of the second. After the first stage, any of the others can be left out.
- */
+/** The {@link LongLivedStages} on one master, with a real flannel and a real cert-manager. */
 @Tag("proof")
 @Tag("kept")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class LongLivedTest extends LongLivedCluster {
-    private static final String JOB = """
-            apiVersion: batch/v1
-            kind: Job
-            metadata: {name: gate}
-            spec:
-              template:
-                spec:
-                  nodeName: master-1
-                  volumes: [{name: srv, hostPath: {path: /srv}}]
-                  containers:
-                  - name: note
-                    image: kha.lab/busybox:1
-                    command: [sh, -c, 'echo $KHA_NODE >>/srv/gated']
-                    volumeMounts: [{name: srv, mountPath: /srv}]
+class LongLivedTest extends LongLivedStages {
+    /** Without namespaces, so the first plan cannot know the scope of these kinds. */
+    private static final String CERTIFICATE = """
+            {apiVersion: cert-manager.io/v1, kind: Issuer, metadata: {name: own}, spec: {selfSigned: {}}}
+            ---
+            apiVersion: cert-manager.io/v1
+            kind: Certificate
+            metadata: {name: web}
+            spec: {secretName: web-tls, commonName: web.example.org, duration: 2160h, isCA: false, issuerRef: {name: own}}
             """;
 
-    @Test
-    @Order(1)
-    void anInterruptedBuildIsFinished() throws IOException {
-        var first = prepared();
-        // The lab's one disk is slow.
-        var report = kha.checkHosts(first);
-        assertTrue(report.findings().stream().allMatch(it -> it.what().startsWith("an fsync")), report::toString);
-        Dying.in(first, MASTER, "kubeadm init --config", 3);
-        change(first);
+    @Override
+    Workload workload() {
+        return new Workload("cert-manager/cert-manager-webhook", "cert-manager/cert-manager-webhook-ca");
     }
 
-    @Test
-    @Order(2)
-    void aRestoreIsUndone() throws IOException {
-        var backup = Dying.backupAt(file("backup"));
-        admin("delete configmap later restored --ignore-not-found");
-        kha.backup(now(), backup);
-        admin("create configmap later");
-        applied(kha.restore(now(), backup));
-        admin("create configmap restored");
-        assertEquals("configmap/restored", admin("get configmap later restored --ignore-not-found -o name"));
-        applied(kha.undoRestore(now()));
-        assertEquals("configmap/later", admin("get configmap later restored --ignore-not-found -o name"));
-        assertTrue(kha.undoRestore(now()).isEmpty());
-        admin("-n cert-manager rollout restart deployment"); // as the manual asks for operators
-        isWellAfterRestarts();
+    @Override
+    List<String> containerds() {
+        return List.of("2.1.", "2.3.");
     }
 
-    @Test
-    @Order(3)
-    void itIsDiagnosedAndAdopted() throws IOException {
-        var diagnosis = kha.diagnose(now(), file("diagnosis.zip"));
-        assertEquals(List.of(), diagnosis.missing());
-        try (var zip = new ZipFile(diagnosis.file().toFile())) {
-            assertTrue(
-                    zip.stream()
-                            .anyMatch(it -> it.getName().matches(".*master-1/.*etcd.*log.*") && it.getSize() > 1000),
-                    () -> zip.stream().toList().toString());
+    @Override
+    Cluster completed(Cluster defined, LabSite site) throws IOException {
+        var registry = site.get("LAB_REGISTRY");
+        var files = Path.of(lab.get("KHA_LAB_CERT_MANAGER"));
+        for (var image : List.of("controller", "webhook", "cainjector", "startupapicheck")) {
+            Command.run(List.of(
+                            "skopeo",
+                            "--insecure-policy",
+                            "copy",
+                            "--dest-tls-verify=false",
+                            "docker-archive:" + files.resolve(image + ".tar"),
+                            registry.replace("http:", "docker:") + "/jetstack/cert-manager-" + image + ":v1.21.1"))
+                    .orFail("skopeo");
         }
-        var adopted = kha.adopt(cluster.masters().get(0));
-        assertEquals(Definition.toYaml(now()), Definition.toYaml(adopted));
-        isUpToDate(adopted);
+        var addons = Addons.of(
+                Chart.of("cert-manager", files.resolve("cert-manager-v1.21.1.tgz"))
+                        .namespace("cert-manager")
+                        .values(Map.of("crds", Map.of("enabled", true))),
+                Manifests.of("certificate", Files.writeString(home.resolve("certificate.yaml"), CERTIFICATE)));
+        return defined.with(c -> c.images(i -> i.mirror("quay.io", registry)).addons(addons));
     }
 
-    @Test
-    @Order(4)
-    void aWorkerIsAdded_andJoinsAgainByThePrintedCommand() throws IOException {
-        withBothWorkers();
-        admin("drain worker-2 --ignore-daemonsets");
-        script.ssh("worker-2", "kubeadm reset --force");
-        admin("delete node worker-2");
-        script.reboot("worker-2"); // flannel's links have the former subnet
-        var command = kha.joinCommand(now(), Duration.ofMinutes(10)).text().revealText();
-        script.ssh("worker-2", command + " --ignore-preflight-errors=SystemVerification,Swap,Mem,NumCPU");
-        admin("wait node worker-2 --for=condition=Ready --timeout=2m");
-        change(now());
-    }
-
-    @Test
-    @Order(5)
-    void theEndpointMovesToProxies_andSecretsAreEncrypted() throws IOException {
-        var key = Files.writeString(home.resolve("secrets.key"), "A".repeat(43) + "=");
-        var secret = Secret.of(Files.readString(key));
-        var wanted = now().with(c -> c.endpoint(Endpoint.nodeProxy()).kubeadm(k -> k.encryptionKeys(secret)));
-        change(Definition.parse(Definition.toYaml(wanted, any -> Map.of("file", key.toString()))));
-        for (var worker : wanted.workers()) {
-            says("127.0.0.1:8443", script.ssh(worker.name(), "grep server: /etc/kubernetes/kubelet.conf"));
-        }
-        var pki = " /etc/kubernetes/pki/etcd/";
-        says(
-                "k8s:enc:secretbox:",
-                admin("-n kube-system exec etcd-master-1 -- etcdctl --cacert" + pki + "ca.crt --cert" + pki
-                        + "server.crt --key" + pki + "server.key"
-                        + " get /registry/secrets/cert-manager/cert-manager-webhook-ca | head -c 100"));
-    }
-
-    @Test
-    @Order(6)
-    void containerdIsReplacedUnderTheControlPlane() throws IOException {
-        var runtimes = "get nodes -o jsonpath={..containerRuntimeVersion}";
-        var programs = "pidof etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy";
-        assertEquals("", admin(runtimes).replaceAll("containerd://2\\.1\\.\\S+ ?", ""));
-        var before = script.ssh(MASTER, programs);
-        var wanted = withContainerd(now(), "2.3.4");
-        var summary = change(wanted).summary();
-        says("drains " + wanted.hosts().size() + " nodes", summary);
-        assertFalse(summary.contains("the API is unavailable while"), summary);
-        assertEquals(before, script.ssh(MASTER, programs));
-        assertEquals("", admin(runtimes).replaceAll("containerd://2\\.3\\.4 ?", ""));
-    }
-
-    @Test
-    @Order(7)
-    void hostsAreUpdatedThroughGates_inTwoWindows() throws IOException {
-        withBothWorkers();
-        script.emptyRepository(now());
-        var closing = LocalTime.now(ZoneOffset.UTC).plusSeconds(50);
-        var wanted = now().with(c -> c.maintenance(m -> m.hostUpdate("at-" + closing.toSecondOfDay())
-                .beforeDrain(Gate.job(JOB))
-                .afterReturn(Gate.command("touch /run/returned"))));
-        script.ssh(MASTER, "rm -f /srv/gated; touch /run/reboot-required");
-        var plan = kha.plan(wanted);
-        System.out.print(plan.summary());
-        says("cert-manager/cert-manager-webhook", plan.problems());
-        says("without a ready pod", plan.problems());
-        says("the API is unavailable while", plan.problems());
-
-        var window = new MaintenanceWindow(closing.minusHours(1), closing, ZoneOffset.UTC);
-        var outcome = kha.apply(plan, Progress.console(), Cancellation.outside(window));
-        says(
-                Outcome.Cancelled.WINDOW,
-                assertInstanceOf(Outcome.Cancelled.class, outcome).reason());
-        assertEquals(MASTER, script.ssh(MASTER, "test ! -e /run/reboot-required && uniq /srv/gated"));
-        assertEquals("", admin("get nodes -o jsonpath={..unschedulable}"));
-
-        var since = admin("create configmap at-" + closing.toSecondOfDay() + " -o jsonpath={..resourceVersion}");
-        applied(kha.plan(wanted));
-        var endpoints = admin("get --raw '/apis/discovery.k8s.io/v1/endpointslices?watch=1&timeoutSeconds=2"
-                + "&labelSelector=kubernetes.io/service-name%3Dcert-manager-webhook&resourceVersion=" + since + "'");
-        assertTrue(
-                endpoints.lines().anyMatch(it -> it.contains("MODIFIED") && !it.contains("\"ready\":true")), endpoints);
-        assertEquals("master-1\nworker-1\nworker-2", script.ssh(MASTER, "uniq /srv/gated"));
-        wanted.hosts().forEach(host -> script.ssh(host.name(), "rm /run/returned"));
-        isWell();
-    }
-
-    @Test
-    @Order(8)
-    void twoMinorVersionsPass_whileAWorkerIsOutForRepair() throws IOException {
-        withBothWorkers();
-        var out = now().with(c -> c.outForRepair("worker-2"));
-        applied(kha.plan(out));
-        script.ssh("worker-2", "sync");
-        script.crash("worker-2");
-        admin("wait node worker-2 --for=condition=Ready=Unknown --timeout=2m");
-        var wanted = now().with(
-                        c -> c.kubernetes(upgrades.get(1)).maintenance(m -> m.upgradeThrough(upgrades.subList(0, 1))));
-        var stages = kha.stages(wanted.with(c -> c.outForRepair("worker-2")));
-        assertEquals(2, stages.size());
-        for (var stage : stages) {
-            applied(kha.plan(stage));
-            hasKubeProxy(stage, MASTER, "worker-1");
-            isUpToDate(stage);
-        }
-        script.boot("worker-2");
-        admin("wait node worker-2 --for=condition=Ready --timeout=2m");
-        change(wanted);
-        hasKubeProxy(wanted, "worker-2");
-    }
-
-    @Test
-    @Order(9)
-    void theCaIsRotated() throws IOException {
-        var former = script.ssh(MASTER, "cat /etc/kubernetes/pki/ca.crt");
-        applied(kha.rotate(now(), Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA));
-        applied(kha.rotate(now(), Rotation.ISSUE_NEW));
-        applied(kha.rotate(now(), Rotation.DISTRUST_OLD));
-        assertFalse(script.ssh(MASTER, "cat /etc/kubernetes/pki/ca.crt").contains(former));
-        isWellAfterRestarts();
-    }
-
-    @Test
-    @Order(10)
-    void itGoesBackByAPatchRelease() throws IOException {
-        if (!now().kubernetes().toString().equals(upgrades.get(1))) {
-            twoMinorVersionsPass_whileAWorkerIsOutForRepair();
-        }
-        change(now().with(c -> c.kubernetes(upgrades.get(2))));
-        says("\"v" + upgrades.get(2) + "\"", admin("get --raw /version"));
-        hasKubeProxy(now(), MASTER, "worker-1", "worker-2");
-    }
-
-    private void withBothWorkers() throws IOException {
-        if (now().workers().size() == 1) {
-            change(now().with(c -> c.workers(cluster.workers())));
-        }
-    }
-
-    private void hasKubeProxy(Cluster of, String... nodes) {
-        for (var node : nodes) {
-            says(
-                    ":v" + of.kubernetes(),
-                    admin("-n kube-system get pods -l k8s-app=kube-proxy --field-selector spec.nodeName=" + node
-                            + " -o jsonpath={..containers..image}"));
-        }
-    }
-
-    private static void says(String words, Object text) {
-        assertTrue(text.toString().contains(words), () -> words + " is not in " + text);
+    /** cert-manager issues the certificate anew. */
+    @Override
+    void workloadWorks() {
+        admin("delete secret web-tls --ignore-not-found");
+        admin("wait secret web-tls --for=create --timeout=3m");
+        admin("wait certificate web --for=condition=Ready --timeout=1m");
     }
 }

@@ -27,6 +27,10 @@ class MembersTest extends OnTheLab {
     private static final String ETCDCTL =
             "cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key ";
 
+    static final String SHORT_CERTIFICATE =
+            "cd /etc/kubernetes/pki && openssl x509 -in apiserver.crt -x509toreq -key apiserver.key -copy_extensions copy"
+                    + " | openssl x509 -req -copy_extensions copy -CA ca.crt -CAkey ca.key -set_serial 7 -days 9 -out short && mv short apiserver.crt";
+
     private List<Host> numbered(int... numbers) {
         return IntStream.of(numbers).mapToObj(n -> cluster.host("master-" + n)).toList();
     }
@@ -106,12 +110,7 @@ class MembersTest extends OnTheLab {
     @Order(5)
     void certificatesNearTheirEndAreRenewed() throws Exception {
         var three = of(4, 2, 3);
-        three.masters()
-                .forEach(
-                        master -> script.ssh(
-                                master.name(),
-                                "cd /etc/kubernetes/pki && openssl x509 -in apiserver.crt -x509toreq -key apiserver.key -copy_extensions copy"
-                                        + " | openssl x509 -req -copy_extensions copy -CA ca.crt -CAkey ca.key -set_serial 7 -days 9 -out short && mv short apiserver.crt"));
+        three.masters().forEach(master -> script.ssh(master.name(), SHORT_CERTIFICATE));
         eventually(
                 "the short certificates are on the wire",
                 Duration.ofMinutes(2),
