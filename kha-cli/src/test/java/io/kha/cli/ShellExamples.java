@@ -27,7 +27,7 @@ final class ShellExamples {
         // Otherwise a missing value, which a sentence may leave out, would hide a wrong option.
         kha.getSubcommands().values().forEach(it -> it.getCommandSpec().parser().collectErrors(true));
         proofParts = Pattern.compile("(?m)^ +\"\\$1\" (\\S+) \\d")
-                .matcher(Files.readString(Path.of("../bin/proof")))
+                .matcher(Files.readString(Path.of("../kha-tests/proof/parts.sh")))
                 .results()
                 .map(part -> part.group(1))
                 .toList();
@@ -91,7 +91,7 @@ final class ShellExamples {
         }
         if (program.endsWith("bin/proof")) {
             return arguments.stream()
-                    .filter(part -> !proofParts.contains(part) && !part.equals("--list") && !isPlaceholder(part))
+                    .filter(part -> !proofParts.contains(part) && !part.matches("--list|--mark|--stalest|\\d+|release-check") && !isPlaceholder(part))
                     .map(part -> "there is no part " + part)
                     .toList();
         }

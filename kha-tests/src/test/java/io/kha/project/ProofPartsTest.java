@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /** {@code bin/proof} has a part for every test that the build leaves out or shortens. */
 class ProofPartsTest {
     private static final Path PROOF = Path.of("..", "bin", "proof");
+    private static final Path PARTS = Path.of("proof", "parts.sh");
 
     @Test
     void everyTestOnRealHostsIsInAPart() throws IOException {
@@ -35,6 +36,33 @@ class ProofPartsTest {
     @Test
     void everyTestOfAPartExists() throws IOException {
         assertEquals(Set.of(), without(named(""), tests("")));
+    }
+
+    @Test
+    void everyStageOnThreeMastersIsInAPart() throws IOException {
+        var stages = new TreeSet<String>();
+        for (var type : List.of("LongLivedStages", "ThreeMastersTest")) {
+            var source = Files.readString(Path.of("src/test/java/io/kha/lab", type + ".java"));
+            found("@Order\\(\\d+\\)\\s+void (\\w+)", source).forEach(stages::add);
+        }
+        var named = String.join("+", found("ThreeMastersTest#(\\S+)", Files.readString(PARTS)));
+        assertEquals(stages, new TreeSet<>(List.of(named.split("\\+"))));
+    }
+
+    @Test
+    void theReleaseCheckAndTheMergedNamesLeadToParts_andNeedNoFileByHand() throws IOException {
+        var text = Files.readString(PARTS);
+        var parts = found("(?m)^  \"\\$1\" (\\S+)", text);
+        assertTrue(parts.containsAll(found("]=([a-z-]+)", text)));
+        for (var part : found("(?s)release_check=\\((.*?)\\)", text).get(0).strip().split("\\s+")) {
+            var command = found("(?m)^  \"\\$1\" " + part + " \\d+ \".*?\" (.*)", text);
+            assertEquals(1, command.size(), part);
+            assertEquals(List.of(), found("\\b(with|with_(?!helm|command|older|release)\\w+|built_by|conformance) ", command.get(0)), part);
+        }
+    }
+
+    private static List<String> found(String regex, String text) {
+        return Pattern.compile(regex).matcher(text).results().map(it -> it.group(1)).toList();
     }
 
     @Test
@@ -70,7 +98,7 @@ class ProofPartsTest {
 
     /** The test classes on those lines of the script that have this text. */
     private static Set<String> named(String text) throws IOException {
-        return Files.readAllLines(PROOF).stream()
+        return Files.readAllLines(PARTS).stream()
                 .filter(line -> line.contains(text))
                 .flatMap(line ->
                         Pattern.compile("\\b[A-Z]\\w+Test\\b").matcher(line).results())

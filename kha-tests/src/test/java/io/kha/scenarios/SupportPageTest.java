@@ -82,7 +82,7 @@ class SupportPageTest {
         for (var block :
                 Files.readString(ROOT.resolve("docs/reference/support.md")).split("\n\n", -1)) {
             var lines = block.lines()
-                    .map(line -> List.of(line.replaceAll("\\(.*?\\)", "").split(" *\\| *", -1)))
+                    .map(line -> List.of(line.replaceAll("\\(.*?\\)|\\*\\*", "").split(" *\\| *", -1)))
                     .toList();
             if (block.startsWith("|") && lines.get(0).contains("shown by")) {
                 lines.stream().skip(2).forEach(line -> rows.add(row(lines.get(0), line)));
@@ -109,8 +109,8 @@ class SupportPageTest {
     private static Map<String, String> evidence() throws IOException {
         var kinds = new HashMap<String, String>();
         Pattern.compile(
-                        "(?m)^  \"\\$1\" (\\S+) \\d+ \".*?\".* (life|hosts|upgrades|quickstart|released|conformance|built_by)\\b")
-                .matcher(Files.readString(ROOT.resolve("bin/proof")))
+                        "(?m)^  \"\\$1\" (\\S+) \\d+ \".*?\".* (life|hosts|upgrades|quickstart|released|conformance|built_by|three_masters)\\b")
+                .matcher(Files.readString(ROOT.resolve("kha-tests/proof/parts.sh")))
                 .results()
                 .forEach(part -> kinds.put(part.group(1), "real"));
         for (var module : List.of("kha-core", "kha-k8s", "kha-examples", "kha-tests")) {
