@@ -219,7 +219,7 @@ public final class ClusterStatus implements JsonDocument {
         return unknown;
     }
 
-    /** Returns this status as JSON. docs/guides/operate/status.md lists the keys. Unknown values are null. */
+    /** Returns this status as JSON. docs/reference/checks.md lists the keys. Unknown values are null. */
     @Override
     public String toJson() {
         return Forms.indented(this) + "\n";

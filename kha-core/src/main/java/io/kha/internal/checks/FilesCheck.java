@@ -71,7 +71,7 @@ final class FilesCheck implements Check {
                 findings.error(
                         where,
                         "kha writes to " + path + " for the registry's mirrors",
-                        "remove the file, or name the mirrors in it and remove them from images.mirrors");
+                        "remove the file, or name the mirrors in it and remove them from images.mirror");
             } else if (draft.system().repositories().keySet().stream()
                     .anyMatch(
                             name -> path.matches("/etc/(apt/sources\\.list|yum\\.repos)\\.d/" + Pattern.quote(name)))) {
