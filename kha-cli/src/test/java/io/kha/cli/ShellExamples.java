@@ -91,7 +91,9 @@ final class ShellExamples {
         }
         if (program.endsWith("bin/proof")) {
             return arguments.stream()
-                    .filter(part -> !proofParts.contains(part) && !part.matches("--list|--mark|--stalest|\\d+|release-check") && !isPlaceholder(part))
+                    .filter(part -> !proofParts.contains(part)
+                            && !part.matches("--list|--mark|--stalest|\\d+|release-check")
+                            && !isPlaceholder(part))
                     .map(part -> "there is no part " + part)
                     .toList();
         }

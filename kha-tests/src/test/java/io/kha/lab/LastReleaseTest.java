@@ -26,7 +26,8 @@ class LastReleaseTest extends OnTheLab {
                 .workers(cluster.workers())
                 .network(cluster.network()));
         var definition = Files.writeString(file("cluster.yaml"), Definition.toYaml(written));
-        ReleasedClusterTest.released("Apply", definition.toString(), file("backup").toString());
+        ReleasedClusterTest.released(
+                "Apply", definition.toString(), file("backup").toString());
         var defined = Definition.read(definition);
         var before = ReleasedClusterTest.processes(this);
 
@@ -38,7 +39,8 @@ class LastReleaseTest extends OnTheLab {
 
         var admin = "kubectl --kubeconfig /etc/kubernetes/admin.conf ";
         script.ssh("master-1", admin + "create configmap later");
-        kha.apply(kha.restore(defined, Backup.at(file("backup"))), Progress.console()).orThrow();
+        kha.apply(kha.restore(defined, Backup.at(file("backup"))), Progress.console())
+                .orThrow();
         assertEquals("", script.ssh("master-1", admin + "get configmap later --ignore-not-found"));
         clean(defined, "healthy", Duration.ofMinutes(4));
         var again = kha.plan(defined);

@@ -54,15 +54,23 @@ class ProofPartsTest {
         var text = Files.readString(PARTS);
         var parts = found("(?m)^  \"\\$1\" (\\S+)", text);
         assertTrue(parts.containsAll(found("]=([a-z-]+)", text)));
-        for (var part : found("(?s)release_check=\\((.*?)\\)", text).get(0).strip().split("\\s+")) {
+        for (var part :
+                found("(?s)release_check=\\((.*?)\\)", text).get(0).strip().split("\\s+")) {
             var command = found("(?m)^  \"\\$1\" " + part + " \\d+ \".*?\" (.*)", text);
             assertEquals(1, command.size(), part);
-            assertEquals(List.of(), found("\\b(with|with_(?!helm|command|older|release)\\w+|built_by|conformance) ", command.get(0)), part);
+            assertEquals(
+                    List.of(),
+                    found("\\b(with|with_(?!helm|command|older|release)\\w+|built_by|conformance) ", command.get(0)),
+                    part);
         }
     }
 
     private static List<String> found(String regex, String text) {
-        return Pattern.compile(regex).matcher(text).results().map(it -> it.group(1)).toList();
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(it -> it.group(1))
+                .toList();
     }
 
     @Test
@@ -98,7 +106,8 @@ class ProofPartsTest {
 
     /** The test classes on those lines of the script that have this text. */
     private static Set<String> named(String text) throws IOException {
-        return Files.readAllLines(PARTS).stream()
+        return (Files.readString(PARTS) + Files.readString(PARTS.resolveSibling("commands.sh")))
+                .lines()
                 .filter(line -> line.contains(text))
                 .flatMap(line ->
                         Pattern.compile("\\b[A-Z]\\w+Test\\b").matcher(line).results())

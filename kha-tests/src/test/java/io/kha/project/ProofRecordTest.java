@@ -50,16 +50,24 @@ class ProofRecordTest {
     private void withOwnParts() throws IOException {
         Files.writeString(clone.resolve("kha-tests/proof/parts.sh"), PARTS);
         Files.writeString(clone.resolve(SUPPORT), PAGE);
-        sh("sed -i '2,$d' " + RECORD + "; mkdir target; echo target >.gitignore; git init -q").orFail("git");
+        sh("sed -i '2,$d' " + RECORD + "; mkdir target; echo target >.gitignore; git init -q")
+                .orFail("git");
         commit("code");
     }
 
     private void commit(String file) {
-        sh("echo x >>" + file + "; git add -A; git -c user.name=a -c user.email=a@example.org -c commit.gpgsign=false commit -qm x").orFail("git");
+        sh("echo x >>" + file
+                        + "; git add -A; git -c user.name=a -c user.email=a@example.org -c commit.gpgsign=false commit -qm x")
+                .orFail("git");
     }
 
     private Command sh(String line) {
-        return Command.run(List.of("bash", "-c", "cd \"$0\" && " + line, clone.toString(), Path.of("").toAbsolutePath().toString()));
+        return Command.run(List.of(
+                "bash",
+                "-c",
+                "cd \"$0\" && " + line,
+                clone.toString(),
+                Path.of("").toAbsolutePath().toString()));
     }
 
     /** The parts that ran. */
@@ -84,7 +92,8 @@ class ProofRecordTest {
         commit("README.md");
         assertEquals("two", proof(0, "release-check"));
         var head = sh("git rev-parse --short=9 HEAD").out().strip();
-        assertTrue(read(SUPPORT).matches("(?s)The release check last passed on [\\d-]{10}, with commit " + head + ", .*"));
+        assertTrue(
+                read(SUPPORT).matches("(?s)The release check last passed on [\\d-]{10}, with commit " + head + ", .*"));
         assertEquals("", proof(0, "release-check"));
 
         commit("code");
