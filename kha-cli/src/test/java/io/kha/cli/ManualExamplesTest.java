@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every command and all YAML of the manual is parsed. CONTRIBUTING.md has the conventions. */
+/** Every command and all YAML of the manual is parsed. docs/contributing/manual.md has the conventions. */
 class ManualExamplesTest {
     private static final Path ROOT = Path.of("..");
 
@@ -121,7 +121,8 @@ class ManualExamplesTest {
                 }
             }
             case "java", "diff", "xml", "ini", "toml", "hcl" -> {} // ReadmeTest has Java, and the tutorial's diffs
-            default -> report.accept(example.line(), "unknown mark " + example.mark() + ": see CONTRIBUTING.md");
+            default ->
+                report.accept(example.line(), "unknown mark " + example.mark() + ": see docs/contributing/manual.md");
         }
     }
 }

@@ -150,7 +150,7 @@ class ChaptersTest {
 
     @Test
     void theGuideForContributorsListsThemInTheirOrder() throws IOException {
-        var guide = Files.readString(Path.of("../CONTRIBUTING.md"));
+        var guide = Files.readString(Path.of("../docs/contributing/architecture.md"));
         var rows =
                 Pattern.compile("(?m)^\\| `([a-z]+)` \\|").matcher(guide.substring(guide.indexOf("## The packages")));
         var chapters = ORDER.subList(0, ORDER.size() - 1);
