@@ -40,6 +40,9 @@ class SettingsTest {
             "Builder.downloadEnvironment", // of the machine, so no definition has it
             "Addons.add", // install
             "Chart.mergeValues", // values
+            "ContainerdSettings.mergeRuntimes", // runtimes
+            "OperatingSystem.mergeHosts", // hosts
+            "OperatingSystem.mergeSysctl", // sysctl
             "Etcd.mergeExtraArgs", // extraArgs
             "Kubeadm.mergeExtraArgs", // extraArgs
             "Kubeadm.mergeKubelet", // kubelet
