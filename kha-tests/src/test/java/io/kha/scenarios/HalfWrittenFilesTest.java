@@ -170,6 +170,21 @@ class HalfWrittenFilesTest extends WithSeededHosts {
     }
 
     @Test
+    void thePlanNamesTheFiles() {
+        running(c -> {});
+        fleet.host("w1").write("/var/lib/kubelet/cpu_manager_state", "");
+        fleet.host("w1").write("/var/lib/cni/results/kha-1f-eth0", "");
+        var reasons = kha.plan(cluster).steps().stream()
+                .filter(step -> step.id().equals("node/files"))
+                .map(step -> step.reason())
+                .toList();
+        assertEquals(
+                List.of("files are half written, as after a power cut: "
+                        + "/var/lib/cni/results/kha-1f-eth0, /var/lib/kubelet/cpu_manager_state"),
+                reasons);
+    }
+
+    @Test
     void aKeyWithoutItsCertificateGoes_andAnAuthorityNever() {
         fleet.failAt(p -> p.phase().equals("init/control-plane"), Failure.exit(1, "killed"));
         assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster)));

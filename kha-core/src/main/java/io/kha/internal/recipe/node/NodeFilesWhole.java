@@ -38,7 +38,9 @@ import java.util.stream.Stream;
  * what they make again is removed. A file that kubeadm was changing comes back from the copy of the script's {@code guarded}.
  */
 public final class NodeFilesWhole extends FixedReadsStep implements MaintenanceStep {
-    public static final Read.Command FILES = Read.command("bash", "-c", Templates.text("node-files"), "node-files");
+    /** Its time includes the script's wait after a boot. */
+    public static final Read.Command FILES =
+            new Read.Command(List.of("bash", "-c", Templates.text("node-files"), "node-files"), Duration.ofSeconds(40));
 
     private static final Read.Run INIT = new Read.Run(Names.INIT_RUN);
     private static final Read.Run JOIN = new Read.Run(Names.JOIN_RUN);
@@ -74,6 +76,12 @@ public final class NodeFilesWhole extends FixedReadsStep implements MaintenanceS
             return whole.contains(path) || damaged.contains(path);
         }
 
+        /** Leaves out the files that only go with a damaged one. Where none is damaged, the fault is a missing one. */
+        List<String> culprits(List<String> paths) {
+            var broken = paths.stream().filter(damaged::contains).toList();
+            return broken.isEmpty() ? paths : broken;
+        }
+
         /** A certificate and its key go together. The whole one is first, so that the next run finds the work that is left. */
         List<String> inPairs(Stream<String> paths) {
             var broken = paths.toList();
@@ -96,9 +104,10 @@ public final class NodeFilesWhole extends FixedReadsStep implements MaintenanceS
         var found = Found.on(seen);
         var ops = new ArrayList<Op>();
         var removed = new LinkedHashSet<String>();
-        if (Roles.isNode(seen)) {
-            ops.addAll(putBack(seen, fleet, found));
-        } else if (wasCutOff(seen)) {
+        var restored = Roles.isNode(seen) ? toPutBack(seen, found) : List.<String>of();
+        if (!restored.isEmpty()) {
+            ops.add(putBack(seen, fleet, restored));
+        } else if (!Roles.isNode(seen) && wasCutOff(seen)) {
             var start = ofKubeletsStart(seen, fleet.cluster(), found);
             if (!start.isEmpty()) {
                 ops.add(new Op.Unit(Names.KUBELET, Op.Unit.Action.STOP)); // it would write its kubeconfig again
@@ -109,7 +118,8 @@ public final class NodeFilesWhole extends FixedReadsStep implements MaintenanceS
         }
         removed.addAll(found.inPairs(found.damaged.stream().filter(OF_KUBELET)));
         removed.forEach(path -> ops.add(new Op.Remove(path)));
-        return Decision.of("files are half written, as after a power cut", ops);
+        var files = found.culprits(Lists.concat(restored, removed));
+        return Decision.of("files are half written, as after a power cut: " + Lists.few(files), ops);
     }
 
     /** Whether kubeadm began to make the host a node, and neither runs nor has succeeded. */
@@ -155,27 +165,27 @@ public final class NodeFilesWhole extends FixedReadsStep implements MaintenanceS
                 .filter(path -> !found.whole.contains(path));
     }
 
-    /** Later steps are planned with the copies' contents. */
-    private static List<Op> putBack(Seen seen, Fleet fleet, Found found) {
+    private static List<String> toPutBack(Seen seen, Found found) {
         var lost = found.whole.stream()
                 .filter(path -> path.startsWith(Notes.BEFORE_KUBEADM))
                 .map(path -> path.substring(Notes.BEFORE_KUBEADM.length()))
                 .filter(path -> found.damaged.contains(path) || !found.has(path) && wasBeingReplaced(seen, path));
-        var paths = found.inPairs(lost).stream()
+        return found.inPairs(lost).stream()
                 .filter(path -> found.whole.contains(Notes.BEFORE_KUBEADM + path))
                 .toList();
-        if (paths.isEmpty()) {
-            return List.of();
-        }
+    }
+
+    /** Later steps are planned with the copies' contents. */
+    private static Op putBack(Seen seen, Fleet fleet, List<String> paths) {
         // An API that answers has nothing new to tell afterwards, and the checks that follow need its answers.
         var makes = new HashMap<Read<?>, Object>(fleet.answers(Fleet.API) ? Map.of() : ApiLists.DISTURBED);
         var copies = paths.stream().flatMap(path -> answers(path).values().stream());
         LiveObjects.ask(copies.toList(), seen);
         paths.forEach(path -> answers(path).forEach((read, ofCopy) -> makes.put(read, seen.get(ofCopy))));
-        return List.of(HostScript.of("put-back")
+        return HostScript.of("put-back")
                 .with(paths)
                 .restarting(seen.host(), fleet.cluster())
-                .attached(Duration.ofMinutes(5), makes));
+                .attached(Duration.ofMinutes(5), makes);
     }
 
     /**
