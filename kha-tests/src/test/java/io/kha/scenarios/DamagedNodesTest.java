@@ -145,6 +145,17 @@ class DamagedNodesTest {
     }
 
     @Test
+    void aNodeThatDoesNotForwardFailsAPlainVerification() {
+        fleet.host("w2").sysctl("net.ipv4.ip_forward", "0");
+        var report = kha.verify(CLUSTER);
+        says(report, "host/fit w2: net.ipv4.ip_forward is 0");
+        assertEquals(1, report.findings().size(), report::toString);
+        assertFalse(report.healthy());
+        Converged.to(kha, CLUSTER);
+        kha.verify(CLUSTER).orThrow();
+    }
+
+    @Test
     void filesOfAnotherVersionOfKhaAreNotEdits() {
         HOSTS.forEach(host -> edit(host.name(), PodRoutes.SCRIPT, "rule mangle .*\n", ""));
         says(kha.verify(CLUSTER).findings(), "from what kha writes");

@@ -4,6 +4,8 @@ import io.kha.Cluster;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.state.DiskFault;
+import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.SymptomCheck;
@@ -11,11 +13,12 @@ import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
+import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reports a wrong clock, a full, read-only or stalled disk, a missing file that a flag names, and files for another processor. */
+/** Reports a wrong clock, a full, read-only or stalled disk, a missing file that a flag names, files for another processor, and a node that does not forward packets. */
 public final class HostFitCheck extends NamedCheck implements SymptomCheck {
     private static final String REFUSED = ", so plans refuse the host";
 
@@ -28,7 +31,9 @@ public final class HostFitCheck extends NamedCheck implements SymptomCheck {
         return Lists.concat(
                 Lists.with(DiskSpace.reads(scope.host(), scope.cluster()), HostFacts.CLOCK),
                 HostMachine.reads(scope.inventory()),
-                FlagFiles.reads(scope.host(), scope.cluster()));
+                FlagFiles.reads(scope.host(), scope.cluster()),
+                Roles.reads(),
+                KernelSettings.forwarding(scope.cluster()));
     }
 
     @Override
@@ -53,6 +58,7 @@ public final class HostFitCheck extends NamedCheck implements SymptomCheck {
             DiskSpace.ofSystem(seen).ifPresent(disk -> found.add(full(disk, REFUSED)));
             HostMachine.finding(seen, fleet).ifPresent(machine -> found.add(symptom(machine, REFUSED)));
             DiskSpace.ofPrograms(seen, fleet.cluster()).forEach(disk -> found.add(full(disk, "")));
+            found.addAll(notForwarding(seen, fleet));
         }
         for (var host : hosts) {
             var used = FlagFiles.missingInUse(fleet.seen(host), fleet);
@@ -65,6 +71,17 @@ public final class HostFitCheck extends NamedCheck implements SymptomCheck {
             }
         }
         return found;
+    }
+
+    private List<Symptom> notForwarding(Seen seen, Fleet fleet) {
+        return KernelSettings.forwarding(fleet.cluster()).stream()
+                .filter(setting -> Roles.isNode(seen) && seen.get(setting).equals("0"))
+                .map(setting -> new Symptom(error(
+                        fleet,
+                        seen.host().name(),
+                        setting.key() + " is 0, so the node does not forward the traffic of its pods",
+                        Remedy.APPLY.as("apply a plan, which sets it to 1"))))
+                .toList();
     }
 
     private Symptom full(Decision disk, String effect) {

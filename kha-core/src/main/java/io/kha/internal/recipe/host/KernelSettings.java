@@ -36,6 +36,7 @@ public final class KernelSettings extends NamedStep {
     private static final Pattern UFW_ON = Pattern.compile("(?im)^\\s*ENABLED\\s*=\\s*[\"']?yes");
     private static final String ON = "1";
     private static final String FORWARD = "net.ipv4.ip_forward";
+    private static final String FORWARD_V6 = "net.ipv6.conf.all.forwarding";
     private static final String FORWARD_LATER =
             "net.ipv4.conf.default.forwarding"; // for interfaces that are made later
 
@@ -43,10 +44,18 @@ public final class KernelSettings extends NamedStep {
         var settings = new TreeMap<>(Map.of(
                 "net.bridge.bridge-nf-call-ip6tables", ON, "net.bridge.bridge-nf-call-iptables", ON, FORWARD, ON));
         if (RouterAdvertisements.matter(cluster)) {
-            settings.put("net.ipv6.conf.all.forwarding", ON);
+            settings.put(FORWARD_V6, ON);
             settings.put("net.ipv6.conf.default.forwarding", ON);
         }
         return settings;
+    }
+
+    /** The settings without which no pod network works. Only some networks need the others. */
+    static List<Read.Sysctl> forwarding(Cluster cluster) {
+        return Stream.of(FORWARD, FORWARD_V6)
+                .filter(settings(cluster)::containsKey)
+                .map(Read.Sysctl::new)
+                .toList();
     }
 
     /** What a kubelet expects of its host if it must not set these itself, as in kubespray's clusters. */
