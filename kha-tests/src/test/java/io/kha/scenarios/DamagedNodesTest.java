@@ -155,6 +155,43 @@ class DamagedNodesTest {
         kha.verify(CLUSTER).orThrow();
     }
 
+    /** Simulated pods start at once, so the host is only made to say that it has booted, and that etcd has no process. */
+    private void bootedWithoutEtcd(int secondsAgo, String... hosts) {
+        for (var name : hosts) {
+            fleet.host(name).write("/proc/uptime", (1000 + secondsAgo) + ".52 3.10\n");
+            fleet.host(name).write("/proc/1/stat", "1 (systemd) S" + " 0".repeat(18) + " 100000 0\n");
+            var etcd = "/etc/kubernetes/manifests/etcd.yaml";
+            fleet.host(name).write(etcd, fleet.host(name).text(etcd).replaceFirst("(?s)\nspec:.*", "\nspec: {}\n"));
+        }
+    }
+
+    private List<Finding> ofEtcd() {
+        return kha.verify(CLUSTER).findings().stream()
+                .filter(finding -> finding.check().equals("etcd/health"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"m2", "m1 m2 m3"})
+    void anEtcdThatIsStillStartingNeedsNoPlan(String hosts) {
+        bootedWithoutEtcd(9, hosts.split(" "));
+        var findings = ofEtcd();
+        says(findings, "still starting");
+        findings.forEach(finding -> says(finding.remedy(), "wait a minute, and verify again"));
+        lacks(findings, "apply a plan|repair");
+
+        bootedWithoutEtcd(300, hosts.split(" "));
+        lacks(ofEtcd(), "still starting|wait a minute");
+    }
+
+    @Test
+    void aBootDoesNotHideWhyEtcdCannotStart() {
+        bootedWithoutEtcd(9, "m2");
+        fleet.host("m2").delete("/etc/kubernetes/manifests/etcd.yaml");
+        says(ofEtcd(), "etcd.yaml is missing");
+        lacks(ofEtcd(), "still starting");
+    }
+
     @Test
     void filesOfAnotherVersionOfKhaAreNotEdits() {
         HOSTS.forEach(host -> edit(host.name(), PodRoutes.SCRIPT, "rule mangle .*\n", ""));

@@ -13,6 +13,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.RaftSnapshot;
 import io.kha.internal.recipe.etcdmember.StartFault;
+import io.kha.internal.recipe.etcdmember.StartingMember;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.IdentityCheck;
 import io.kha.internal.recipe.state.Repairs;
@@ -54,6 +55,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
         return Lists.concat(
                 EtcdUndivided.readsOf(member),
                 StartFault.reads(scope.cluster()),
+                StartingMember.READS,
                 List.of(RaftSnapshot.votersRead(member)));
     }
 
@@ -162,16 +164,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
         }
         if (healthy > 0 || otherData) { // otherwise the lost quorum tells of them
             findings.addAll(0, dataless);
-            unhealthy.forEach((host, cause) -> findings.add(error(
-                    fleet,
-                    host,
-                    "the etcd member is not healthy: " + cause
-                            + fault(host, fleet).map(it -> "; " + it.what()).orElse(""),
-                    fault(host, fleet)
-                            .filter(it -> it.rank() == Rank.DISK)
-                            .map(it -> it.byHand(host))
-                            .orElse(Remedy.APPLY.as(
-                                    "apply a plan to start the member, or read its log on the host")))));
+            unhealthy.forEach((host, cause) -> findings.add(unhealthy(host, cause, fleet)));
         }
         if (leaders.size() > 1) {
             findings.add(error(
@@ -192,13 +185,36 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                     ? silent.get(0).name()
                     : "";
             boolean lost = healthy == 0;
+            var starting = unhealthy.keySet().stream()
+                    .filter(it -> StartingMember.isOn(it, fleet))
+                    .toList();
+            boolean onlyStarting = !starting.isEmpty() && healthy + starting.size() == members.size();
             margin(healthy + healthyUnread, members.size() + strangers.size())
                     .map(what -> lost
-                            ? new NoQuorum(fleet, dataless, unhealthy).symptom(what)
-                            : new Symptom(error(host, what, "repair the unhealthy etcd members first")))
+                            ? new NoQuorum(fleet, dataless, unhealthy, starting).symptom(what)
+                            : new Symptom(
+                                    onlyStarting
+                                            ? error(fleet, host, what, StartingMember.WAIT)
+                                            : error(host, what, "repair the unhealthy etcd members first")))
                     .ifPresent(symptoms::add);
         }
         return symptoms;
+    }
+
+    private Finding unhealthy(String host, String cause, Fleet fleet) {
+        if (StartingMember.isOn(host, fleet)) {
+            var what = "the etcd member is not healthy yet: the host has just booted, and etcd is still starting";
+            return error(fleet, host, what, StartingMember.WAIT);
+        }
+        var fault = fault(host, fleet);
+        return error(
+                fleet,
+                host,
+                "the etcd member is not healthy: " + cause
+                        + fault.map(it -> "; " + it.what()).orElse(""),
+                fault.filter(it -> it.rank() == Rank.DISK)
+                        .map(it -> it.byHand(host))
+                        .orElse(Remedy.APPLY.as("apply a plan to start the member, or read its log on the host")));
     }
 
     private Finding strangers(Host host, EtcdMembership list, Fleet fleet) {
@@ -224,7 +240,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
     private static Symptom ranked(Symptom found, boolean down, Fleet fleet) {
         var finding = found.finding();
         var symptom = found.root(Rank.COMPONENT);
-        return down
+        return down && !StartingMember.isOn(finding.host(), fleet)
                 ? fault(finding.host(), fleet)
                         .map(it -> symptom.root(
                                 Rank.COMPONENT,

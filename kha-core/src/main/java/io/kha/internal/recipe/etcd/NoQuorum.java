@@ -7,6 +7,7 @@ import io.kha.Finding;
 import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.StartFault;
+import io.kha.internal.recipe.etcdmember.StartingMember;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Help;
@@ -26,8 +27,11 @@ import java.util.Map;
  * The one finding for an etcd of which no member is healthy.
  *
  * @param unhealthy what each member that has data answers, by its host
+ * @param starting those of these hosts whose members are still starting after a boot
  */
-record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealthy) {
+record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealthy, List<String> starting) {
+    private static final String STARTING = "etcd is still starting after a boot";
+
     Symptom symptom(String margin) {
         var unread = SurvivingMembers.readFirst(fleet);
         var headline = unread.isPresent()
@@ -47,9 +51,21 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
         return withCause(lost);
     }
 
+    /** Whether the quorum comes by itself, from the starting members and those that only wait for them. */
+    private boolean isComing() {
+        var stuck = StartFault.ofMembers(fleet).values().stream().flatMap(List::stream);
+        return !starting.isEmpty()
+                && dataless.isEmpty()
+                && unhealthy.size() > fleet.cluster().etcdMembers().size() / 2
+                && stuck.allMatch(starting::contains);
+    }
+
     /** Says in short why the quorum is lost. */
     private Symptom withCause(Symptom lost) {
         var cluster = fleet.cluster();
+        if (isComing()) {
+            return lost.root(Rank.QUORUM, starting, STARTING, StartingMember.WAIT, cluster.wording());
+        }
         var faults = StartFault.ofMembers(fleet);
         if (!faults.isEmpty() && SurvivingMembers.areEnough(fleet)) {
             var first = faults.entrySet().iterator().next();
@@ -120,6 +136,9 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
         Lists.grouped(List.copyOf(unhealthy.keySet()), unhealthy::get)
                 .forEach(
                         (said, hosts) -> details.add("not healthy on " + String.join(", ", hosts) + " (" + said + ")"));
+        if (!starting.isEmpty()) {
+            details.add("on " + String.join(", ", starting) + " " + STARTING);
+        }
         return details.toArray(String[]::new);
     }
 
@@ -136,6 +155,9 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
     }
 
     private Help help() {
+        if (isComing()) {
+            return StartingMember.WAIT;
+        }
         if (!dataless.isEmpty()) { // no advice to restore where a mount may do
             return alike().stream()
                     .map(same -> Help.of(on(same) + ": ", Reported.help(fleet, same.get(0))))
