@@ -36,9 +36,11 @@ public record Build(String version, String commit, String committed) {
         return new Build(parts.group(1), parts.group(2) + parts.group(4), time.toString());
     }
 
-    /** By version, and within one version by the commit's time. False if that cannot be told. */
+    /** Two releases by version, other builds by the commit's time. False if that cannot be told. */
     public boolean isNewerThan(Build other) {
-        if (version.equals(other.version)) {
+        // A clone keeps its version after a release, so that version says nothing of its age.
+        boolean fromClone = version.endsWith("-SNAPSHOT") || other.version.endsWith("-SNAPSHOT");
+        if (version.equals(other.version) || fromClone && !committed.isEmpty() && !other.committed.isEmpty()) {
             return !other.committed.isEmpty() && committed.compareTo(other.committed) > 0;
         }
         var own = Semver.parse(version);
@@ -46,7 +48,7 @@ public record Build(String version, String commit, String committed) {
         return own != null && others != null && own.isGreaterThan(others);
     }
 
-    /** Such as {@code 0.1.0-SNAPSHOT (80b5873d, 2026-12-31)}, with the date in UTC; only the version if the commit is unknown. */
+    /** Such as {@code 0.1.0 (80b5873d, 2026-12-31)}, with the date in UTC; only the version if the commit is unknown. */
     @Override
     public String toString() {
         return commit.isEmpty()

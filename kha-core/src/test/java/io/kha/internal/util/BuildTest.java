@@ -27,11 +27,17 @@ class BuildTest {
     @CsvSource({
         "0.10.0 aaaaaaaa 1, 0.9.1 bbbbbbbb 2, true",
         "0.1.0, 0.1.0-SNAPSHOT bbbbbbbb 2, true",
+        "0.2.0 aaaaaaaa 1, 0.1.0-SNAPSHOT, true",
+        "0.2.0 aaaaaaaa 2, 0.1.0-SNAPSHOT bbbbbbbb 1, true",
+        "0.1.0-SNAPSHOT aaaaaaaa 2, 0.2.0 bbbbbbbb 1, true",
+        "0.2.0 aaaaaaaa 1, 0.1.0-SNAPSHOT aaaaaaaa 1, false",
+        "1.0.0 aaaaaaaa 1, 1.0.0-rc.1 bbbbbbbb 2, true",
+        "1.0.0-rc.10 aaaaaaaa 1, 1.0.0-rc.9 bbbbbbbb 2, true",
         "0.1.0 aaaaaaaa 1, 0.1.0, false",
         "0.1.0 aaaaaaaa 1+, 0.1.0 aaaaaaaa 1, false",
         "0.1.0 aaaaaaaa 1, nightly, false"
     })
-    void theVersionCountsFirst_andAnUnknownBuildIsNeitherNewerNorOlder(String one, String other, boolean newer) {
+    void releasesGoByVersion_clonesByCommit_andUnknownBuildsHaveNoOrder(String one, String other, boolean newer) {
         assertEquals(newer, Build.parse(one).isNewerThan(Build.parse(other)));
         assertFalse(Build.parse(other).isNewerThan(Build.parse(one)));
     }
