@@ -70,6 +70,7 @@ workflow() {
   command -v actionlint >/dev/null || from_conda actionlint "$cache/actionlint/bin/actionlint" "install actionlint"
   # If the page has no such block, actionlint fails on the empty input.
   awk '/^```/ { inside = /yaml other/; next } inside' "$root/docs/guides/operate/ci.md" | actionlint -
+  actionlint "$root"/.github/workflows/*.yml
 }
 
 windows() {
@@ -174,7 +175,7 @@ with_service() { # COMMAND..: with the jar of the example service
 
 with_release() { # COMMAND..: with the files of bin/release
   need_lab
-  "$root/bin/release"
+  "$root/bin/release" 99.0.0
   export KHA_LAB_LAUNCHER="-jar '$root/target/release-work/source/kha-cli/target/kha.jar'"
   "$@"
 }

@@ -62,6 +62,7 @@ class InstalledTest {
         types("kha apply --user root");
         types("for try in 1 2 3 4 5; do kha verify --user root && exit; sleep 10; done; exit 1");
         assertTrue(types("kha plan --user root").contains("prod: no changes"));
+        assertTrue(types("kha history --user root").contains("kha 99.0.0 ("));
     }
 
     private void followsTheTutorial(String folder) throws IOException {
