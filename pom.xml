@@ -82,6 +82,7 @@
       <dependency><groupId>org.semver4j</groupId><artifactId>semver4j</artifactId><version>6.0.0</version></dependency>
       <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><version>1.0.0</version></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>6.1.3</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>org.mockito</groupId><artifactId>mockito-bom</artifactId><version>5.21.0</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId><version>2.15.0</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>1.5.0</version></dependency>
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>${slf4j.version}</version></dependency>
@@ -91,6 +92,9 @@
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <!-- Mockito with the JDK's proxies: it mocks only interfaces, and so needs no agent in the tests' JVM. -->
+    <dependency><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.mockito</groupId><artifactId>mockito-proxy</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

@@ -1,28 +1,26 @@
 package io.kha.transport;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.only;
+import static org.mockito.Mockito.verify;
 
 import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.Host;
-import java.lang.reflect.Proxy;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Goes over the interfaces, so that a new default method cannot be forgotten. */
 class ForwardingTest {
-    private final List<Object> calls = new ArrayList<>();
     private final Map<Class<?>, Object> values = new HashMap<>();
 
     ForwardingTest() {
@@ -38,29 +36,23 @@ class ForwardingTest {
     }
 
     private <T> T recording(Class<T> type) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, given) -> {
-            calls.add(method);
-            calls.addAll(given == null ? List.of() : List.of(given));
-            return values.get(method.getReturnType());
-        }));
+        return mock(type, call -> values.get(call.getMethod().getReturnType()));
     }
 
-    private <T> void forwardsAll(Class<T> type, T wrapper) throws Exception {
+    private <T> void forwardsAll(Class<T> type, UnaryOperator<T> wrap) throws Exception {
         for (var method : type.getMethods()) {
             var given = Stream.of(method.getParameterTypes()).map(values::get).toArray();
-            calls.clear();
-            var result = method.invoke(wrapper, given);
-            assertEquals(given.length + 1, calls.size(), method::toString);
-            assertEquals(method, calls.remove(0));
-            assertArrayEquals(given, calls.toArray(), method::toString);
-            assertTrue(Objects.equals(values.get(method.getReturnType()), result), method::toString);
+            var inner = recording(type);
+            var result = method.invoke(wrap.apply(inner), given);
+            method.invoke(verify(inner, only()), given);
+            assertEquals(values.get(method.getReturnType()), result, method::toString);
         }
     }
 
     @Test
     void everyCallIsPassedOn() throws Exception {
-        forwardsAll(Transport.class, new ForwardingTransport(recording(Transport.class)) {});
-        forwardsAll(Connection.class, new ForwardingConnection(recording(Connection.class)) {});
+        forwardsAll(Transport.class, inner -> new ForwardingTransport(inner) {});
+        forwardsAll(Connection.class, inner -> new ForwardingConnection(inner) {});
     }
 
     @Test

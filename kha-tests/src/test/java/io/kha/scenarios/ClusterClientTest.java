@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.Access;
-import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.k8s.ClusterClient;
@@ -15,7 +14,6 @@ import io.kha.k8s.Leftovers;
 import io.kha.k8s.LoopbackHost;
 import io.kha.k8s.OpensTunnels;
 import io.kha.k8s.TlsServer;
-import io.kha.transport.Connection;
 import io.kha.transport.Transport;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
@@ -30,12 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 class ClusterClientTest {
     private final LoopbackHost host = new LoopbackHost();
-    private final Transport ssh = new Transport() {
-        @Override
-        public Connection connect(Host to) {
-            return host;
-        }
-    };
+    private final Transport ssh = to -> host;
 
     private static int get(ClusterClient client, String path) throws IOException {
         var api = client.api();

@@ -6,6 +6,15 @@ import static io.kha.internal.download.Downloading.kept;
 import static io.kha.internal.download.Downloading.refused;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.*;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyLong;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.atLeastOnce;
+import static org.mockito.Mockito.atMost;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
 
 import io.kha.DownloadFailedException;
 import io.kha.KhaException;
@@ -23,7 +32,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +42,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.mockito.ArgumentCaptor;
 
 /** The cache against servers on loopback. Ranges are those of RFC 9110, sections 14 and 13.1.5. */
 @Timeout(120)
@@ -61,21 +70,19 @@ class DownloadCacheTest {
 
     @Test
     void aFileIsFetchedOnce_withProgress() throws Exception {
-        var told = new ArrayList<String>();
-        var cache = new DownloadCache(folder, QUICK, new Watcher() {
-            @Override
-            public void progress(String name, long done, long total) {
-                told.add(name + " " + done + " " + total);
-            }
-        });
+        var watcher = mock(Watcher.class);
+        var cache = new DownloadCache(folder, QUICK, watcher);
         try (var site = Site.https(request -> request.send(200, FILE))) {
             var fetched = cache.fetch(pinned(site));
             assertWhole(fetched);
             assertEquals(new Fetched(fetched.file(), SHA, Optional.empty()), cache.fetch(pinned(site)));
             assertEquals(1, site.requests.size());
         }
-        assertEquals("kubelet 0 100000", told.get(0));
-        assertEquals("kubelet 100000 100000", told.get(told.size() - 1));
+        var done = ArgumentCaptor.forClass(Long.class);
+        verify(watcher, atLeastOnce()).progress(any(), done.capture(), anyLong());
+        verify(watcher, times(done.getAllValues().size())).progress(eq("kubelet"), anyLong(), eq(100_000L));
+        assertEquals(0, done.getAllValues().get(0));
+        assertEquals(100_000, done.getValue(), "the last");
     }
 
     @Test
@@ -231,19 +238,12 @@ class DownloadCacheTest {
     @Test
     void threadsWaitForAnotherProcess_andOneGoesOnWhereThatWasKilled() throws Exception {
         var waiting = new CountDownLatch(12);
-        var told = new ConcurrentLinkedQueue<String>();
-        var cache = new DownloadCache(folder, QUICK, new Watcher() {
-            @Override
-            public void waiting(String name) {
-                told.add(name);
-            }
-
-            @Override
-            public boolean isCancelled() {
-                waiting.countDown();
-                return false;
-            }
+        var watcher = mock(Watcher.class);
+        when(watcher.isCancelled()).then(call -> {
+            waiting.countDown();
+            return false;
         });
+        var cache = new DownloadCache(folder, QUICK, watcher);
         var pool = Executors.newFixedThreadPool(3);
         try (var site = Site.http(request -> {
             if (request.number() == 0) {
@@ -275,8 +275,9 @@ class DownloadCacheTest {
                 other.destroyForcibly();
             }
             assertEquals(List.of("", "bytes=30000-"), site.headers("range"));
-            assertEquals(Set.of(pinned(site).name()), Set.copyOf(told));
-            assertTrue(told.size() <= 3, "once for each thread");
+            var told = ArgumentCaptor.forClass(String.class);
+            verify(watcher, atMost(3).description("once for each thread")).waiting(told.capture());
+            assertEquals(Set.of(pinned(site).name()), Set.copyOf(told.getAllValues()));
         } finally {
             pool.shutdownNow();
         }

@@ -2,19 +2,19 @@ package io.kha.internal.engine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.*;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.*;
 import io.kha.ClusterStatus;
 import io.kha.Leader;
 import io.kha.step.Check;
-import io.kha.step.Fleet;
 import io.kha.step.Recipe;
-import io.kha.step.Scope;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.net.URLEncoder;
 import java.time.Instant;
 import java.util.*;
@@ -137,27 +137,10 @@ class DefinitionSecretsTest {
     @Test
     void notInAFinding() {
         var cluster = cluster("example-password");
-        var quoting = new Check() {
-            @Override
-            public String id() {
-                return "quoting";
-            }
-
-            @Override
-            public List<Host> hosts(Cluster of) {
-                return List.of();
-            }
-
-            @Override
-            public List<Read<?>> reads(Scope scope) {
-                return List.of();
-            }
-
-            @Override
-            public List<Finding> findings(Fleet fleet) {
-                return List.of(new Finding(Finding.Severity.ERROR, id(), "", "a log has example-password", "look"));
-            }
-        };
+        var quoting = mock(Check.class);
+        when(quoting.id()).thenReturn("quoting");
+        var finding = new Finding(Finding.Severity.ERROR, "quoting", "", "a log has example-password", "look");
+        when(quoting.findings(any())).thenReturn(List.of(finding));
 
         try (var kha = Kha.over(SimulatedFleet.of(cluster), options -> options.check(quoting))) {
             var report = kha.verify(cluster).toString();

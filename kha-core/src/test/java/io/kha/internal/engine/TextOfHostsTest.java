@@ -2,20 +2,19 @@ package io.kha.internal.engine;
 
 import static io.kha.internal.engine.Bench.*;
 import static org.junit.jupiter.api.Assertions.*;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
-import io.kha.Cluster;
 import io.kha.Failure;
 import io.kha.Finding;
-import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Plan;
 import io.kha.step.Check;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
-import io.kha.step.Scope;
 import io.kha.transport.Read;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -81,28 +80,14 @@ class TextOfHostsTest {
 
     @Test
     void inAFinding() {
-        var check = new Check() {
-            @Override
-            public String id() {
-                return "own/check";
-            }
-
-            @Override
-            public Collection<Host> hosts(Cluster cluster) {
-                return cluster.hosts();
-            }
-
-            @Override
-            public List<Read<?>> reads(Scope scope) {
-                return List.of(Read.text("/opt/said"));
-            }
-
-            @Override
-            public List<Finding> findings(Fleet fleet) {
-                var said = fleet.seen(bench.cluster.host("m1")).text("/opt/said");
-                return List.of(new Finding(Finding.Severity.ERROR, id(), said, "says " + said, "mend " + said));
-            }
-        };
+        var check = mock(Check.class);
+        when(check.id()).thenReturn("own/check");
+        when(check.hosts(any())).thenReturn(bench.cluster.hosts());
+        when(check.reads(any())).thenReturn(List.of(Read.text("/opt/said")));
+        when(check.findings(any())).then(call -> {
+            var said = call.<Fleet>getArgument(0).seen(bench.cluster.host("m1")).text("/opt/said");
+            return List.of(new Finding(Finding.Severity.ERROR, "own/check", said, "says " + said, "mend " + said));
+        });
         try (var kha = Kha.over(
                 bench.fleet,
                 o -> o.executor(Runnable::run).recipe(Recipe.of(List.of())).check(check))) {

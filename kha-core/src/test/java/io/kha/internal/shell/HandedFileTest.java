@@ -5,11 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
 
 import io.kha.Host;
 import io.kha.fixtures.Needs;
 import io.kha.internal.handover.Handover;
-import io.kha.internal.handover.Link;
 import io.kha.internal.handover.Receiver;
 import io.kha.internal.handover.Share;
 import io.kha.transport.Batch;
@@ -34,7 +39,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +47,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.mockito.ArgumentCaptor;
 
 /** Hosts hand a file on with the real sshd and sftp. Each host is a folder and an address on loopback. */
 @Timeout(120)
@@ -321,30 +326,16 @@ class HandedFileTest {
 
     /** What a host is told when it asks for the file. */
     private Receiver.Keys keysFor(Host host, Op op) throws Exception {
-        var told = new AtomicReference<Receiver.Keys>();
-        new Share(handover, host, warnings::add, () -> {}).obtain(op, new Receiver() {
-            @Override
-            public Room room() {
-                return Room.PASS;
-            }
-
-            @Override
-            public void stream(Link link) {
-                throw new AssertionError("no host serves the file: " + warnings);
-            }
-
-            @Override
-            public Answer send(Link link) {
-                throw new AssertionError("the host has no room to keep the file");
-            }
-
-            @Override
-            public Answer fetch(String address, Keys keys, boolean keep) {
-                told.set(keys);
-                return new Answer(State.HAS, null, "");
-            }
-        });
-        return told.get();
+        var receiver = mock(Receiver.class);
+        var told = ArgumentCaptor.forClass(Receiver.Keys.class);
+        when(receiver.room()).thenReturn(Receiver.Room.PASS);
+        when(receiver.fetch(any(), told.capture(), anyBoolean()))
+                .thenReturn(new Receiver.Answer(Receiver.State.HAS, null, ""));
+        new Share(handover, host, warnings::add, () -> {}).obtain(op, receiver);
+        verify(receiver, never().description("no host serves the file: " + warnings)).stream(any());
+        verify(receiver, never().description("the host has no room to keep the file"))
+                .send(any());
+        return told.getValue();
     }
 
     private int sftp(int from, String command) throws Exception {

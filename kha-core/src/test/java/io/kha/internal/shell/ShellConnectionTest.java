@@ -6,6 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyInt;
+import static org.mockito.ArgumentMatchers.argThat;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.inOrder;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
 
 import io.kha.Secret;
 import io.kha.fixtures.Needs;
@@ -27,7 +36,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -198,18 +206,7 @@ class ShellConnectionTest {
         try (var c = connect(shell);
                 var lease = c.lease("test", false)) {
             var read = Read.command("echo", "read");
-            var begun = new ArrayList<String>();
-            var watch = new Watch() {
-                @Override
-                public void begin(int index) {
-                    begun.add("begin " + index);
-                }
-
-                @Override
-                public void end(int index, OpResult result) {
-                    begun.add("end " + index + " " + result.exit());
-                }
-            };
+            var watch = mock(Watch.class);
             Reply r = c.execute(
                     new Batch(
                             List.of(
@@ -219,7 +216,13 @@ class ShellConnectionTest {
                             List.of(read),
                             lease.epoch()),
                     watch);
-            assertEquals(List.of("begin 0", "end 0 0", "begin 1", "end 1 3"), begun);
+            var order = inOrder(watch);
+            order.verify(watch).begin(0);
+            order.verify(watch).end(eq(0), argThat(result -> result.exit() == 0));
+            order.verify(watch).begin(1);
+            order.verify(watch).end(eq(1), argThat(result -> result.exit() == 3));
+            verify(watch, times(2)).begin(anyInt());
+            verify(watch, times(2)).end(anyInt(), any());
             assertEquals(new OpResult(3, "out\n", "err\n"), r.results().get(1));
             assertEquals(new CommandAnswer(0, "read\n", ""), r.answers().get(read));
             assertFalse(Files.exists(folder.resolve("never")));
@@ -427,12 +430,8 @@ class ShellConnectionTest {
     @Test
     void a_hopeless_wait_ends_the_batch_and_the_connection_stays() throws Exception {
         var wait = new Op.Await("never", List.of("false"), Duration.ofMinutes(5), Duration.ofMillis(10));
-        var watch = new Watch() {
-            @Override
-            public String hopeless(Map<String, String> lacking) {
-                return "it is in vain";
-            }
-        };
+        var watch = mock(Watch.class);
+        when(watch.hopeless(any())).thenReturn("it is in vain");
         try (var c = connect(List.of());
                 var lease = c.lease("test", false)) {
             var ops = List.of(exec("true"), wait, exec("touch", path("later")));

@@ -3,6 +3,13 @@ package io.kha.internal.shell;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyInt;
+import static org.mockito.ArgumentMatchers.eq;
+import static org.mockito.Mockito.inOrder;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.verify;
 
 import io.kha.Hostile;
 import io.kha.fixtures.Needs;
@@ -146,10 +153,10 @@ class SmallFilesTest {
                         failing,
                         file(in + "4", "0644", "4"),
                         file(in + "5", "0644", "5"));
-                var told = new ArrayList<String>();
-                var results = c.execute(new Batch(ops, List.of(), lease.epoch()), telling(told))
+                var watch = mock(Watch.class);
+                var results = c.execute(new Batch(ops, List.of(), lease.epoch()), watch)
                         .results();
-                assertEquals(List.of("b0", "e0", "b1", "e1", "b2", "e2"), told);
+                assertToldInOrder(3, watch);
                 assertEquals(3, results.size());
                 assertTrue(results.get(0).ok() && results.get(1).ok());
                 assertFalse(results.get(2).ok() || results.get(2).err().isEmpty(), results::toString);
@@ -163,18 +170,14 @@ class SmallFilesTest {
         assertNoneLeft(folder);
     }
 
-    private static Watch telling(List<String> told) {
-        return new Watch() {
-            @Override
-            public void begin(int index) {
-                told.add("b" + index);
-            }
-
-            @Override
-            public void end(int index, OpResult result) {
-                told.add("e" + index);
-            }
-        };
+    private static void assertToldInOrder(int operations, Watch watch) {
+        var order = inOrder(watch);
+        for (int i = 0; i < operations; i++) {
+            order.verify(watch).begin(i);
+            order.verify(watch).end(eq(i), any());
+        }
+        verify(watch, times(operations)).begin(anyInt());
+        verify(watch, times(operations)).end(anyInt(), any());
     }
 
     @Test
@@ -232,11 +235,11 @@ class SmallFilesTest {
                         traced("-o", "/dev/null", "-P", folder.toString(), "-e", "inject=fsync:error=EIO"),
                         Elevation.NONE,
                         folder + "/state")) {
-            var told = new ArrayList<String>();
+            var watch = mock(Watch.class);
             var ops = List.of(file("a", "0644", "a"), file("b", "0644", "b"));
-            var results = c.execute(new Batch(ops, List.of(), lease.epoch()), telling(told))
-                    .results();
-            assertEquals(List.of("b0", "e0"), told, "none is told to be in place");
+            var results =
+                    c.execute(new Batch(ops, List.of(), lease.epoch()), watch).results();
+            assertToldInOrder(1, watch); // none is told to be in place
             assertTrue(results.get(0).err().contains("Input/output error"), results::toString);
         }
     }

@@ -1,6 +1,9 @@
 package io.kha.internal.recipe.etcdmember;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -9,8 +12,6 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
-import java.lang.reflect.Proxy;
-import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,18 +40,12 @@ class EtcdVersionsTest {
             ''               | new 3.5.36     | make sure that both binaries run on this host
             """)
     void decides(String old, String next, String remedy) {
-        var answers = Map.of(
-                "cluster",
-                CLUSTER,
-                "host",
-                CLUSTER.masters().get(0),
-                "get",
-                new CommandAnswer(0, old + "\n" + next + "\n", ""));
-        var both = Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {Seen.class, Fleet.class},
-                (proxy, method, arguments) -> answers.get(method.getName()));
-        var refusal = EtcdVersions.refusal((Seen) both, (Fleet) both, "/usr/local/bin/etcd.new", true);
+        var fleet = mock(Fleet.class);
+        when(fleet.cluster()).thenReturn(CLUSTER);
+        var seen = mock(Seen.class);
+        when(seen.host()).thenReturn(CLUSTER.masters().get(0));
+        when(seen.get(any())).thenReturn(new CommandAnswer(0, old + "\n" + next + "\n", ""));
+        var refusal = EtcdVersions.refusal(seen, fleet, "/usr/local/bin/etcd.new", true);
         assertEquals(
                 remedy, refusal.map(each -> ((Decision.Refused) each).remedy()).orElse(""));
     }

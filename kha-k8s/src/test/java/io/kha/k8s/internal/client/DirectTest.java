@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.mockito.Mockito.mock;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.kha.k8s.OpensTunnels;
@@ -15,10 +16,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
-import okhttp3.Call;
 import okhttp3.Callback;
 import okhttp3.OkHttpClient;
-import okhttp3.Response;
 import okhttp3.ResponseBody;
 import okio.Buffer;
 import okio.ForwardingSource;
@@ -139,15 +138,7 @@ class DirectTest {
         OkHttpClient callers = client.getHttpClient();
         callers.dispatcher().setMaxRequestsPerHost(1);
         var never = new okhttp3.Request.Builder().url(client.getBasePath() + "/never");
-        callers.newCall(never.build()).enqueue(new Callback() {
-            @Override
-            public void onFailure(Call call, IOException e) {}
-
-            @Override
-            public void onResponse(Call call, Response response) {
-                response.close();
-            }
-        });
+        callers.newCall(never.build()).enqueue(mock(Callback.class));
         asked.await();
         try (var reach = direct(Duration.ofMillis(500))) {
             var e = assertThrows(TransportException.class, () -> reach.ask(Request.get(PODS)));

@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.when;
 
 import io.kha.ErrorCode;
 import io.kha.internal.objects.DryRun;
@@ -21,13 +25,25 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RetriedRequestsTest {
     private final ArrayDeque<Integer> statuses = new ArrayDeque<>();
     private final List<Boolean> repeatable = new ArrayList<>();
     private String failed = "";
-    private int turns;
+    private final Reach scripted = mock(Reach.class);
+
+    @BeforeEach
+    void answerWithTheStatuses() throws InterruptedException {
+        when(scripted.ask(any())).then(call -> {
+            Request request = call.getArgument(0);
+            repeatable.add(request.repeatable());
+            request.sending();
+            int status = statuses.remove();
+            return new ApiAnswer(status, status == 500 ? failed : "");
+        });
+    }
 
     @Test
     void anApiserverThatHasJustStartedIsAskedAgain() throws Exception {
@@ -37,12 +53,8 @@ class RetriedRequestsTest {
 
     @Test
     void aLongErrorKeepsItsStatus() throws Exception {
-        var verbose = new Scripted() {
-            @Override
-            public ApiAnswer ask(Request request) {
-                return new ApiAnswer(503, "busy ".repeat(2000));
-            }
-        };
+        var verbose = mock(Reach.class);
+        when(verbose.ask(any())).thenReturn(new ApiAnswer(503, "busy ".repeat(2000)));
         var op = ObjectOps.apply("apply", "/api/v1/namespaces/a", Content.of("{}"));
         var result = new Change(new RetriedRequests(verbose, Duration.ZERO)).carryOut(op, () -> {});
         assertEquals(ErrorCode.API_UNAVAILABLE, ErrorCodes.ofFailed(op, result));
@@ -66,16 +78,12 @@ class RetriedRequestsTest {
     @Test
     void aWriteWaitsForAWebhookThatIsStarting_andADryRunDoesNot() throws Exception {
         var asked = new AtomicInteger();
-        var late = new RetriedRequests(
-                new Scripted() {
-                    @Override
-                    public ApiAnswer ask(Request request) {
-                        return asked.incrementAndGet() < 10
-                                ? new ApiAnswer(500, "Internal error occurred: failed calling webhook")
-                                : new ApiAnswer(201, "");
-                    }
-                },
-                Duration.ofMillis(50));
+        var starting = mock(Reach.class);
+        when(starting.ask(any()))
+                .then(call -> asked.incrementAndGet() < 10
+                        ? new ApiAnswer(500, "Internal error occurred: failed calling webhook")
+                        : new ApiAnswer(201, ""));
+        var late = new RetriedRequests(starting, Duration.ofMillis(50));
         assertEquals(
                 500,
                 late.ask(Request.of(new DryRun("/a?b", "application/merge-patch+json", "{}")))
@@ -92,7 +100,7 @@ class RetriedRequestsTest {
         statuses.addAll(List.of(403, 503, 200));
         var request = Request.of("PATCH", "/", "application/merge-patch+json", new byte[1]);
         var asked = new AtomicInteger();
-        var patient = new RetriedRequests(new Scripted(), Duration.ZERO);
+        var patient = new RetriedRequests(scripted, Duration.ZERO);
         assertThrows(
                 IllegalStateException.class,
                 () -> patient.ask(request, () -> {
@@ -119,8 +127,7 @@ class RetriedRequestsTest {
         request.answered("1");
         var begun = System.nanoTime();
         assertEquals(
-                200,
-                new RetriedRequests(new Scripted(), Duration.ZERO).ask(request).status());
+                200, new RetriedRequests(scripted, Duration.ZERO).ask(request).status());
         assertTrue(System.nanoTime() - begun >= Duration.ofSeconds(1).toNanos());
     }
 
@@ -132,7 +139,7 @@ class RetriedRequestsTest {
 
     @Test
     void anApiserverThatForbidsEvenItsHealthIsOutOfReach_andIsNotAskedForMore() throws Exception {
-        var api = new ApiConnection(new RetriedRequests(new Scripted(), Duration.ZERO));
+        var api = new ApiConnection(new RetriedRequests(scripted, Duration.ZERO));
         var nodes = new Read.Api("/api/v1/nodes");
         statuses.addAll(Collections.nCopies(18, 403));
         var batch = Batch.reading(List.of(nodes, new Read.Api("/api/v1/services")));
@@ -145,17 +152,16 @@ class RetriedRequestsTest {
         assertEquals(new ApiAnswer(403, ""), denied.answers().get(nodes), "a healthy apiserver means it");
 
         statuses.addAll(List.of(403, 200));
-        assertFalse(
-                new RetriedRequests(new Scripted(), Duration.ZERO).awaitEtcd(), "a gateway forbids only its health");
+        assertFalse(new RetriedRequests(scripted, Duration.ZERO).awaitEtcd(), "a gateway forbids only its health");
     }
 
     @Test
     void anApiserverWithoutEtcdIsLeftForAnother_butNotForAnyOtherFailedCheck() throws Exception {
-        var patient = new RetriedRequests(new Scripted(), Duration.ZERO);
+        var patient = new RetriedRequests(scripted, Duration.ZERO);
         failed = "[+]ping ok\n[-]etcd failed: reason withheld\nhealthz check failed";
         statuses.addAll(List.of(500, 200));
         assertTrue(patient.awaitEtcd());
-        assertEquals(1, turns);
+        verify(scripted).next();
 
         statuses.addAll(Collections.nCopies(6, 500));
         var inVain = assertThrows(TransportException.class, patient::awaitEtcd);
@@ -173,31 +179,8 @@ class RetriedRequestsTest {
         var request = words.length == 1
                 ? Request.of(words[0], "/", "", null)
                 : Request.of(words[0], "/", words[1], new byte[1]);
-        var answer = new RetriedRequests(new Scripted(), Duration.ZERO).ask(request);
+        var answer = new RetriedRequests(scripted, Duration.ZERO).ask(request);
         assertEquals(0, statuses.size());
         return answer.status();
-    }
-
-    private class Scripted implements Reach {
-        @Override
-        public ApiAnswer ask(Request request) {
-            repeatable.add(request.repeatable());
-            request.sending();
-            int status = statuses.remove();
-            return new ApiAnswer(status, status == 500 ? failed : "");
-        }
-
-        @Override
-        public void next() {
-            turns++;
-        }
-
-        @Override
-        public ApiAnswer askThere(Request request) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void close() {}
     }
 }

@@ -1,6 +1,10 @@
 package io.kha.k8s.internal.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.Mockito.CALLS_REAL_METHODS;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import io.kha.internal.objects.Doc;
 import io.kha.k8s.ApiDocs;
@@ -59,17 +63,13 @@ class WaitTest {
     @Test
     void theWatchLearnsWhereThePodsAre_andCanEndTheWait() throws Exception {
         var answers = Map.of(Pods.PATH, ApiDocs.list(pod("dns-1"), ApiDocs.pod("dns-2", "w2", "kube-dns", true)));
-        var watch = new Watch() {
-            @Override
-            public String hopeless(Map<String, String> lacking) {
-                return lacking.toString();
-            }
-        };
+        var watch = mock(Watch.class, CALLS_REAL_METHODS);
+        when(watch.hopeless(any())).then(call -> call.getArgument(0).toString());
         var op = Wait.ready("all are Ready", Pods.PATH, List.of("etcd-m1"), 3);
         assertEquals(
                 "etcd-m1: does not exist\ndns-1: not Ready (False); CrashLoopBackOff on w1\nthere are 2 of 3\n"
                         + "kha stopped waiting: {dns-1=w1, etcd-m1=}",
-                new Wait(new Answering(answers)).carryOut(op, watch).err());
+                new Wait(answering(answers)).carryOut(op, watch).err());
     }
 
     @Test
@@ -87,7 +87,7 @@ class WaitTest {
                 "rolled out", path, List.of(), 0, "io.kha/RolledOut", Duration.ZERO, Duration.ZERO);
         assertEquals(
                 "shop/web: updatedReplicas is 0 of 1\n  pod web-5f-x: CrashLoopBackOff on w1",
-                new Wait(new Answering(answers)).carryOut(op, Watch.NONE).err());
+                new Wait(answering(answers)).carryOut(op, Watch.NONE).err());
     }
 
     @Test
@@ -100,7 +100,7 @@ class WaitTest {
         var op = new Op.AwaitCondition("all are Ready", Pods.PATH, List.of(), 1, "Ready", Duration.ZERO, Duration.ZERO);
         assertEquals(
                 "a: not Ready (False); CrashLoopBackOff on w1\nb: not Ready (False); CrashLoopBackOff on w1",
-                new Wait(new Answering(answers)).carryOut(op, Watch.NONE).err());
+                new Wait(answering(answers)).carryOut(op, Watch.NONE).err());
     }
 
     private static String pod(String name) {
@@ -112,22 +112,16 @@ class WaitTest {
                 .map(Doc::name)
                 .toList();
         var op = new Op.AwaitCondition("all are Ready", path, names, 0, "Ready", Duration.ZERO, Duration.ofMillis(1));
-        return new Wait(new Answering(answers)).carryOut(op, Watch.NONE).err();
+        return new Wait(answering(answers)).carryOut(op, Watch.NONE).err();
     }
 
-    private record Answering(Map<String, String> answers) implements Reach {
-        @Override
-        public ApiAnswer ask(Request request) {
+    private static Reach answering(Map<String, String> answers) throws InterruptedException {
+        var reach = mock(Reach.class);
+        when(reach.ask(any())).then(call -> {
+            Request request = call.getArgument(0);
             var body = answers.getOrDefault(request.target(), answers.get(request.path()));
             return body == null ? new ApiAnswer(403, "{\"message\":\"forbidden\"}") : new ApiAnswer(200, body);
-        }
-
-        @Override
-        public ApiAnswer askThere(Request request) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public void close() {}
+        });
+        return reach;
     }
 }
