@@ -30,14 +30,14 @@
  *   <li>{@link Kha} connects to the hosts, and has a method for each operation.
  *   <li>{@link Plan} lists the changes that an apply will make. Planning changes no host.
  *   <li>{@link Outcome} says whether a plan was applied, failed or was cancelled.
- *   <li>{@link Report} has the problems that {@link Kha#verify} finds in a running cluster.
+ *   <li>{@link Report} has the problems that {@link Kha#verify Kha.verify} finds in a running cluster.
  *   <li>{@link KhaException} is thrown when a call cannot start or has no result. A step that fails is returned in the {@code Outcome} instead.
  * </ol>
  *
  * <h2>Defining a cluster</h2>
  *
- * <p>A setter that takes a list or a map replaces what an earlier call has set. Methods such as {@link Kubeadm#mergeExtraArgs} and
- * {@link Addons#add} keep it, as do those that take one named entry, such as {@link Dns#zone}.
+ * <p>A setter that takes a list or a map replaces what an earlier call has set. Methods such as {@link Kubeadm#mergeExtraArgs Kubeadm.mergeExtraArgs} and
+ * {@link Addons#add Addons.add} keep it, as do those that take one named entry, such as {@link Dns#zone Dns.zone}.
  *
  * <dl>
  *   <dt>Hosts and nodes
