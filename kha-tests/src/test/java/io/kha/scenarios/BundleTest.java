@@ -395,13 +395,15 @@ class BundleTest {
     @Test
     void theBundleOfAnEarlierKhaStillBuilds() {
         var cluster = cluster("1.33.90").with(c -> c.addons(Addons.of(chart("shop"))));
-        var then = cluster.with(c -> c.downloads(d -> d.version("runc", "1.4.3").version("helm", "4.2.0")));
+        var then = cluster.with(c -> c.downloads(
+                d -> d.version("containerd", "2.3.4").version("runc", "1.4.3").version("helm", "4.2.0")));
         Bundle.write(then, file(then), o -> o.helm(helm).withoutImage("*"));
         var fleet = SimulatedFleet.of(cluster);
         fleet.realDownloads();
         try (var kha = kha(fleet)) {
             fails(() -> kha.plan(cluster.with(c -> c.downloads(d -> d.version("runc", "1.5.3")))), "lacks runc 1.5.3");
             Converged.to(kha, cluster);
+            assertTrue(fleet.host("w").text("/usr/local/bin/containerd").endsWith("2.3.4/amd64\n"));
             assertTrue(fleet.host("w").text("/usr/local/sbin/runc").endsWith("1.4.3/amd64\n"));
             assertTrue(fleet.host("w").text("/var/lib/kha/containerd").contains("runc 1.4.3 "));
 
@@ -448,7 +450,7 @@ class BundleTest {
     void aProbeNamesAllThatIsWrongWithPrograms() {
         var cni = "github.com/containernetworking/plugins/releases/download/v1.9.1/cni-plugins-linux-amd64-v1.9.1.tgz";
         var containerd =
-                "github.com/containerd/containerd/releases/download/v2.3.4/containerd-static-2.3.4-linux-amd64.tar.gz";
+                "github.com/containerd/containerd/releases/download/v2.4.2/containerd-static-2.4.2-linux-amd64.tar.gz";
         var kubelet = "dl.k8s.io/release/v1.33.90/bin/linux/amd64/kubelet";
         site.others.put(cni, ReleaseSite.archive("./", site.file(kubelet), "loopback", "bridge"));
         site.others.put(containerd, ReleaseSite.archive("bin/", site.file(kubelet), "containerd"));

@@ -102,7 +102,7 @@ enum CrossingOperation {
                         .forEach(host -> site.fleet.host(host.name()).write("/run/reboot-required", ""));
                 site.edit(c -> c.maintenance(m -> m.hostUpdate("february")));
             }
-            case CONTAINERD -> site.edit(c -> c.downloads(d -> d.version("containerd", "2.3.90")));
+            case CONTAINERD -> site.edit(c -> c.downloads(d -> d.version("containerd", "2.4.90")));
             case ADDONS -> {
                 site.edit(c -> c.addons(addon("old")));
                 site.run(command());

@@ -198,6 +198,25 @@ class SentContainerdTest extends WithSnapshots {
     }
 
     @Test
+    void nodesKeepTheContainerdOfAnEarlierKha_untilTheDefinitionSetsOne() {
+        start(SimulatedFleet.of(hosts));
+        cluster = sixLines("1.34.3", 1);
+        Converged.to(kha, with("2.3.4"));
+
+        var plan = kha.plan(cluster);
+        assertTrue(plan.isUpToDate());
+        says(
+                "containerd 2.3.4 from an earlier version of kha stays installed, although kha now defaults to 2.4.2",
+                plan.problems());
+        assertEquals(List.of(), kha.verify(cluster).findings());
+
+        cluster = sixLines("1.34.3", 2);
+        assertEquals(List.of(), hostsOf(Converged.to(kha, cluster), "upgrade/containerd"));
+        assertEquals(List.of(PROGRAM + " 2.3.4", PROGRAM + " 2.4.2"), List.of(runs(1), runs(2)));
+        assertEquals(List.of(0, 1), hostsOf(kha.plan(with("2.4.2")), "upgrade/containerd"));
+    }
+
+    @Test
     void aRuncThatFailsOnTheKernelIsNotSent() {
         start(SimulatedFleet.of(hosts));
         cluster = sixLines("1.34.3", 1);

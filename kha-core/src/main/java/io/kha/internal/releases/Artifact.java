@@ -97,7 +97,7 @@ public enum Artifact {
             case ETCD -> kubernetes.atLeast(1, 34) ? "3.6.14" : "3.5.33";
             case CNI -> "1.9.1";
             case CRICTL -> "1." + kubernetes.minor() + ".0";
-            case CONTAINERD -> kubernetes.atLeast(1, 30) ? "2.3.4" : "1.7.34";
+            case CONTAINERD -> kubernetes.atLeast(1, 30) ? "2.4.2" : "1.7.34";
             case RUNC -> "1.5.3";
             case HELM -> "4.3.2";
             default -> kubernetes.toString();
@@ -107,6 +107,7 @@ public enum Artifact {
     /** The versions that earlier releases of kha chose in the place of this one, the newest first. Their bundles go on working, and nodes keep such a runtime. */
     List<String> earlierVersions(String chosen) {
         return switch (this + " " + chosen) {
+            case "containerd 2.4.2" -> List.of("2.3.4");
             case "runc 1.5.3" -> List.of("1.4.3");
             case "helm 4.3.2" -> List.of("4.2.0");
             default -> List.of();

@@ -87,8 +87,8 @@ class ReleaseFileTest {
     void containerd() {
         published(
                 Artifact.CONTAINERD,
-                "https://github.com/containerd/containerd/releases/download/v2.3.4/",
-                "containerd-static-2.3.4-linux-arm64.tar.gz",
+                "https://github.com/containerd/containerd/releases/download/v2.4.2/",
+                "containerd-static-2.4.2-linux-arm64.tar.gz",
                 "*.sha256sum",
                 "bin/containerd",
                 "bin/containerd-shim-runc-v2",
@@ -137,7 +137,7 @@ class ReleaseFileTest {
 
     @Test
     void whatAnEarlierKhaChoseStaysPinned_andGivesWayToTheDefinition() {
-        for (var artifact : List.of(Artifact.RUNC, Artifact.HELM)) {
+        for (var artifact : List.of(Artifact.CONTAINERD, Artifact.RUNC, Artifact.HELM)) {
             var earlier = file(PLAIN, artifact).earlier();
             assertFalse(earlier.isEmpty());
             earlier.forEach(file -> assertTrue(file.digest().isPresent(), file::id));

@@ -238,6 +238,8 @@ public final class RuntimeCheck {
                         remedy(
                                 seen,
                                 "set bin_dir = \"" + PLUGINS + "\" in the cni section of the CRI plugin in "
-                                        + ContainerdConfig.PATH + " (Debian's file has another directory)")));
+                                        + ContainerdConfig.PATH
+                                        + " (Debian's file has another directory). From containerd 2.1 on, set bin_dirs = [\""
+                                        + PLUGINS + "\"] instead")));
     }
 }
