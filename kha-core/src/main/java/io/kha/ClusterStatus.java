@@ -5,6 +5,7 @@ import io.kha.internal.document.Forms;
 import io.kha.internal.document.StatusText;
 import io.kha.internal.document.Stored;
 import io.kha.internal.engine.Redactor;
+import io.kha.internal.releases.EndOfLife;
 import io.kha.internal.util.Shown;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -42,6 +43,7 @@ public final class ClusterStatus implements JsonDocument {
     private final List<UnfinishedWork> unfinished;
     private final List<Diagnostic> diagnostics;
     private final List<String> unknown;
+    private final Optional<Instant> endOfLife;
     private final Health health;
 
     private ClusterStatus(Builder builder, Instant at) {
@@ -62,6 +64,7 @@ public final class ClusterStatus implements JsonDocument {
         this.unfinished = List.copyOf(builder.unfinished);
         this.diagnostics = List.copyOf(builder.diagnostics);
         this.unknown = List.copyOf(builder.unknown);
+        this.endOfLife = apiVersion().flatMap(EndOfLife::of).filter(day -> !day.isAfter(at));
         this.health = new Redundancy(builder.cluster, this, builder.instances).health();
     }
 
@@ -85,6 +88,7 @@ public final class ClusterStatus implements JsonDocument {
         this.diagnostics = json.optional("diagnostics", it -> it.list(Diagnostic::from))
                 .orElse(unfinished.stream().map(ClusterStatus::warning).toList());
         this.unknown = json.at("unknown").list(Stored::shown);
+        this.endOfLife = json.optional("endOfLife", Stored::time);
         this.health = json.optional("health", Health::from).orElse(UNRECORDED);
     }
 
@@ -147,6 +151,14 @@ public final class ClusterStatus implements JsonDocument {
     /** The version of the Kubernetes API, such as {@code v1.36.2}, from the first master whose apiserver answered. */
     public Optional<String> apiVersion() {
         return hosts.stream().flatMap(h -> h.apiserverVersion().stream()).findFirst();
+    }
+
+    /**
+     * When the minor version of {@link #apiVersion()} reached its end of life: the start of that day in UTC. Empty if it has not yet, or if
+     * kha does not know the version or its date. It does not affect {@link #health()}.
+     */
+    public Optional<Instant> endOfLife() {
+        return endOfLife;
     }
 
     /** All hosts of the definition, in its order, including unreachable ones. */

@@ -78,6 +78,8 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode UNSAFE_CHANGE = code("unsafe-change", false);
     /** Versions are incompatible, or would be after an upgrade. */
     public static final ErrorCode VERSION_SKEW = code("version-skew", false);
+    /** kha's default versions are old, and may lack security fixes. */
+    public static final ErrorCode OUTDATED_DEFAULTS = code("outdated-defaults", false);
     /** A host is left out, because it is unreachable, does not meet the requirements, or is out for repair. */
     public static final ErrorCode HOST_LEFT_OUT = code("host-left-out", false);
     /** A host's operating system, disk, clock or software does not meet the cluster's requirements. */

@@ -4,12 +4,16 @@ import io.kha.Definition;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Inventory;
+import io.kha.Problem;
 import io.kha.Wording;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +31,9 @@ import picocli.CommandLine.Option;
             "  kha init --inventory hosts.ini --masters cp --workers web,gpu"
         })
 final class Init extends Subcommand {
+    /** When kha's default versions were last current. docs/contributing/defaults.md says when to move it. */
+    static final LocalDate DEFAULTS = LocalDate.of(2026, 9, 15);
+
     @Option(
             names = "--inventory",
             paramLabel = "FILE",
@@ -63,14 +70,14 @@ final class Init extends Subcommand {
                     file + " exists, and kha does not overwrite it", "name another file with --file");
         }
         var text = resource("cluster.yaml");
-        List<Diagnostic> warnings = List.of();
+        var warnings = new ArrayList<Diagnostic>();
         if (inventory != null) {
             var found = Inventory.read(inventory, Wording.COMMAND);
             found = masters == null ? found : found.mastersFrom(masters);
             found = workers == null ? found : found.workersFrom(workers);
             found = etcd == null ? found : found.etcdFrom(etcd);
             var made = found.convert(Definition.parse(text));
-            warnings = made.diagnostics();
+            warnings.addAll(made.diagnostics());
             terminal().warn(warnings);
             people().print(made.summary());
             text = resource("from-inventory.yaml") + Definition.toYaml(made.cluster());
@@ -83,8 +90,25 @@ final class Init extends Subcommand {
                 + (inventory == null
                         ? ". Put your hosts and networks into it, then run kha plan.\nTo try it as it is, run kha apply --simulated."
                         : ". Check its name, roles, version and network, then run kha plan."));
+        var outdated = outdatedDefaults();
+        terminal().warn(outdated);
+        warnings.addAll(outdated);
         document(Map.of("file", file.toString(), "problems", warnings));
         return Main.DONE;
+    }
+
+    private List<Diagnostic> outdatedDefaults() {
+        var today = LocalDate.ofInstant(terminal().clock().instant(), ZoneOffset.UTC);
+        if (!today.isAfter(DEFAULTS.plusMonths(6))) {
+            return List.of();
+        }
+        return List.of(Diagnostic.of(
+                ErrorCode.OUTDATED_DEFAULTS,
+                Problem.warning(
+                        "",
+                        "kha's default versions are over half a year old. They were last current on " + DEFAULTS
+                                + ", so Kubernetes, containerd and runc may lack security fixes",
+                        "install a newer kha, or set current versions in `kubernetes` and `downloads.versions`")));
     }
 
     private static String resource(String name) throws IOException {

@@ -15,6 +15,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -60,7 +61,8 @@ public final class Main {
         // JDK 17 has "?" for a uid without a passwd entry.
         System.getProperties().replace("user.home", "?", System.getenv().getOrDefault("HOME", "?"));
         var in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
-        var terminal = new Terminal(in, System.in, System.out, System.err, Window.open(), System.getenv(), Login::ssh);
+        var terminal = new Terminal(
+                in, System.in, System.out, System.err, Window.open(), System.getenv(), Login::ssh, Clock.systemUTC());
         var output = new Output(args);
         Interruption.atExit(() -> output.print(terminal.out()));
         System.exit(run(terminal, output, args));

@@ -14,6 +14,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -23,6 +24,7 @@ import java.util.function.BiFunction;
  *
  * @param bytes the same input as {@code in}, for a backup
  * @param hosts gives the way to real hosts, for the options and the environment
+ * @param clock the time for a command without hosts; the others take that of their transport
  */
 record Terminal(
         BufferedReader in,
@@ -31,7 +33,8 @@ record Terminal(
         PrintStream err,
         Window window,
         Map<String, String> environment,
-        BiFunction<Login, Map<String, String>, ? extends Transport> hosts) {
+        BiFunction<Login, Map<String, String>, ? extends Transport> hosts,
+        Clock clock) {
     /** Prints what the user will keep as a file: in UTF-8 whatever the locale, and whole or with an error. */
     void printFile(String text) {
         out.writeBytes(text.getBytes(StandardCharsets.UTF_8));

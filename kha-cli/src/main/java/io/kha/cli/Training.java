@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.io.InputStream;
 import java.io.Reader;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -43,7 +44,8 @@ final class Training {
                 System.err,
                 Window.NONE,
                 Map.of(),
-                (login, environment) -> hosts);
+                (login, environment) -> hosts,
+                Clock.systemUTC());
         if (Main.run(terminal, args) != Main.DONE) {
             System.exit(Main.FAILED);
         }

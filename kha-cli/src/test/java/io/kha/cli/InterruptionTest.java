@@ -42,8 +42,8 @@ class InterruptionTest {
         public static void main(String[] args) {
             var fleet = SimulatedFleet.of(Hosts.range("10.0.0.11", 1));
             var in = new BufferedReader(new StringReader(""));
-            var terminal =
-                    new Terminal(in, System.in, System.out, System.err, Window.NONE, Map.of(), (login, all) -> fleet);
+            var terminal = new Terminal(
+                    in, System.in, System.out, System.err, Window.NONE, Map.of(), (login, all) -> fleet, fleet.clock());
             Main.run(terminal, "apply", "--yes", "-f", args[0]);
             fleet.failAt(
                     point -> {

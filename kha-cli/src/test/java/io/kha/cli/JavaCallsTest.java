@@ -21,6 +21,9 @@ import java.io.PrintStream;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -164,7 +167,8 @@ class JavaCallsTest {
                         out,
                         Window.NONE,
                         Map.of(),
-                        Login::ssh),
+                        Login::ssh,
+                        Clock.fixed(Instant.EPOCH, ZoneOffset.UTC)),
                 words);
         return text.toString(UTF_8);
     }

@@ -62,7 +62,8 @@ class JsonOutputTest {
                 new PrintStream(OutputStream.nullOutputStream(), true, UTF_8),
                 Window.NONE,
                 Map.of(),
-                (login, environment) -> fleet);
+                (login, environment) -> fleet,
+                fleet.clock());
         assertEquals(exit, Main.run(terminal, words.toArray(String[]::new)), () -> line + ": " + out.toString(UTF_8));
         var json = ONE.readTree(out.toByteArray());
         Stream.of(keys).forEach(key -> assertFalse(json.at("/" + key).isMissingNode(), () -> line + ": " + json));

@@ -26,6 +26,9 @@ import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +84,8 @@ class KeptHostsTest {
                 out,
                 Window.NONE,
                 Map.of("KHA_SIMULATED", folder.toString(), "XDG_CACHE_HOME", folder.toString()),
-                (login, environment) -> fail("real hosts"));
+                (login, environment) -> fail("real hosts"),
+                Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
         int code = Main.run(
                 terminal,
                 Stream.of((line.contains(" -f ") ? line : line + " -f ./cluster.yaml").split(" "))

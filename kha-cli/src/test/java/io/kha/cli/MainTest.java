@@ -31,8 +31,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +109,8 @@ class MainTest {
                         new PrintStream(err, true, UTF_8),
                         window,
                         Map.of(),
-                        (login, environment) -> fleet),
+                        (login, environment) -> fleet,
+                        fleet.clock()),
                 words.toArray(String[]::new));
         piped = out.toByteArray();
         var ran = new Ran(out.toString(UTF_8), err.toString(UTF_8));
@@ -433,6 +436,41 @@ class MainTest {
         kha(1, "history --backup ./backup").says("--encryption-key FILE");
         Files.writeString(file, text.replace("prod", "stage"));
         kha(1, "history").says("belongs to the cluster \"prod\"");
+    }
+
+    private void advanceTo(LocalDate day) {
+        fleet.advance(Duration.between(
+                fleet.clock().instant(), day.atStartOfDay(ZoneOffset.UTC).toInstant()));
+    }
+
+    @Test
+    void initWarnsOfDefaultsThatAreOverHalfAYearOld() throws IOException {
+        advanceTo(Init.DEFAULTS.plusMonths(6));
+        assertEquals("", kha(0, "init").err());
+
+        fleet.advance(Duration.ofDays(1));
+        var ran = kha(0, "init --json -f ./later.yaml")
+                .says("over half a year old", Init.DEFAULTS.toString(), "downloads.versions");
+        assertEquals("outdated-defaults", ran.json().at("/problems/0/code").asText());
+        assertEquals(-1, Files.mismatch(folder.resolve("cluster.yaml"), folder.resolve("later.yaml")));
+    }
+
+    @Test
+    void aClusterPastItsEndOfLifeStaysHealthy() throws IOException {
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
+        advanceTo(LocalDate.of(2027, 6, 27));
+        kha(0, "apply --yes");
+        assertFalse(kha(0, "status").out().contains("end of life"));
+        var before = kha(0, "status --json").json();
+        assertFalse(before.has("endOfLife"));
+
+        fleet.advance(Duration.ofDays(1));
+        kha(0, "status").says("Kubernetes v1.36.2 reached its end of life on 2027-06-28");
+        var after = kha(0, "status --json").json();
+        assertEquals("2027-06-28T00:00:00Z", after.at("/endOfLife").asText());
+        assertEquals(before.get("health"), after.get("health"));
+        assertFalse(after.has("diagnostics"));
+        kha(0, "verify");
     }
 
     @Test

@@ -14,6 +14,9 @@ import java.io.PrintStream;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +54,8 @@ class SlipsTest {
                 out,
                 Window.NONE,
                 Map.of("XDG_CACHE_HOME", folder.toString()),
-                (login, environment) -> fail("real hosts"));
+                (login, environment) -> fail("real hosts"),
+                Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
         var words = Stream.of(line.split(" ", -1))
                 .map(word -> word.startsWith("./") ? folder.resolve(word).toString() : word);
         int code = Main.run(terminal, words.toArray(String[]::new));

@@ -25,7 +25,8 @@ final class Terminals {
                 out,
                 new Window(TerminalPicture.COLUMNS),
                 Map.of(),
-                (login, environment) -> fleet);
+                (login, environment) -> fleet,
+                fleet.clock());
     }
 
     static CommandLine commandLine() {

@@ -103,7 +103,8 @@ public final class Forms {
                     .keys("cluster", "at", "complete", "apiVersion", "health")
                     .key("leaders", Forms::leaders)
                     .keys("hosts", "otherNodes", "etcd", "certificates", "unfinished", "unknown", "diagnostics")
-                    .optional("diagnostics"),
+                    .keys("endOfLife")
+                    .optional("diagnostics", "endOfLife"),
             new Form<>(Leader.class).keys("known", "hosts", "since", "reason", "changes", "component"),
             new Form<>(HostStatus.class)
                     .keys("name", "address", "roles", "reachable", "unreachableReason", "os", "node", "ready")

@@ -44,6 +44,9 @@ public final class StatusText {
         if (!status.certificates().isEmpty()) {
             text.append('\n').append(certificates(status.certificates(), status.at()));
         }
+        if (status.health().state() != Health.State.DOWN) {
+            status.endOfLife().ifPresent(day -> text.append("\nEnd of life:\n").append(endOfLife(status, day)));
+        }
         if (!status.unfinished().isEmpty()) {
             text.append("\nUnfinished:\n");
             status.unfinished().forEach(work -> text.append(TextTable.wrapped(work.toString())));
@@ -53,6 +56,12 @@ public final class StatusText {
             status.unknown().forEach(what -> text.append(TextTable.wrapped(what)));
         }
         return text.toString().stripTrailing();
+    }
+
+    private static String endOfLife(ClusterStatus status, Instant day) {
+        return TextTable.wrapped(
+                "Kubernetes " + status.apiVersion().orElse(UNKNOWN) + " reached its end of life on " + DAY.format(day)
+                        + ", and gets no more security fixes. Upgrade the cluster to a supported minor version.");
     }
 
     /** The known leaders in one line; empty if none is known. */
