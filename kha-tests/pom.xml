@@ -62,15 +62,6 @@
               <outputFile>${project.build.directory}/temporal-classpath</outputFile>
             </configuration>
           </execution>
-          <execution>
-            <id>test-classpath</id>
-            <phase>package</phase>
-            <goals><goal>build-classpath</goal></goals>
-            <configuration>
-              <includeScope>test</includeScope>
-              <outputFile>${project.build.directory}/test-classpath</outputFile>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>
@@ -85,6 +76,24 @@
         <dependency><groupId>io.kha</groupId><artifactId>kha-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
         <dependency><groupId>io.kha</groupId><artifactId>kha-k8s</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>test-classpath</id>
+                <phase>package</phase>
+                <goals><goal>build-classpath</goal></goals>
+                <configuration>
+                  <includeScope>test</includeScope>
+                  <outputFile>${project.build.directory}/test-classpath</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -35,7 +35,6 @@ each_part() {
   "$1" main-job 4 "a bring-up, sudo, a writer that is put out, wrong keys and full disks" shared external fresh hosts newest BringUpTest ErrorsTest SudoTest TakeOverTest
   "$1" broken 8 "clusters broken by hand, and changes of the endpoint" shared external hosts newest BrokenClusterTest LostRoutesTest KubeProxyTest RollingEndpointTest
   "$1" drill 17 "the drill, whole and killed" shared external hosts newest DrilledClusterTest
-  "$1" on-call 12 "six incidents: verify begins with the risk, the cause and the next command" shared external hosts newest OnCallTest
   "$1" interrupted 22 "a controller that is killed; power cuts and pulled cables, also during an apply" hosts newest KilledControllerTest PowerCutTest InterruptedTest
   "$1" own-kernel 35 "a worker under qemu joins, loses power, is rebooted and reset" with_command upgrades 1.33.4 1.34.3 OwnKernelTest#joinsAndReachesServicesByIptables+comesBackAfterAPowerCutAndAReboot+isReset MASTERS=1 VMS=worker-1
   "$1" own-kernel-upgrade 45 "it is upgraded, and reaches Services by nftables and IPVS" with_command upgrades 1.33.4 1.34.3 OwnKernelTest#joinsAndReachesServicesByIptables+isUpgradedAndReachesServicesByNftables+reachesServicesByIpvs MASTERS=1 VMS=worker-1
@@ -52,7 +51,7 @@ each_part() {
   "$1" secrets 4 "no secret is seen during a bring-up" audited hosts newest SecretsTest
   "$1" first-program 3 "the program of docs/reference/definition.md, with flannel" with flanneld,flannel hosts newest FirstProgramTest
   "$1" tutorial 21 "docs/tutorial.md as it is written, from a local site and registry" with "$flannel" with_command upgrades 1.33.4 1.34.3 TutorialTest WORKERS=2
-  "$1" init 40 "the file of kha init with the default binaries: upgraded with its etcd, power cut, two masters lost, rolled back" with "$defaults" with_command upgrades 1.33.4 1.34.3 InitOnHostsTest
+  "$1" init 40 "the file of kha init with binaries near the defaults: upgraded with its etcd, power cut, two masters lost, rolled back" with "$defaults" with_command upgrades 1.33.4 1.34.3 InitOnHostsTest
   "$1" crictl 3 "Kubernetes 1.30, whose images are pulled by a real crictl" with crictl with_command hosts MASTERS=1 WORKERS=1 1.30.3 DownloadsOnHostsTest
   "$1" downloads-redhat 3 "one command builds hosts of the RHEL family from downloads" with_command hosts FAMILY=redhat MASTERS=1 WORKERS=1 1.34.3 DownloadsOnHostsTest
   "$1" bundle 7 "built from a bundle and upgraded from another, with site and registry off" with_helm 4 with_command upgrades 1.33.4 1.34.3 BundleOnHostsTest MASTERS=1 WORKERS=1
@@ -134,6 +133,7 @@ each_part() {
   "$1" second-failure 22 "a master dies in an upgrade, a drain blocks, and a restore rolls the upgrade back" upgrades 1.33.4 1.34.3 SecondFailureTest#isBuiltAndBackedUp+aMasterDiesInItsUpgrade+itIsReplacedWithoutAFailedRequest+aWorkerJoinsBesideABlockedDrain_andAHoldCallsThatOff+aRestoreRollsTheUpgradeBack_thoughKhaIsKilled MASTERS=4 WORKERS=2
   "$1" rotation-stacked 32 "three stacked masters get a patch release under requests; then one dies in a rotation" upgrades 1.34.0 1.34.3 SecondFailureTest#isBuiltAndBackedUp+theMastersAreUpgradedWithoutAFailedRequest+aMasterDiesBetweenTwoStagesOfARotation+itIsReplacedWithinTheRotation+theRotationEndsAsTheStatusAdvises MASTERS=4 WORKERS=1
   "$1" long-lived 45 "ten stages of one stacked cluster with a real cert-manager; needs files that the lab's README names" with_cert_manager with "containerd-2.3.4/containerd,$flannel" with_helm 4 upgrades 1.32.3 '1.33.4 1.34.3 1.34.0' LongLivedTest MASTERS=1 WORKERS=2
+  "$1" on-call 12 "six incidents: verify begins with the risk, the cause and the next command" hosts WORKERS=1 newest OnCallTest
   "$1" damaged-hosts 10 "stale certificates, a stalled disk, a read-only directory and a wrong login: cause, tolerance and remedy" hosts WORKERS=1 1.33.4 DamagedMastersTest
   "$1" node-drift 12 "the files of a master and a worker are deleted and edited" hosts newest NodeDriftTest
   "$1" meddled-hosts 15 "edits by hand, needrestart, apt's lock, a firewall reload, a reverted disk and a dead mount" with_helm 4 upgrades 1.33.4 1.34.3 MeddledHostsTest MASTERS=1 WORKERS=1

@@ -12,11 +12,20 @@ has_code_of() { # COMMIT
     [ -z "$(git -C "$root" ls-files --others --exclude-standard -- "${code[@]}")" ]
 }
 
-record_pass() { # PART COMMIT MINUTES
+rewrite_record() { # PART [LINE]: takes out the part's line, and adds this one
   local lines
-  lines=$(awk -v part="$1" '!/^#/ && $1 != part' "$record"; printf '%s\t%s\t%s\t%s\n' "$1" "$2" "$(date -u +%FT%TZ)" "$3")
-  { echo '# Written only by bin/proof: part, commit, time and minutes of its last pass.'; LC_ALL=C sort <<<"$lines"; } >"$record"
+  lines=$(awk -v part="$1" '!/^#/ && $1 != part' "$record"; echo "${2:-}")
+  { echo '# Written only by bin/proof: part, commit, time and minutes of its last pass.'; LC_ALL=C sort <<<"$lines" | sed '/^$/d'; } >"$record"
   mark_support
+}
+
+record_pass() { rewrite_record "$1" "$(printf '%s\t%s\t%s\t%s' "$1" "$2" "$(date -u +%FT%TZ)" "$3")"; } # PART COMMIT MINUTES
+
+# A pass does not count once the same code has failed.
+revoke_pass() { # PART
+  has_code_of "$(recorded "$1" 2)" || return 0
+  rewrite_record "$1"
+  if [[ " ${release_check[*]} " = *" $1 "* ]] && has_code_of "$(recorded release-check 2)"; then rewrite_record release-check; fi
 }
 
 # A cell is bold if the part that shows it belongs to the release check and has passed. A row names one part for each cell that was tried.

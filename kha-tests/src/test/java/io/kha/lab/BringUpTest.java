@@ -147,7 +147,7 @@ class BringUpTest extends OnTheLab {
     @Test
     @Order(5)
     void jshellKnowsTheLab() {
-        var scripts = "src/main/jshell/";
+        var scripts = "../kha-examples/src/main/jshell/";
         var words = List.of(
                 "jshell",
                 "--class-path",

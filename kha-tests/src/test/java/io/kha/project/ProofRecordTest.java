@@ -101,6 +101,16 @@ class ProofRecordTest {
     }
 
     @Test
+    void aFailureOfTheSameCodeRevokesItsPass() throws IOException {
+        withOwnParts();
+        assertEquals("one two", proof(0, "release-check"));
+        sh("touch target/one-fails");
+        assertEquals("one", proof(1, "one"));
+        assertEquals(PAGE, read(SUPPORT));
+        assertEquals("one", proof(1, "release-check"));
+    }
+
+    @Test
     void onlyCellsOfTheReleaseCheckAreMarked() throws IOException {
         withOwnParts();
         assertEquals("long one", proof(0, "long one"));
@@ -110,6 +120,7 @@ class ProofRecordTest {
     @Test
     void codeThatIsNotCommittedIsNotRecorded() throws IOException {
         withOwnParts();
+        sh("KHA_LAB_KEEP=yes bin/proof one").orFail("bin/proof");
         sh("touch New.java");
         assertEquals("one", proof(0, "one"));
         assertFalse(read(RECORD).contains("\none\t"));
