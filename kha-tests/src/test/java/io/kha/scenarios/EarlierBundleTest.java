@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class EarlierBundleTest {
     @ParameterizedTest
-    @ValueSource(strings = {"6edc1b59", "80b5873d"})
+    @ValueSource(strings = {"6edc1b59", "80b5873d", "bd489b69"})
     void aClusterIsBuiltFromItsProgramsImagesChartAndManifest(String release, @TempDir Path cache) {
         var cluster = Definition.read(
                 Path.of("src/test/resources/released", release, "bundled.yaml"), name -> Secret.of("swordfish"));
