@@ -174,7 +174,7 @@
         <configuration>
           <doclint>all,-missing</doclint> <!-- a sentence that says what a method returns needs no tag besides -->
           <use>false</use>
-          <excludePackageNames>io.kha.k8s.internal.*</excludePackageNames> <!-- kha-k8s has no module-info that would hide them -->
+          <excludePackageNames>io.kha.internal.*,io.kha.k8s.internal.*</excludePackageNames>
           <additionalJOptions><option>-J-XX:+UseSerialGC</option><option>-J-XX:TieredStopAtLevel=1</option></additionalJOptions>
         </configuration>
         <executions><execution><id>javadoc</id><phase>verify</phase><goals><goal>jar</goal></goals></execution></executions>

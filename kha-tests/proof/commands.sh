@@ -266,13 +266,15 @@ released() { # COMMIT COMMAND..
   "${@:2}"
 }
 
-half_done() { # COMMIT: its simulated hosts must have the format of today's
-  local old work=$root/target/half-done half_done=(--source 17 "$root/kha-tests/src/test/resources/released/HalfDone.java.txt")
-  old=$(build_commit "$1")
+half_done() { # COMMIT..: their simulated hosts must have the format of today's
+  local old release work=$root/target/half-done half_done=(--source 17 "$root/kha-tests/src/test/resources/released/HalfDone.java.txt")
   build tests
-  rm -rf "$work"
-  java -cp "$old" "${half_done[@]}" begin "$work"
-  java_run "${half_done[@]}" end "$work"
+  for release; do
+    old=$(build_commit "$release")
+    rm -rf "$work"
+    java -cp "$old" "${half_done[@]}" begin "$work"
+    java_run "${half_done[@]}" end "$work"
+  done
 }
 
 real_fleet() {
