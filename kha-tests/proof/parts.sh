@@ -6,7 +6,7 @@ last_release=bd489b69
 # What has to pass before a release: at most three hours, and no file that the lab cannot fetch. Parts that share a cluster are neighbors.
 release_check=(
   stacked-upgrades stacked-care stacked-changes
-  second-failure stacked-etcd expired-stacked last-member-stacked full-etcd power-cuts-member
+  second-failure expired-stacked last-member-stacked full-etcd power-cuts-member
   adoption released-last
   main-job life-external binaries kubespray
 )
@@ -30,7 +30,7 @@ each_part() {
 
   "$1" stacked-upgrades 35 "three stacked masters: an interrupted build, joins, another containerd, two minor versions, and back by a patch release" shared three fresh three_masters ThreeMastersTest#anInterruptedBuildIsFinished+aWorkerIsAdded_andJoinsAgainByThePrintedCommand+containerdIsReplacedUnderTheControlPlane+twoMinorVersionsPass_whileAWorkerIsOutForRepair+itGoesBackByAPatchRelease
   "$1" stacked-care 25 "that cluster is restored, diagnosed, updated, verified with pods, drilled and renewed, and loses power" shared three three_masters ThreeMastersTest#aRestoreIsUndone+itIsDiagnosedAndAdopted+hostsAreUpdatedThroughGates_inTwoWindows+itIsVerifiedWithPods_andItsBackupIsRehearsed+theDrillPasses+certificatesNearTheirEndAreRenewed+itComesBackAfterAPowerCutOfAllHosts
-  "$1" stacked-changes 25 "it gets another endpoint, encryption, new keys and a flag, loses a worker, and is reset" shared three three_masters ThreeMastersTest#theEndpointMovesToProxies_andSecretsAreEncrypted+allKeysAreRotated+aFlagChanges_andAWorkerLeaves+itIsReset
+  "$1" stacked-changes 25 "it gets another endpoint, encryption, new keys and a flag; hosts leave and join; it is reset, and restored onto other hosts" shared three three_masters ThreeMastersTest#theEndpointMovesToProxies_andSecretsAreEncrypted+allKeysAreRotated+aFlagChanges_andAWorkerLeaves+twoMastersLeave_andJoinAgain+itIsReset_andRestoredOntoOtherHosts
 
   "$1" main-job 4 "a bring-up, sudo, a writer that is put out, wrong keys and full disks" shared external fresh hosts newest BringUpTest ErrorsTest SudoTest TakeOverTest
   "$1" broken 8 "clusters broken by hand, and changes of the endpoint" shared external hosts newest BrokenClusterTest LostRoutesTest KubeProxyTest RollingEndpointTest

@@ -7,6 +7,7 @@ import io.kha.Addons;
 import io.kha.Backup;
 import io.kha.Chart;
 import io.kha.Cluster;
+import io.kha.Definition;
 import io.kha.Drill;
 import io.kha.Host;
 import io.kha.Kubeadm;
@@ -135,9 +136,34 @@ class ThreeMastersTest extends LongLivedStages {
 
     @Test
     @Order(16)
-    void itIsReset() throws IOException {
+    void twoMastersLeave_andJoinAgain() throws IOException {
+        var three = now();
+        var others = three.masters().subList(1, 3);
+        change(three.with(c -> c.masters(three.masters().get(0)).leaving(others)));
+        others.forEach(host -> isBare(host.name()));
+        change(three);
+    }
+
+    @Test
+    @Order(17)
+    void itIsReset_andRestoredOntoOtherHosts() throws IOException {
+        var backup = Dying.backupAt(file("moved"));
+        kha.backup(now(), backup);
+        reset();
+
+        var moved = now().with(c -> c.masters(cluster.host("worker-2")).workers(List.of(cluster.host("master-3"))));
+        applied(kha.restore(moved, backup));
+        Files.writeString(home.resolve("cluster.yaml"), Definition.toYaml(moved));
+        assertEquals(
+                "Yg==",
+                script.ssh("worker-2", "kubectl --kubeconfig /etc/kubernetes/admin.conf get secret web -o jsonpath={.data.a}"));
+        clean(moved, "healthy", Duration.ofMinutes(4));
+        reset();
+        Files.delete(home.resolve("cluster.yaml"));
+    }
+
+    private void reset() throws IOException {
         applied(kha.resetCluster(now()));
         now().hosts().forEach(host -> isBare(host.name()));
-        Files.delete(home.resolve("cluster.yaml"));
     }
 }
