@@ -39,9 +39,9 @@ class SavedPlansTest {
     @MethodSource("plans")
     void itOpensWhole(Path file) throws IOException {
         var saved = JSON.readTree(file.toFile());
-        var cluster = Cluster.of(saved.get("cluster").asText(), c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .network(Cni.bridge("10.244.0.0/16")));
+        var cluster = Cluster.of(
+                saved.get("cluster").asText(),
+                c -> c.kubernetes("1.36.2").masters("10.0.0.1").network(Cni.bridge("10.244.0.0/16")));
         var plan = Plan.read(cluster, file);
         assertFalse(plan.summary().isBlank());
         var diff = plan.diff();

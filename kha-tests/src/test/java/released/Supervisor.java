@@ -148,8 +148,8 @@ final class Supervisor {
         var counted = new Counted(fleet);
         var calls = new CopyOnWriteArrayList<String>();
         var recipe = Recipe.standard().after("nodes/ready", Placement.on(Cluster::workers, new RackIsSaved()));
-        try (var kha = Kha.over(
-                counted, o -> o.executor(Runnable::run).recipe(recipe).listener(told -> {
+        try (var kha =
+                Kha.over(counted, o -> o.executor(Runnable::run).recipe(recipe).listener(told -> {
                     if (told.event() instanceof Event.CallEnded ended) {
                         calls.add(ended.call());
                     }

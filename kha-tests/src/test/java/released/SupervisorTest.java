@@ -170,8 +170,7 @@ class SupervisorTest {
     /** Of a list, the first items are compared. */
     private static void hasKeysOf(JsonNode earlier, JsonNode now, String place) {
         assertEquals(earlier.getNodeType(), now.getNodeType(), place);
-        earlier.properties()
-                .forEach(it -> hasKeysOf(it.getValue(), now.path(it.getKey()), place + "/" + it.getKey()));
+        earlier.properties().forEach(it -> hasKeysOf(it.getValue(), now.path(it.getKey()), place + "/" + it.getKey()));
         if (earlier.has(0)) {
             hasKeysOf(earlier.get(0), now.path(0), place + "/0");
         }

@@ -156,7 +156,9 @@ class ThreeMastersTest extends LongLivedStages {
         Files.writeString(home.resolve("cluster.yaml"), Definition.toYaml(moved));
         assertEquals(
                 "Yg==",
-                script.ssh("worker-2", "kubectl --kubeconfig /etc/kubernetes/admin.conf get secret web -o jsonpath={.data.a}"));
+                script.ssh(
+                        "worker-2",
+                        "kubectl --kubeconfig /etc/kubernetes/admin.conf get secret web -o jsonpath={.data.a}"));
         clean(moved, "healthy", Duration.ofMinutes(4));
         reset();
         Files.delete(home.resolve("cluster.yaml"));
