@@ -41,6 +41,7 @@ class SettingsTest {
             "Addons.add", // install
             "Chart.mergeValues", // values
             "ContainerdSettings.mergeRuntimes", // runtimes
+            "OperatingSystem.file", // files
             "OperatingSystem.mergeHosts", // hosts
             "OperatingSystem.mergeSysctl", // sysctl
             "Etcd.mergeExtraArgs", // extraArgs
