@@ -148,7 +148,9 @@ public final class KubeadmInit extends NamedStep {
                                 ? List.of("cat", Names.INIT_DOCUMENT)
                                 : List.of("sed", "/^patches:$/,+1d", Names.INIT_DOCUMENT));
         var ops = new ArrayList<>(KubeadmRun.INIT.ops(seen, cluster, configuration, options));
-        ops.add(ops.size() - 1, AddonScripts.of(script).attached(Duration.ofMinutes(15), Map.of()));
+        // A resumed restore can already read the API, but the script changes its add-ons.
+        Map<Read<?>, Object> makes = Map.of(new Read.Api("/"), Op.Unsettled.UNSETTLED);
+        ops.add(ops.size() - 1, AddonScripts.of(script).attached(Duration.ofMinutes(15), makes));
         return ops;
     }
 
