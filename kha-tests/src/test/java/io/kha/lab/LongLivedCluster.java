@@ -56,10 +56,10 @@ abstract class LongLivedCluster extends OnTheLab {
                 .workers(cluster.workers().subList(0, 1))
                 .endpoint(single() ? Endpoint.existing(cluster.masters().get(0).address(), 6443) : cluster.endpoint())
                 .images(i -> i.mirror("kha.lab", site.get("LAB_REGISTRY"))));
-        return withContainerd(completed(first, site), containerds().get(0));
+        return withContainerd(completed(first, site), site, containerds().get(0));
     }
 
-    private LabSite site() throws IOException {
+    LabSite site() throws IOException {
         return new LabSite(Stream.concat(Stream.of(lab.get("LAB_VERSION")), upgrades.stream())
                 .toArray(String[]::new));
     }
@@ -68,8 +68,8 @@ abstract class LongLivedCluster extends OnTheLab {
         return cluster.masters().size() == 1;
     }
 
-    Cluster withContainerd(Cluster defined, String beginning) throws IOException {
-        var folder = Path.of(site().get("LAB_SITE_FILES"), "github.com/containerd/containerd/releases/download");
+    static Cluster withContainerd(Cluster defined, LabSite site, String beginning) throws IOException {
+        var folder = Path.of(site.get("LAB_SITE_FILES"), "github.com/containerd/containerd/releases/download");
         try (var releases = Files.list(folder)) {
             var version = releases.map(it -> it.getFileName().toString().substring(1))
                     .filter(it -> it.startsWith(beginning))

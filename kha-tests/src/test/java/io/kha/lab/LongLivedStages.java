@@ -136,7 +136,7 @@ abstract class LongLivedStages extends LongLivedCluster {
     void containerdIsReplacedUnderTheControlPlane() throws IOException {
         var runtimes = "get nodes -o jsonpath={..containerRuntimeVersion}";
         var programs = "pidof etcd kube-apiserver kube-controller-manager kube-scheduler kube-proxy";
-        var wanted = withContainerd(now(), containerds().get(1));
+        var wanted = withContainerd(now(), site(), containerds().get(1));
         assertEquals("", admin(runtimes).replaceAll(runtime(0), ""));
         var before = script.ssh(MASTER, programs);
         var summary = change(wanted).summary();
@@ -147,7 +147,7 @@ abstract class LongLivedStages extends LongLivedCluster {
     }
 
     private String runtime(int which) {
-        return Pattern.quote("containerd://" + containerds().get(which)) + "\\S+ ?";
+        return Pattern.quote("containerd://" + containerds().get(which)) + "\\S* ?";
     }
 
     @Test

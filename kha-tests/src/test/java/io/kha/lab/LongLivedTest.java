@@ -32,7 +32,7 @@ class LongLivedTest extends LongLivedStages {
 
     @Override
     List<String> containerds() {
-        return List.of("2.1.", "2.3.");
+        return List.of("2.1.", "2.3.4");
     }
 
     @Override
