@@ -49,6 +49,9 @@ public final class ApiLists {
     public static final Map<Read<?>, Object> REPLACED =
             Map.of(LEADERS, Op.Unsettled.UNSETTLED, RunningPods.READ, Op.Unsettled.UNSETTLED);
 
+    /** Makes the apply read every object of the API again. */
+    public static final Map<Read<?>, Object> EVERYTHING = Map.of(new Read.Api("/"), Op.Unsettled.UNSETTLED);
+
     private ApiLists() {}
 
     /** A ConfigMap of kube-system. */

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.kubeadm;
 import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.recipe.base.AddonScripts;
+import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
@@ -33,7 +34,6 @@ import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -149,8 +149,7 @@ public final class KubeadmInit extends NamedStep {
                                 : List.of("sed", "/^patches:$/,+1d", Names.INIT_DOCUMENT));
         var ops = new ArrayList<>(KubeadmRun.INIT.ops(seen, cluster, configuration, options));
         // A resumed restore can already read the API, but the script changes its add-ons.
-        Map<Read<?>, Object> makes = Map.of(new Read.Api("/"), Op.Unsettled.UNSETTLED);
-        ops.add(ops.size() - 1, AddonScripts.of(script).attached(Duration.ofMinutes(15), makes));
+        ops.add(ops.size() - 1, AddonScripts.of(script).attached(Duration.ofMinutes(15), ApiLists.EVERYTHING));
         return ops;
     }
 

@@ -7,6 +7,7 @@ import io.kha.Loss;
 import io.kha.Problem;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.backup.BackupContents;
+import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
@@ -224,7 +225,7 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
         var makes = new HashMap<Read<?>, Object>();
         makes.put(Read.file(Notes.REBUILT), RestoreSwap.FOLDER);
         if (cluster.masters().contains(seen.host())) {
-            makes.put(new Read.Api("/"), Op.Unsettled.UNSETTLED);
+            makes.putAll(ApiLists.EVERYTHING);
             makes.putAll(KubectlUsers.afterReset(seen, cluster));
         }
         if (cluster.etcdMembers().contains(seen.host())) {

@@ -113,7 +113,7 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
         var keeps = restore.kind() == Restore.Kind.RESTORE || UndoObstacles.hasData(restore, seen, fleet);
         var makes = new HashMap<>(ApiLists.DISTURBED);
         // Any object may be another afterwards, and a saved plan has to hold while the API is stopped.
-        makes.put(new Read.Api("/"), Op.Unsettled.UNSETTLED);
+        makes.putAll(ApiLists.EVERYTHING);
         makes.put(Read.file(data() + "/member"), keeps ? FOLDER : FileState.ABSENT);
         if (restore.kind() == Restore.Kind.UNDO) {
             // The former etcd may have other members than the one that answers while the plan is made.
