@@ -125,6 +125,22 @@ class LeftWorkTest {
     }
 
     @Test
+    void anEditThatChangesNoHostIsNoLongerPendingAfterTheNextApply() {
+        var backup = backUp();
+        define(c -> c.maintenance(m -> m.drainTimeout(Duration.ofMinutes(3))));
+        var first = kha.restore(cluster, backup);
+        says(first.highlights(), "pending edits");
+        kha.apply(first).orThrow();
+
+        var plan = kha.plan(cluster);
+        assertTrue(plan.isEmpty(), plan::diff);
+        kha.apply(plan).orThrow();
+        assertFalse(kha.plan(cluster).updatesHistory());
+        var second = kha.restore(cluster, backup).highlights().toString();
+        assertFalse(second.contains("pending edits"), second);
+    }
+
+    @Test
     void anEditThatNeedsTheApiDoesNotBlockARestoreWithoutAQuorum() {
         var before = define(c -> c.hardening(Hardening.cis()).kubeadm(k -> k.encryptionKeys(KEY)));
         loseQuorum();

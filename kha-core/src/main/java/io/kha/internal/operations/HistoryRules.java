@@ -263,8 +263,13 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
         return NormalForm.of(fleet.cluster(), inventory);
     }
 
+    /** A restore's entry also has the edits that it left out, so an apply records these even if they change no host. */
     private Optional<History.Entry> current(History history, Fleet fleet) {
-        return history.newest().filter(it -> it.ended() && it.form().matches(form(fleet)));
+        return history.newest()
+                .filter(it -> it.ended() && it.form().matches(form(fleet)))
+                .filter(it -> !History.isRestore(it)
+                        || Restore.by(recipe).isPresent()
+                        || history.pendingEdits(fleet).isEmpty());
     }
 
     /** Whether each master has this definition as the newest, from an apply that has ended, and the {@link InitDocument}. */
