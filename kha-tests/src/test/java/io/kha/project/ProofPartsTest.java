@@ -92,6 +92,13 @@ class ProofPartsTest {
     }
 
     @Test
+    void aWrongOptionIsNotTakenForAPart() {
+        assertEquals(
+                new Command(1, "kha: cannot understand '--stalest=120': see bin/proof --help\n"),
+                proof("--stalest=120"));
+    }
+
+    @Test
     void aPartWhoseProgramsCannotBeHadIsNotGreen() {
         var said = proof("two-cards");
         assertEquals(1, said.exit(), said.out());
