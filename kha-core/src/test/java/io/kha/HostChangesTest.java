@@ -105,8 +105,9 @@ class HostChangesTest {
     void leavingTakesRanges_andTheAddressesOfARange() {
         var cluster = Definition.parse(TEXT + "leaving: [\"w[1:2]\", 10.0.0.32]");
         assertEquals(CLUSTER.with(c -> c.retire("w1", "w2", "10.0.0.32")), cluster);
-        assertTrue(
-                cluster.warnings().toString().contains("although workers[0] lists it"), cluster.warnings()::toString);
+        var warnings = cluster.warnings().toString();
+        assertTrue(warnings.contains("although workers[0] lists it"), warnings);
+        assertTrue(warnings.contains("delete it from both lists"), warnings);
     }
 
     @Test

@@ -30,6 +30,7 @@ import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.util.Diagnostics;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -243,6 +244,13 @@ class ErrorCodesTest extends WithSeededHosts {
     void aWaitThatFails(int exit, String id) {
         fleet.failAlways(point -> point.op() instanceof Op.Await, Fault.exit(exit, "no"));
         thrown(ErrorCode.of(id), kha.apply(kha.plan(cluster))::orThrow);
+    }
+
+    @Test
+    void theResetOfOneEtcdMemberIsUnsafe() {
+        running(c -> {});
+        var plan = kha.resetHosts(cluster, cluster.etcdMembers().get(0).name());
+        assertEquals(ErrorCode.UNSAFE_CHANGE, Diagnostics.code(plan.diagnostics()));
     }
 
     @Test

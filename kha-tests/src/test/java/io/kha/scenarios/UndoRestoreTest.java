@@ -308,7 +308,8 @@ class UndoRestoreTest {
         says(
                 kha.undoRestore(cluster).errors(),
                 "without the data from before the restore: [" + hosts.get(1) + "]",
-                "a master kept a snapshot");
+                "a master kept a snapshot",
+                "kha.snapshots(cluster) lists it");
         reinstall(1);
         cluster.masters().forEach(master -> fleet.host(master.name()).stop("kubelet.service"));
         applied(kha.undoRestore(cluster));

@@ -9,6 +9,7 @@ import io.kha.Problem;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Statement;
+import io.kha.internal.util.Ip;
 import io.kha.step.Fleet;
 import java.util.Collection;
 import java.util.HashMap;
@@ -40,10 +41,13 @@ final class AbsenceProblems {
         }
         var why = facts.whySilent(host).aside(lostLogin(host));
         if (cluster.leaving().contains(host) && !facts.refuses(host)) {
+            var check = Ip.isDnsName(host.address())
+                    ? "check the spelling, because kha knows no host of this name. If the name is right, keep the host switched off"
+                    : "check the address, and keep the host switched off";
             return warning(
                     host,
                     why.prefixed("the leaving host is neither drained nor reset: "),
-                    Help.of("check the address, and keep the host switched off")
+                    Help.of(check)
                             .line("; ", "if the host comes back, keep it in `leaving` and apply again to reset it"));
         }
         if (job.absent().contains(host.name())) {

@@ -52,7 +52,10 @@ public final class LeavingMembersRemoved extends NamedStep implements Maintenanc
             return Reported.refused(
                     fleet,
                     "etcd",
-                    "an etcd member is to be removed, but " + Repairs.absence(away, fleet),
+                    (list.known()
+                                    ? "an etcd member is to be removed"
+                                    : "a host in `leaving` may still be an etcd member")
+                            + ", but " + Repairs.absence(away, fleet),
                     SurvivingMembers.wayBack(fleet));
         }
         var etcdctl = Etcdctl.of(cluster, fleet.inventory());

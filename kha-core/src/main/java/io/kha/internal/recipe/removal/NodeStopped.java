@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.removal;
 
 import io.kha.Cluster;
+import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.model.Balancer;
@@ -24,8 +25,8 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.NginxConfig;
+import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.EvictingStep;
-import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepWithId;
 import io.kha.internal.util.Lists;
@@ -76,8 +77,9 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
         if (!cluster.leaving().contains(host)
                 && (cluster.etcdMembers().contains(host)
                         || seen.file(Notes.ETCD_FORMED).exists())) {
-            return Reported.refused(
+            return ErrorCodes.refused(
                     fleet,
+                    ErrorCode.UNSAFE_CHANGE,
                     host.name(),
                     "the host is an etcd member, so it cannot be reset by itself",
                     Help.of(

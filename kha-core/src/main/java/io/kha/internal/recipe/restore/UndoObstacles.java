@@ -167,7 +167,10 @@ final class UndoObstacles {
     }
 
     private static Help otherWay() {
-        return Help.of("continue the restore, or restore another backup or snapshot, with ", Remedy.RESTORE)
-                .line(". ", "If etcd had a quorum before the restore, a master kept a snapshot of that time");
+        return Help.of(
+                        "restore another backup or snapshot, or continue a restore that has not ended, with ",
+                        Remedy.RESTORE)
+                .line(". ", "If etcd had a quorum before the restore, a master kept a snapshot of that time")
+                .and("; ", Remedy.SNAPSHOTS.mention(), " lists it");
     }
 }
