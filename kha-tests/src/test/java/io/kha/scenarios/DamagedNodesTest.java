@@ -158,11 +158,15 @@ class DamagedNodesTest {
     /** Simulated pods start at once, so the host is only made to say that it has booted, and that etcd has no process. */
     private void bootedWithoutEtcd(int secondsAgo, String... hosts) {
         for (var name : hosts) {
-            fleet.host(name).write("/proc/uptime", (1000 + secondsAgo) + ".52 3.10\n");
-            fleet.host(name).write("/proc/1/stat", "1 (systemd) S" + " 0".repeat(18) + " 100000 0\n");
+            booted(secondsAgo, name);
             var etcd = "/etc/kubernetes/manifests/etcd.yaml";
             fleet.host(name).write(etcd, fleet.host(name).text(etcd).replaceFirst("(?s)\nspec:.*", "\nspec: {}\n"));
         }
+    }
+
+    private void booted(int secondsAgo, String host) {
+        fleet.host(host).write("/proc/uptime", (1000 + secondsAgo) + ".52 3.10\n");
+        fleet.host(host).write("/proc/1/stat", "1 (systemd) S" + " 0".repeat(18) + " 100000 0\n");
     }
 
     private List<Finding> ofEtcd() {
@@ -182,6 +186,18 @@ class DamagedNodesTest {
 
         bootedWithoutEtcd(300, hosts.split(" "));
         lacks(ofEtcd(), "still starting|wait a minute");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {9, 300})
+    void noQuorumComesFromMastersThatBootWithoutTheirData(int secondsSinceTheSurvivorsBoot) {
+        booted(secondsSinceTheSurvivorsBoot, "m3");
+        bootedWithoutEtcd(9, "m1", "m2");
+        for (var name : List.of("m1", "m2")) {
+            List.of("/etc/kubernetes", "/var/lib/kha", "/var/lib/etcd").forEach(fleet.host(name)::delete);
+        }
+        says(ofEtcd(), "kha.backup(cluster, backup, \"m3\")");
+        lacks(ofEtcd(), "wait a minute|m2 etcd is still starting");
     }
 
     @Test

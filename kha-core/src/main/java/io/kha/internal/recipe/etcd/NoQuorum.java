@@ -56,7 +56,8 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
         var stuck = StartFault.ofMembers(fleet).values().stream().flatMap(List::stream);
         return !starting.isEmpty()
                 && dataless.isEmpty()
-                && unhealthy.size() > fleet.cluster().etcdMembers().size() / 2
+                && SurvivingMembers.of(fleet).size()
+                        > fleet.cluster().etcdMembers().size() / 2
                 && stuck.allMatch(starting::contains);
     }
 

@@ -35,6 +35,7 @@ public final class StartingMember {
         return Known.orEmpty(() -> sinceBoot(seen))
                         .filter(seconds -> seconds >= 0 && seconds < SECONDS_TO_START)
                         .isPresent()
+                && EtcdData.exists(seen, fleet.cluster()) // a reinstalled host has just booted too
                 && StartFault.ofMember(seen, fleet)
                         .map(fault -> isQueued(fault, seen))
                         .orElse(true);
