@@ -107,7 +107,7 @@ class AdoptionTest extends OnTheLab {
         assertEquals(
                 List.of("certificateValidityPeriod", "/srv", "--v"),
                 plan.problems().stream()
-                        .map(problem -> problem.what().replaceFirst(".* ", ""))
+                        .map(problem -> problem.what().replaceFirst("[^:]*: (\\S+?)(\\. .*)?$", "$1"))
                         .toList());
         assertEquals(
                 "",
