@@ -24,13 +24,13 @@ defaults=$flannel,containerd-2.3.4/containerd,runc-1.5.1/runc,coredns-1.14.7/cor
 # Calls its argument for each part with NAME MINUTES WHAT COMMAND..
 each_part() {
   "$1" life 19 "a cluster's life in the layout of kha init, with a reboot, by the same steps as on simulated hosts" life LifeTest
-  "$1" life-external 15 "a life with an external etcd, a VIP and the hosts' own containerd" life ExternalLifeTest
+  "$1" life-external 14 "a life with an external etcd, a VIP and the hosts' own containerd" life ExternalLifeTest
   "$1" life-debian13 20 "that life on hosts with Debian 13 and its containerd" life ExternalLifeTest debian13
   "$1" life-redhat 20 "that life on hosts of the RHEL family" life RhelLifeTest redhat
 
-  "$1" stacked-upgrades 35 "three stacked masters: an interrupted build, joins, another containerd, two minor versions, and back by a patch release" shared three fresh three_masters ThreeMastersTest#anInterruptedBuildIsFinished+aWorkerIsAdded_andJoinsAgainByThePrintedCommand+containerdIsReplacedUnderTheControlPlane+twoMinorVersionsPass_whileAWorkerIsOutForRepair+itGoesBackByAPatchRelease
-  "$1" stacked-care 25 "that cluster is restored, diagnosed, updated, verified with pods, drilled and renewed, and loses power" shared three three_masters ThreeMastersTest#aRestoreIsUndone+itIsDiagnosedAndAdopted+hostsAreUpdatedThroughGates_inTwoWindows+itIsVerifiedWithPods_andItsBackupIsRehearsed+theDrillPasses+certificatesNearTheirEndAreRenewed+itComesBackAfterAPowerCutOfAllHosts
-  "$1" stacked-changes 25 "it gets another endpoint, encryption, new keys and a flag; hosts leave and join; it is reset, and restored onto other hosts" shared three three_masters ThreeMastersTest#theEndpointMovesToProxies_andSecretsAreEncrypted+allKeysAreRotated+aFlagChanges_andAWorkerLeaves+twoMastersLeave_andJoinAgain+itIsReset_andRestoredOntoOtherHosts
+  "$1" stacked-upgrades 28 "three stacked masters: an interrupted build, joins, another containerd, two minor versions, and back by a patch release" shared three fresh three_masters ThreeMastersTest#anInterruptedBuildIsFinished+aWorkerIsAdded_andJoinsAgainByThePrintedCommand+containerdIsReplacedUnderTheControlPlane+twoMinorVersionsPass_whileAWorkerIsOutForRepair+itGoesBackByAPatchRelease
+  "$1" stacked-care 19 "that cluster is restored, diagnosed, updated, verified with pods, drilled and renewed, and loses power" shared three three_masters ThreeMastersTest#aRestoreIsUndone+itIsDiagnosedAndAdopted+hostsAreUpdatedThroughGates_inTwoWindows+itIsVerifiedWithPods_andItsBackupIsRehearsed+theDrillPasses+certificatesNearTheirEndAreRenewed+itComesBackAfterAPowerCutOfAllHosts
+  "$1" stacked-changes 30 "it gets another endpoint, encryption, new keys and a flag; hosts leave and join; it is reset, and restored onto other hosts" shared three three_masters ThreeMastersTest#theEndpointMovesToProxies_andSecretsAreEncrypted+allKeysAreRotated+aFlagChanges_andAWorkerLeaves+twoMastersLeave_andJoinAgain+itIsReset_andRestoredOntoOtherHosts
 
   "$1" main-job 4 "a bring-up, sudo, a writer that is put out, wrong keys and full disks" shared external fresh hosts newest BringUpTest ErrorsTest SudoTest TakeOverTest
   "$1" broken 8 "clusters broken by hand, and changes of the endpoint" shared external hosts newest BrokenClusterTest LostRoutesTest KubeProxyTest RollingEndpointTest
@@ -43,7 +43,7 @@ each_part() {
   "$1" power-cuts-stacked 43 "14 with kubeadm's own etcd, packages and pulled images" upgrades 1.33.4 1.34.3 LostWritesTest MASTERS=1 ROUNDS=2 LAYOUT=stacked
   "$1" power-cuts-3 35 "7 with three masters" upgrades 1.33.4 1.34.3 LostWritesTest WORKERS=0
   "$1" power-cuts-builds 33 "14 in bring-ups and joins of three masters, with kubeadm's own etcd" upgrades 1.33.4 1.34.3 LostWritesTest LAYOUT=stacked WORKERS=0 ROUNDS=0 BUILDS=7
-  "$1" power-cuts-member 6 "2 more, of which one comes while kubeadm adds a member to its etcd" upgrades 1.33.4 1.34.3 LostWritesTest LAYOUT=stacked WORKERS=0 ROUNDS=0 BUILDS=1 STEP=kubeadm/join-stacked
+  "$1" power-cuts-member 4 "2 more, of which one comes while kubeadm adds a member to its etcd" upgrades 1.33.4 1.34.3 LostWritesTest LAYOUT=stacked WORKERS=0 ROUNDS=0 BUILDS=1 STEP=kubeadm/join-stacked
   "$1" writers 33 "writers that stand still or die" hosts newest StoppedWriterTest DeadWriterTest
   "$1" drill-binaries 13 "the drill from binaries" hosts LAYOUT=binaries newest DrilledClusterTest
   "$1" check 4 "the check of hosts names a closed UDP port, missing VRRP and a small MTU" hosts newest HostCheckTest
@@ -88,7 +88,7 @@ each_part() {
   "$1" kubeadm-1.7 5 "Kubernetes 1.7 by kubeadm, with a power cut" with flanneld,flannel hosts 1.7.0 OldKubernetesTest
   "$1" binaries-1.7 9 "Kubernetes 1.7 from binaries" with flanneld hosts 1.7.0 FromBinariesTest
   "$1" layout-2015 3 "Kubernetes 1.7 in the layout of 2015" with flanneld hosts 1.7.0 Layout2015Test
-  "$1" binaries 9 "from binaries: interruptions, flags, an outside authority" hosts newest FromBinariesTest
+  "$1" binaries 8 "from binaries: interruptions, flags, an outside authority" hosts newest FromBinariesTest
 
   "$1" upgrades 20 "two upgrades, under load and interrupted" upgrades 1.32.3 '1.33.4 1.34.3' UpgradeTest WORKERS=2
   "$1" upgrades-binaries 10 "the same from binaries" upgrades 1.32.3 '1.33.4 1.34.3' UpgradeTest WORKERS=2 LAYOUT=binaries
@@ -118,7 +118,7 @@ each_part() {
   "$1" hardening-upgrade 11 "a hardened cluster is built, and upgraded under load" upgrades 1.33.4 1.34.3 HardeningTest
   "$1" hardening-stacked 12 "a master with kubeadm's own etcd is hardened, restored and upgraded" upgrades 1.33.4 1.34.3 HardeningTest MASTERS=1 WORKERS=0 LAYOUT=stacked
   "$1" hardening-binaries 4 "a master from binaries is hardened and restored" hosts MASTERS=1 WORKERS=0 LAYOUT=binaries newest HardeningTest
-  "$1" adoption 21 "a cluster that was made by hand is adopted and kept" upgrades 1.33.4 1.34.3 AdoptionTest
+  "$1" adoption 17 "a cluster that was made by hand is adopted and kept" upgrades 1.33.4 1.34.3 AdoptionTest
   "$1" one-to-three 24 "one master with years of edits gets two more and a VIP by one apply; it loses power and is replaced; an upgrade" with_older 1.32.3 with_command upgrades 1.33.4 1.34.3 OneMasterToThreeTest MASTERS=4 WORKERS=1
   "$1" kube-vip 10 "three masters with a real kube-vip are adopted and rebooted; its holder loses power and is replaced" with kube-vip with_command hosts MASTERS=4 WORKERS=0 1.34.3 KubeVipTest
   "$1" keepalived 10 "the same with Debian's keepalived and HAProxy" with_command hosts MASTERS=4 WORKERS=0 1.34.3 KeepalivedTest
@@ -130,7 +130,7 @@ each_part() {
   "$1" members 25 "masters that come, leave and die" hosts MASTERS=5 newest MembersTest
   "$1" members-binaries 20 "the same from binaries" hosts MASTERS=5 LAYOUT=binaries newest MembersTest
   "$1" node-proxies 9 "a proxy on every node: a master loses power and is replaced" hosts WORKERS=2 newest NodeProxiesTest
-  "$1" second-failure 22 "a master dies in an upgrade, a drain blocks, and a restore rolls the upgrade back" upgrades 1.33.4 1.34.3 SecondFailureTest#isBuiltAndBackedUp+aMasterDiesInItsUpgrade+itIsReplacedWithoutAFailedRequest+aWorkerJoinsBesideABlockedDrain_andAHoldCallsThatOff+aRestoreRollsTheUpgradeBack_thoughKhaIsKilled MASTERS=4 WORKERS=2
+  "$1" second-failure 14 "a master dies in an upgrade, a drain blocks, and a restore rolls the upgrade back" upgrades 1.33.4 1.34.3 SecondFailureTest#isBuiltAndBackedUp+aMasterDiesInItsUpgrade+itIsReplacedWithoutAFailedRequest+aWorkerJoinsBesideABlockedDrain_andAHoldCallsThatOff+aRestoreRollsTheUpgradeBack_thoughKhaIsKilled MASTERS=4 WORKERS=2
   "$1" rotation-stacked 32 "three stacked masters get a patch release under requests; then one dies in a rotation" upgrades 1.34.0 1.34.3 SecondFailureTest#isBuiltAndBackedUp+theMastersAreUpgradedWithoutAFailedRequest+aMasterDiesBetweenTwoStagesOfARotation+itIsReplacedWithinTheRotation+theRotationEndsAsTheStatusAdvises MASTERS=4 WORKERS=1
   "$1" long-lived 45 "ten stages of one stacked cluster with a real cert-manager; needs files that the lab's README names" with_cert_manager with "containerd-2.3.4/containerd,$flannel" with_helm 4 upgrades 1.32.3 '1.33.4 1.34.3 1.34.0' LongLivedTest MASTERS=1 WORKERS=2
   "$1" on-call 12 "six incidents: verify begins with the risk, the cause and the next command" hosts WORKERS=1 newest OnCallTest
@@ -143,7 +143,7 @@ each_part() {
   "$1" rotation 16 "all authorities are rotated under load" hosts newest RotationTest
   "$1" rotation-binaries 14 "the same from binaries" hosts LAYOUT=binaries newest RotationTest
   "$1" given-authorities 6 "a cluster is built with given authorities, and rotated to other given ones" hosts MASTERS=1 WORKERS=1 newest GivenAuthoritiesTest
-  "$1" released-last 8 "a cluster of the last release in the layout of kha init: the next apply, and its backup is restored" released "$last_release" hosts newest LastReleaseTest
+  "$1" released-last 6 "a cluster of the last release in the layout of kha init: the next apply, and its backup is restored" released "$last_release" hosts newest LastReleaseTest
   "$1" released 5 "a cluster and a backup of the release a77b103" released a77b103 hosts newest ReleasedClusterTest
   "$1" remembered 6 "a cluster of 6edc1b59 with a chart, manifests and a file begins its history, and gives its definition back" with_helm 4 released 6edc1b59 hosts newest RememberedClusterTest
   "$1" released-first 4 "a cluster of 09404af takes its first apply under load" released 09404af hosts newest FirstReleaseTest
@@ -153,14 +153,14 @@ each_part() {
   "$1" undone-restore 5 "a restore is given up, completed and undone" hosts MASTERS=1 newest UndoneRestoreTest
   "$1" last-member 14 "two of three masters are lost, without a backup" hosts newest LastMemberTest
   "$1" expired-stacked 5 "all certificates have expired, with kubeadm's own etcd" shared stacked hosts LAYOUT=stacked newest ExpiredTest
-  "$1" last-member-stacked 14 "two of those three masters are lost, without a backup" shared stacked hosts LAYOUT=stacked newest LastMemberTest
+  "$1" last-member-stacked 7 "two of those three masters are lost, without a backup" shared stacked hosts LAYOUT=stacked newest LastMemberTest
   "$1" last-member-etcd37 8 "that recovery with an external etcd 3.7" with_etcd hosts ETCD_MINOR=3.7 WORKERS=0 newest 'LastMemberTest#theClusterIsWholeAgainWithTheLastConfirmedWrite'
   "$1" missing-disk 8 "all masters boot without etcd's disk" hosts newest MissingDiskTest
   "$1" missing-disk-stacked 7 "the same with kubeadm's own etcd" hosts LAYOUT=stacked newest MissingDiskTest
   "$1" missing-disk-docker 11 "the same with Docker" hosts 1.23.6 MissingDiskTest
   "$1" expired 4 "all certificates have expired" hosts LAYOUT=external newest ExpiredTest
   "$1" expired-binaries 5 "the same from binaries" hosts LAYOUT=binaries newest ExpiredTest
-  "$1" full-etcd 9 "etcd reaches its quota" hosts newest FullEtcdTest
+  "$1" full-etcd 8 "etcd reaches its quota" hosts newest FullEtcdTest
   "$1" timed-snapshots 6 "a restore from a timer's snapshot, and fragmented members, with an external and a stacked etcd" hosts WORKERS=0 newest TimedSnapshotsTest
   "$1" etcd-releases 6 "an external etcd goes from 3.5 to 3.6 and 3.7, becomes full and is restored" with_etcd hosts newest EtcdReleasesTest
   "$1" etcd-survivor 6 "backups from a dead member's WAL, and restores, with etcd 3.5, 3.6 and 3.7" with_etcd each_etcd SurvivorRunTest,SnapshotRunTest,RestoreScriptsTest

@@ -54,8 +54,7 @@ class ProofPartsTest {
         var text = Files.readString(PARTS);
         var parts = found("(?m)^  \"\\$1\" (\\S+)", text);
         assertTrue(parts.containsAll(found("]=([a-z-]+)", text)));
-        for (var part :
-                found("(?s)release_check=\\((.*?)\\)", text).get(0).strip().split("\\s+")) {
+        for (var part : releaseCheck(text)) {
             var command = found("(?m)^  \"\\$1\" " + part + " \\d+ \".*?\" (.*)", text);
             assertEquals(1, command.size(), part);
             assertEquals(
@@ -63,6 +62,21 @@ class ProofPartsTest {
                     found("\\b(with|with_(?!helm|command|older|release)\\w+|built_by|conformance) ", command.get(0)),
                     part);
         }
+    }
+
+    @Test
+    void theReleaseCheckIsEstimatedAtNoMoreThanThreeHours() throws IOException {
+        var text = Files.readString(PARTS);
+        int minutes = releaseCheck(text).stream()
+                .flatMap(part -> found("(?m)^  \"\\$1\" " + part + " (\\d+)", text).stream())
+                .mapToInt(Integer::parseInt)
+                .sum();
+        assertTrue(minutes > 0 && minutes <= 180, minutes + " minutes");
+    }
+
+    private static List<String> releaseCheck(String text) {
+        return List.of(
+                found("(?s)release_check=\\((.*?)\\)", text).get(0).strip().split("\\s+"));
     }
 
     private static List<String> found(String regex, String text) {
