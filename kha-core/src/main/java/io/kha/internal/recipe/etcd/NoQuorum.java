@@ -26,7 +26,7 @@ import java.util.Map;
 /**
  * The one finding for an etcd of which no member is healthy.
  *
- * @param unhealthy what each member that has data answers, by its host
+ * @param unhealthy what each member answers, by its host, except for those in {@code dataless}
  * @param starting those of these hosts whose members are still starting after a boot
  */
 record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealthy, List<String> starting) {
@@ -96,6 +96,10 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
             // Why hosts do not answer says more, such as a wrong key.
             return lost.root(Rank.COMPONENT);
         }
+        if (isMostlyBare()) {
+            var what = "etcd's data is not in " + cluster.etcd().dataDir() + ", so etcd has no quorum";
+            return lost.root(Rank.QUORUM, bare(), what, "see below");
+        }
         int needed = cluster.etcdMembers().size() / 2 + 1 - survivors.size();
         var enough = needed > 0 && needed < silent.size() ? "at least " + needed + " of " : "";
         return SurvivingMembers.areEnough(fleet)
@@ -121,6 +125,17 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
                                                 ? "see below"
                                                 : Help.of("begin with ", Remedy.BACKUP_FROM.of(survivors.get(0)))),
                         cluster.wording());
+    }
+
+    /** The members whose hosts have neither data nor kha's note of it, as after a reinstallation. */
+    private List<String> bare() {
+        var survivors = SurvivingMembers.of(fleet).stream().map(Host::name).toList();
+        return unhealthy.keySet().stream().filter(it -> !survivors.contains(it)).toList();
+    }
+
+    /** Members join one at a time, so more than one without data are not just joining. */
+    private boolean isMostlyBare() {
+        return bare().size() > Math.max(1, SurvivingMembers.of(fleet).size());
     }
 
     /** The state of each member. */
@@ -170,7 +185,7 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
                 : faults.stream().anyMatch(it -> it.cure() == StartFault.Cure.APPLY);
         var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
         return SurvivingMembers.start(fleet)
-                .when(stopped && unhealthy.size() > silent.size())
+                .when(stopped && unhealthy.size() > silent.size() && !isMostlyBare())
                 .or(SurvivingMembers.remedy(fleet));
     }
 }
