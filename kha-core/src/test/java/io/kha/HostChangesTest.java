@@ -107,7 +107,7 @@ class HostChangesTest {
         assertEquals(CLUSTER.with(c -> c.retire("w1", "w2", "10.0.0.32")), cluster);
         var warnings = cluster.warnings().toString();
         assertTrue(warnings.contains("although workers[0] lists it"), warnings);
-        assertTrue(warnings.contains("delete it from both lists"), warnings);
+        assertTrue(warnings.contains("and from every other list"), warnings);
     }
 
     @Test

@@ -109,8 +109,8 @@ final class LeavingHosts {
                         + (layer(host) == layer(entry)
                                 ? host.where()
                                 : host.position().layer()) + " lists it",
-                "once the host is gone, delete it from both lists. If only leaving has it, no new host can join with that name or address;"
-                        + " if only the other list has it, the next apply adds it again");
+                "once the host is gone, delete it from `leaving` and from every other list. If it stays in `leaving`, no new host can join with that name or address;"
+                        + " if it stays only in another list, the next apply adds it again");
         var fields = new LinkedHashMap<String, Value>();
         Lists.concat(List.of(entry), all.stream().map(Listed::host).toList())
                 .forEach(each -> fields(each).forEach(fields::putIfAbsent));
