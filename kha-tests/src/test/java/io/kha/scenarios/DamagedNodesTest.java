@@ -196,8 +196,9 @@ class DamagedNodesTest {
         for (var name : List.of("m1", "m2")) {
             List.of("/etc/kubernetes", "/var/lib/kha", "/var/lib/etcd").forEach(fleet.host(name)::delete);
         }
-        says(ofEtcd(), "kha.backup(cluster, backup, \"m3\")");
-        lacks(ofEtcd(), "wait a minute|m2 etcd is still starting|start stopped members");
+        var findings = ofEtcd();
+        says(findings, "kha.backup(cluster, backup, \"m3\")");
+        lacks(findings, "wait a minute|m2 etcd is still starting|start stopped members");
         var report = kha.verify(CLUSTER).toString();
         says(report, "etcd's data is not in /var/lib/etcd, so etcd has no quorum");
         lacks(report, "although they have their data");

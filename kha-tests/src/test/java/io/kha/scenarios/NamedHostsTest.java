@@ -140,11 +140,7 @@ class NamedHostsTest {
     @Test
     void aNameInLeavingThatNobodyKnowsMayBeATypo() {
         var cluster = cluster(Layout.STACKED);
-        var fleet = Built.fleet(cluster);
-        var records = Map.of(MASTER, fleet.host(MASTER), WORKER, fleet.host(WORKER));
-        try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run)
-                .resolver(name ->
-                        records.containsKey(name) ? List.of(records.get(name).address()) : List.of()))) {
+        try (var kha = Built.kha(Built.fleet(cluster))) {
             says(kha.plan(cluster.with(c -> c.leaving("wl.example.org"))).problems(), "check the spelling");
         }
     }
