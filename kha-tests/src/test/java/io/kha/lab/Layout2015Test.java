@@ -2,6 +2,7 @@ package io.kha.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kha.Host;
 import io.kha.examples.FromBinaries;
 import io.kha.k8s.Application;
 import io.kha.k8s.ClusterClient;
@@ -9,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.stream.Stream;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.Tag;
@@ -78,6 +80,7 @@ class Layout2015Test extends OnTheLab {
             var address =
                     new InetSocketAddress(hosts.get(0).address(), web.expose(80).port());
             pause(Duration.ofSeconds(10)); // until kube-proxy has the service
+            eachPodReachesItsOwnService(old.workers());
             try (var load = new Load(SocketFactory.getDefault(), address, "/web.conf")) {
                 web.roll("kha.lab/nginx:2");
                 runs("kha.lab/nginx:2");
@@ -87,6 +90,18 @@ class Layout2015Test extends OnTheLab {
                 assertEquals(0, load.failures(), load::toString);
             }
         }
+    }
+
+    /** Of twelve requests to two pods, some come back to the sender. */
+    private void eachPodReachesItsOwnService(List<Host> nodes) {
+        var service = script.ssh("master-1", "kubectl get service web-nodeport -o 'jsonpath={.spec.clusterIP}'");
+        var ask = "busybox timeout 3 busybox wget -qO /dev/null http://" + service
+                + "/web.conf && echo answered || echo failed";
+        var each = "for pod in $(docker ps -q -f name=k8s_cache_web); do for turn in $(seq 12); do docker exec $pod "
+                + ask + "; done; done";
+        var answers =
+                nodes.stream().flatMap(node -> script.ssh(node.name(), each).lines());
+        assertEquals(Collections.nCopies(24, "answered"), answers.toList());
     }
 
     private void runs(String image) {

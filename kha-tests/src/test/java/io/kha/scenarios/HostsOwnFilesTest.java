@@ -38,6 +38,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A changed definition takes no file, key, snapshot or folder from a host without saying so. */
 class HostsOwnFilesTest {
@@ -211,23 +213,85 @@ class HostsOwnFilesTest {
         assertEquals(own, host.text("/etc/containerd/config.toml.before-kha"));
     }
 
-    @Test
-    void aResetGivesDockerItsOwnBridgeBack() {
+    private Cluster withFlanneld() {
         var cluster = PLAIN.with(c -> c.kubernetes("1.7.0")
                 .etcd(Etcd.external())
                 .programs(Built.PROGRAMS)
                 .binaries(Binaries.units().plainHttp().flanneld("0.14.0").withoutDns()));
         fleet = SimulatedFleet.of(cluster.hosts());
         kha = Built.kha(fleet);
+        return cluster;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void dockersOwnFlagIsNotRepeatedInItsFile(boolean proxy) {
+        var cluster = withFlanneld();
+        var host = fleet.hosts().get(0);
+        host.write(
+                "/etc/systemd/system/docker.service.d/own.conf",
+                "[Service]\nExecStart=\nExecStart=/usr/sbin/dockerd --userland-proxy=" + proxy + "\n");
+        Converged.to(kha, cluster);
+        var text = host.text("/etc/docker/daemon.json");
+        assertTrue(text.contains("bip") && !text.contains("userland-proxy"), text);
+        assertEquals(proxy ? List.of(host.name()) : List.of(), withProxy(kha.plan(cluster)));
+    }
+
+    @Test
+    void aPlanNamesTheNodesWhosePodsCannotReachThemselves_andRestartsNothing() {
+        var cluster = withFlanneld();
         var host = fleet.hosts().get(0);
         var path = "/etc/docker/daemon.json";
-        host.write(path, "{\"bip\": \"192.168.9.1/24\", \"mtu\": 1400}");
+        assertEquals(List.of(), withProxy(kha.plan(cluster)));
+        Converged.to(kha, cluster);
+        var corrected = host.text(path);
+        int executions = kha.plan(cluster).executions();
+        host.write(path, corrected.replaceFirst("\"userland-proxy\": false", "\"debug\": false"));
+        var plan = kha.plan(cluster).orThrow();
+        assertEquals(List.of(host.name()), withProxy(plan));
+        assertTrue(plan.isEmpty(), plan::summary);
+        assertEquals(executions, plan.executions());
+        host.write(path, corrected);
+        assertEquals(List.of(), withProxy(kha.plan(cluster)));
+    }
+
+    private static List<String> withProxy(Plan plan) {
+        return plan.problems().stream()
+                .filter(warning -> warning.what().contains("userland-proxy"))
+                .map(warning -> warning.where())
+                .toList();
+    }
+
+    @Test
+    void aResetUndoesABridgeThatDockerHasNotStartedWith() {
+        var cluster = withFlanneld();
+        var host = fleet.hosts().get(0);
+        fleet.failAt(
+                point -> point.op() != null && point.op().describe().contains("restart Docker with a new bridge"),
+                Fault.exit(1, "stopped here"));
+        assertTrue(kha.apply(kha.plan(cluster)).toString().contains("stopped here"));
+        assertTrue(host.text("/etc/docker/daemon.json").contains("bip"));
+        kha.apply(kha.resetCluster(cluster)).orThrow();
+        var text = host.text("/etc/docker/daemon.json");
+        assertFalse(text.contains("bip") || text.contains("userland-proxy"), text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", \"userland-proxy\": true"})
+    void aResetGivesDockerItsOwnBridgeBack(String proxy) {
+        var cluster = withFlanneld();
+        var host = fleet.hosts().get(0);
+        var path = "/etc/docker/daemon.json";
+        host.write(path, "{\"bip\": \"192.168.9.1/24\", \"mtu\": 1400" + proxy + "}");
         Converged.to(kha, cluster);
         assertFalse(host.text(path).contains("192.168.9.1"));
+        assertTrue(host.text(path).contains("\"userland-proxy\": false"), host.text(path));
         stumbling(kha.resetCluster(cluster));
         var text = host.text(path);
         assertTrue(
                 text.contains("192.168.9.1/24") && text.contains("\"mtu\": 1400") && !text.contains("ip-masq"), text);
+        assertEquals(
+                !proxy.isEmpty(), text.contains(proxy.isEmpty() ? "userland-proxy" : "\"userland-proxy\": true"), text);
         assertEquals(List.of(path), host.below("/etc/docker"));
         assertEquals("192.168.9.1/24", host.text("/var/lib/docker/network/docker0"), "Docker has started with it");
     }

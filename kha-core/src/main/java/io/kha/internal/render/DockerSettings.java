@@ -20,6 +20,7 @@ public final class DockerSettings {
     public static final String PATH = "/etc/docker/daemon.json";
 
     private static final List<String> BRIDGE = List.of("bridge", "bip", "mtu", "ip-masq");
+    private static final String PROXY = "userland-proxy";
     private static final String MIRRORS = "registry-mirrors";
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
@@ -82,6 +83,16 @@ public final class DockerSettings {
         return text(fields.deepCopy().put("bip", address).put("mtu", mtu).put("ip-masq", false));
     }
 
+    /** Only without its proxy does Docker set hairpin mode, which a pod needs to reach itself through a Service. */
+    public DockerSettings withHairpin() {
+        return new DockerSettings(fields.deepCopy().put(PROXY, false));
+    }
+
+    /** Whether the file has the setting of {@link #withHairpin}. */
+    public boolean hasHairpin() {
+        return has(PROXY, "false");
+    }
+
     /** Returns the file's text for a Docker that has no bridge at all. */
     public String bridgeOff() {
         return text(fields.deepCopy().remove(List.of("bip")).put("bridge", "none"));
@@ -92,16 +103,19 @@ public final class DockerSettings {
         return fields.path("bip").asText();
     }
 
-    /** The text of a file with only the settings of the bridge; empty if there are none. */
-    public Optional<String> bridge() {
-        var bridge = fields.deepCopy().retain(BRIDGE);
-        return bridge.isEmpty() ? Optional.empty() : Optional.of(text(bridge));
+    /** The text of a file with only the settings that {@link #withBridge} and {@link #withHairpin} change. */
+    public String bridge() {
+        // Null if the host has none. Earlier releases neither set nor saved it, and then it has to stay.
+        return text(fields.deepCopy().retain(BRIDGE).set(PROXY, fields.get(PROXY)));
     }
 
     /** Returns the file's text with the settings of the bridge that {@link #bridge()} has given earlier, or with none. */
     public String withBridgeOf(String earlier) {
         var changed = fields.deepCopy().remove(BRIDGE);
         read(earlier).ifPresent(own -> changed.setAll(own.fields));
+        if (changed.path(PROXY).isNull()) {
+            changed.remove(PROXY);
+        }
         return text(changed);
     }
 

@@ -2,15 +2,20 @@ package io.kha.internal.recipe.network;
 
 import inet.ipaddr.IPAddress;
 import io.kha.Cluster;
+import io.kha.Host;
+import io.kha.Problem;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.HostScript;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Unfinished;
+import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.runtime.ImageMirrors;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
@@ -29,11 +34,19 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Moves Docker's bridge into the subnet that flanneld has leased for the host. */
-public final class DockerBridge extends FixedReadsStep {
+public final class DockerBridge extends FixedReadsStep implements Reviewer {
     static final Read.File SUBNET = Read.text(Flanneld.SUBNET);
 
     /** The settings of the bridge that the host had, for a reset. */
     private static final String BEFORE = "/etc/docker/kha-bridge-before.json";
+
+    /** Docker does not start if a setting is both a flag and in its file. Asked late, because an apply may first start Docker. */
+    private static final Read.Command PROXY_FLAG =
+            Read.passing("pgrep", "-f", "^[^ ]*dockerd.* --userland-proxy(=| |$)");
+
+    /** For the warning alone, so it is read with the rest. */
+    private static final Read.Command PROXY_OFF =
+            Read.passing("pgrep", "-f", "^[^ ]*dockerd.* --userland-proxy=false( |$)");
 
     private static final Unfinished UNFINISHED = new Unfinished("docker-bridge");
     private static final Pattern LEASE = Pattern.compile("(?m)^FLANNEL_SUBNET=([\\d./]+)\\s+FLANNEL_MTU=(\\d{1,5})$");
@@ -42,7 +55,7 @@ public final class DockerBridge extends FixedReadsStep {
         super(
                 StepId.BINARIES_DOCKER_BRIDGE,
                 "Docker's bridge is in the host's subnet",
-                List.of(SUBNET, Read.text(DockerSettings.PATH), HostAddresses.READ, UNFINISHED.read()));
+                List.of(SUBNET, Read.text(DockerSettings.PATH), HostAddresses.READ, UNFINISHED.read(), PROXY_OFF));
     }
 
     /** The address of the host's bridge, with its prefix length. */
@@ -67,10 +80,13 @@ public final class DockerBridge extends FixedReadsStep {
         var ops = new ArrayList<Op>();
         if (!settings.get().has("bip", lease.group(1)) || !settings.get().has("mtu", lease.group(2))) {
             ops.addAll(kept(seen, fleet.cluster()));
+            // Only the first change saves the host's own setting.
+            var next = isOurs(settings.get(), fleet.cluster())
+                            || seen.get(PROXY_FLAG).ok()
+                    ? settings.get()
+                    : settings.get().withHairpin();
             ops.add(NeededOps.rewritten(
-                    seen,
-                    DockerSettings.PATH,
-                    settings.get().withBridge(lease.group(1), Integer.parseInt(lease.group(2)))));
+                    seen, DockerSettings.PATH, next.withBridge(lease.group(1), Integer.parseInt(lease.group(2)))));
         }
         if (ops.isEmpty()
                 && !seen.get(UNFINISHED.read()).exists()
@@ -94,8 +110,42 @@ public final class DockerBridge extends FixedReadsStep {
                                         file.path(),
                                         file.mode(),
                                         file.owner(),
-                                        new Content.Later("bip, mtu and ip-masq for the host's subnet")),
+                                        new Content.Later(
+                                                "bip, mtu, ip-masq and userland-proxy for the host's subnet")),
                                 restart()))));
+    }
+
+    @Override
+    public Review review() {
+        return new Review(Topic.NETWORK, plan -> withoutHairpin(PlannedFleet.advisory(plan.fleet())));
+    }
+
+    /** Only a warning, because the correction restarts Docker, which stops all pods of the node. */
+    private static List<Problem> withoutHairpin(Fleet fleet) {
+        if (!Flanneld.isUsed(fleet.cluster())) {
+            return List.of();
+        }
+        var nodes = fleet.answering(Where.nodes(fleet.cluster())).stream()
+                .filter(node -> Known.asked(() -> usesProxy(fleet.seen(node), fleet.cluster()))
+                        .orElse(false))
+                .map(Host::name)
+                .toList();
+        return nodes.isEmpty()
+                ? List.of()
+                : List.of(
+                        Problem.warning(
+                                String.join(", ", nodes),
+                                "a pod cannot reach itself through a Service, because Docker's userland-proxy is on",
+                                "on one node after the other: drain it, set `\"userland-proxy\": false` in "
+                                        + DockerSettings.PATH
+                                        + ", restart Docker, and uncordon the node. If Docker's unit has the flag `--userland-proxy`, set that to false instead, because Docker does not start with both"));
+    }
+
+    private static boolean usesProxy(Seen seen, Cluster cluster) {
+        return DockerSettings.read(seen.text(DockerSettings.PATH))
+                        .filter(settings -> isOurs(settings, cluster) && !settings.hasHairpin())
+                        .isPresent()
+                && !seen.get(PROXY_OFF).ok();
     }
 
     private static IPAddress pods(Cluster cluster) {
@@ -103,12 +153,16 @@ public final class DockerBridge extends FixedReadsStep {
     }
 
     /** A bridge among the pods' addresses is kha's already. */
+    private static boolean isOurs(DockerSettings settings, Cluster cluster) {
+        return Ip.interfaceAddress(settings.bip())
+                .filter(pods(cluster)::contains)
+                .isPresent();
+    }
+
     private static List<Op> kept(Seen seen, Cluster cluster) {
         return DockerSettings.read(seen.text(DockerSettings.PATH))
-                .filter(settings -> Ip.interfaceAddress(settings.bip())
-                        .filter(pods(cluster)::contains)
-                        .isEmpty())
-                .flatMap(DockerSettings::bridge)
+                .filter(settings -> !isOurs(settings, cluster))
+                .map(DockerSettings::bridge)
                 .map(text -> List.<Op>of(NeededOps.written(BEFORE, "0644", Content.of(text))))
                 .orElse(List.of());
     }
@@ -127,6 +181,7 @@ public final class DockerBridge extends FixedReadsStep {
         var before = now.text(BEFORE);
         var ops = DockerSettings.read(seen.text(DockerSettings.PATH))
                 .filter(settings -> settings.has("bridge", "none")
+                        || isOurs(settings, cluster)
                         || address(seen).filter(pods(cluster)::contains).isPresent())
                 .map(settings -> List.of(
                         NeededOps.rewritten(seen, DockerSettings.PATH, settings.bridgeOff()),

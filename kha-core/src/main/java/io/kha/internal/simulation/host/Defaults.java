@@ -45,6 +45,7 @@ public final class Defaults {
             argv.stream().filter(word -> word.startsWith("/")).forEach(host::delete);
             return Program.ok("");
         });
+        fleet.program("pgrep", Defaults::pgrep);
         fleet.program("test", Defaults::test);
         fleet.program("ln", (host, argv, input) -> {
             if (!argv.get(1).equals("-sfn")) {
@@ -75,6 +76,17 @@ public final class Defaults {
         return end < 0
                 ? Program.failed(6, "curl: (6) Could not resolve host\n")
                 : Program.ok(Json.object().put("issuer", url.substring(0, end)).toString());
+    }
+
+    /** Knows the processes of units. */
+    private static CommandAnswer pgrep(SimulatedHost host, List<String> argv, byte[] input) {
+        if (argv.size() != 3 || !argv.get(1).equals("-f")) {
+            return unknown(argv);
+        }
+        var commands = host.running().values().stream().map(it -> String.join(" ", it.argv()));
+        return commands.anyMatch(Pattern.compile(argv.get(2)).asPredicate())
+                ? Program.ok("1\n")
+                : Program.failed(1, "");
     }
 
     private static CommandAnswer df(SimulatedHost host, List<String> argv, byte[] input) {

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.internal.remedy.Help;
 import io.kha.k8s.internal.json.Pods;
@@ -114,7 +115,11 @@ final class DnsLookup extends ApiCheck {
         return Help.of(
                 "check that ",
                 cluster.serviceProxy().isKubeProxy() ? "kube-proxy runs" : "the network replaces kube-proxy",
-                " on the node, and that the pod network connects the node with the DNS pods. To find these pods, run ",
+                " on the node, ",
+                cluster.binaries().flatMap(Binaries::flanneld).isPresent()
+                        ? "that Docker has userland-proxy off, without which a DNS pod does not reach itself, "
+                        : "",
+                "and that the pod network connects the node with the DNS pods. To find these pods, run ",
                 Help.inspect(List.of(), "kubectl -n kube-system get pod -o wide"));
     }
 }
