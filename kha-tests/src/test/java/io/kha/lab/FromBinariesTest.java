@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cluster without kubeadm on bare hosts, of any release; each test goes on from the one before. */
 @Tag("proof")
@@ -150,21 +152,25 @@ class FromBinariesTest extends OnTheLab {
         assertTrue(report.passed(), report::toString);
     }
 
-    @Test
+    @ParameterizedTest
     @Order(7)
-    void aProgramThatDoesNotStartIsRefused(@TempDir Path folder) throws IOException {
+    @CsvSource({
+        "'#!/no/such/loader', the binary does not start",
+        "'#!/bin/sh\necho panic: no memory >&2; echo main.go:7 >&2; exit 2', the binary crashes: panic: no memory"
+    })
+    void aProgramThatDoesNotStartIsRefused(String text, String refusal, @TempDir Path folder) throws IOException {
         try (var programs = Files.list(Path.of(lab.get("LAB_PROGRAMS")))) {
             for (var program :
                     programs.filter(path -> !path.endsWith("kube-scheduler")).toList()) {
                 Files.createSymbolicLink(folder.resolve(program.getFileName()), program);
             }
         }
-        Files.writeString(folder.resolve("kube-scheduler"), "#!/no/such/loader\n");
+        Files.writeString(folder.resolve("kube-scheduler"), text + "\n");
         var running = "systemctl show -p MainPID kube-scheduler";
         var before = script.ssh("master-1", running);
         var result = kha.apply(kha.plan(limited.with(c -> c.programs(Programs.folder(folder)))))
                 .toString();
-        assertTrue(result.contains("the binary does not start"), result);
+        assertTrue(result.contains(refusal), result);
         assertEquals(before, script.ssh("master-1", running));
     }
 

@@ -39,6 +39,9 @@ public record FlagsKnown(UnitProgram program) implements StepWithId {
     private static final Pattern COMPLAINT =
             Pattern.compile("(?im)(unknown flag|flag provided but|invalid (argument|value)|unrecognized).*");
 
+    /** How Go's runtime begins the report of a crash. */
+    private static final Pattern CRASH = Pattern.compile("(?m)^(panic|fatal error|SIG[A-Z]+): .*");
+
     @Override
     public StepId stepId() {
         return switch (program) {
@@ -95,6 +98,14 @@ public record FlagsKnown(UnitProgram program) implements StepWithId {
                     program.toString(),
                     "the binary does not start: " + last,
                     "provide binaries for the host's CPU architecture, and install the libraries that they need");
+        }
+        var crash = CRASH.matcher(said);
+        if (!answer.ok() && crash.find() && !COMPLAINT.matcher(said).find()) {
+            return Decision.refused(
+                    program.toString(),
+                    "the binary crashes: " + crash.group(),
+                    "run `" + path
+                            + " --version` on the host. If that crashes too, provide another build; otherwise correct the definition's extraArgs");
         }
         if (!answer.ok()) {
             return Decision.refused(
