@@ -32,20 +32,36 @@ final class ProblemsText {
 
     private ProblemsText() {}
 
-    /** In the order of the plan, except that a lost quorum comes first. */
     static String errors(Plan plan) {
-        var errors = Diagnostics.errors(plan.diagnostics()).stream()
-                .sorted(Comparator.comparing(it -> !it.code().equals(ErrorCode.ETCD_QUORUM)))
-                .toList();
         return ProblemLayout.all(
-                errors, plan.cluster().hosts(), Optional.of(plan.cluster().wording()));
+                shownErrors(plan),
+                plan.cluster().hosts(),
+                Optional.of(plan.cluster().wording()));
     }
 
     /** The number of blocks that {@link #errors} shows. */
     static int errorCount(Plan plan) {
-        return ProblemLayout.groups(
-                        Diagnostics.errors(plan.diagnostics()), plan.cluster().hosts())
-                .size();
+        return ProblemLayout.groups(shownErrors(plan), plan.cluster().hosts()).size();
+    }
+
+    /** In the order of the plan, except that a lost quorum comes first. */
+    private static List<Diagnostic> shownErrors(Plan plan) {
+        var errors = Diagnostics.errors(plan.diagnostics()).stream()
+                .sorted(Comparator.comparing(it -> !it.code().equals(ErrorCode.ETCD_QUORUM)))
+                .toList();
+        return errors.stream().map(it -> withoutRepeatedHelp(it, errors)).toList();
+    }
+
+    /** Without a quorum, errors of several kinds have the same long way back. */
+    private static Diagnostic withoutRepeatedHelp(Diagnostic error, List<Diagnostic> all) {
+        boolean isLong = error.remedies().stream().anyMatch(fix -> fix.lines().size() > 2);
+        return all.stream()
+                .takeWhile(it -> isLong && !it.code().equals(error.code()))
+                .filter(it -> it.remedy().contains(error.remedy()))
+                .findFirst()
+                .map(first -> "see " + ProblemLayout.label(first) + " above")
+                .map(see -> error.withRemedies(see, List.of(Fix.of(see, List.of()))))
+                .orElse(error);
     }
 
     /** The root causes, with the number of steps that cannot be decided because of them. */

@@ -205,6 +205,16 @@ class DamagedNodesTest {
     }
 
     @Test
+    void aPlanShowsTheWayBackFromALostQuorumOnce_butEachErrorHasIt() {
+        Stream.of("m1", "m2").forEach(name -> fleet.crash(fleet.host(name)));
+        var plan = kha.plan(CLUSTER.with(c -> c.masters(HOSTS.subList(2, 3)).leaving(HOSTS.subList(0, 2))));
+        var way = "save the data of the surviving member m3";
+        assertEquals(1, Pattern.compile(way).matcher(plan.summary()).results().count(), plan::summary);
+        says(plan.summary(), "  --> m3\n  help: see error[etcd-quorum] above\n");
+        plan.errors().forEach(error -> says(error.remedy(), way));
+    }
+
+    @Test
     void aBootDoesNotHideWhyEtcdCannotStart() {
         bootedWithoutEtcd(9, "m2");
         fleet.host("m2").delete("/etc/kubernetes/manifests/etcd.yaml");
