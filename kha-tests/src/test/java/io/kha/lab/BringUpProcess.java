@@ -21,6 +21,9 @@ final class BringUpProcess {
     private static final String NO_BEGIN =
             ".*( in \\d+ ms|: done \\(\\d+ of \\d+\\)|: sent \\d+ of \\d+ MB)$|.*: FAILED: .*|[a-z0-9-]+: reconnected after .*";
 
+    /** A warning neither begins nor ends an operation. */
+    private static final String WARNING = ": WARNING: ";
+
     private final Process process;
     private final List<String> lines = new ArrayList<>();
     private final Thread reader;
@@ -100,7 +103,7 @@ final class BringUpProcess {
     Collection<String> underWay() {
         var last = new TreeMap<String, String>();
         for (var line : lines()) {
-            if (line.matches(EVENT)) {
+            if (line.matches(EVENT) && !line.contains(WARNING)) {
                 var host = line.substring(0, line.indexOf(':'));
                 if (begins(line)) {
                     last.put(host, line);
@@ -113,7 +116,7 @@ final class BringUpProcess {
     }
 
     private static boolean begins(String line) {
-        return line.matches(EVENT) && !line.matches(NO_BEGIN);
+        return line.matches(EVENT) && !line.matches(NO_BEGIN) && !line.contains(WARNING);
     }
 
     /** Waits for its end; false when it still runs after this time. */

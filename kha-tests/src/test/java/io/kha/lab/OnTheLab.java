@@ -234,7 +234,7 @@ abstract class OnTheLab {
         return lab.get("LAB_RUNTIME").equals("docker");
     }
 
-    /** CoreDNS' health, asked from each master: to a pod on another node the way is flannel's network. */
+    /** CoreDNS' health, asked from each master through the pod network. Pods that dns/spread has replaced may still be terminating. */
     String unreached() {
         var addresses = kubectl(
                         "-n",
@@ -244,7 +244,7 @@ abstract class OnTheLab {
                         "-l",
                         "k8s-app=kube-dns",
                         "-o",
-                        "jsonpath={.items[*].status.podIP}")
+                        "go-template={{range .items}}{{if not .metadata.deletionTimestamp}}{{.status.podIP}} {{end}}{{end}}")
                 .orFail("kubectl get pods")
                 .strip()
                 .split(" ");
