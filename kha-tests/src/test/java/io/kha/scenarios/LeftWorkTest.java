@@ -205,14 +205,17 @@ class LeftWorkTest {
     }
 
     @Test
-    void flagsThatOnlyTheConfigMapLacksArePostponedWhileTheApiIsDown() {
+    void flagsThatOnlyTheConfigMapLacksArePostponedWhileTheApiIsDown_andStayPending() {
+        var backup = backUp();
         define(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("snapshot-count", "5000"))));
+        kha.apply(kha.restore(cluster, backup)).orThrow();
         failAt("set etcd's flags in the ConfigMap", kha.plan(cluster));
         cluster.masters().forEach(master -> fleet.host(master.name()).delete(APISERVER));
         var plan = kha.plan(cluster).orThrow();
         says(plan.postponed(), "cannot be stored in kubeadm-config");
         assertInstanceOf(Outcome.Cancelled.class, kha.apply(plan));
         says(ids(kha.plan(cluster)), "stacked/flags-stored");
+        says(kha.restore(cluster, backup).highlights(), "pending edits");
     }
 
     @Test
