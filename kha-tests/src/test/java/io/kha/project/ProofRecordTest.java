@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code bin/proof} in a repository of its own, with parts that only note that they ran. */
+@Tag("slow")
 class ProofRecordTest {
     private static final String SUPPORT = "docs/reference/support.md";
     private static final String RECORD = "kha-tests/proof/passed.tsv";
