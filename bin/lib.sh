@@ -5,7 +5,8 @@ lab=$root/kha-tests/lab/lab
 cache=${KHA_LAB_CACHE:-$HOME/.cache/kha-lab}
 short_run=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1) # for a JVM that ends before optimizing would pay
 no_commit=-Dkha.commit=unknown # for builds that tests use: a new commit in kha-core's jar would have the other modules compiled again
-more_releases="install micromamba, with which the lab takes releases from conda-forge, or give it a release's programs: $lab programs FOLDER"
+more_releases="give the lab a release's programs: $lab programs FOLDER"
+command -v micromamba >/dev/null || more_releases="install micromamba, with which the lab takes releases from conda-forge, or $more_releases"
 
 say() { printf '\n== %s\n' "$*"; }
 die() { printf 'kha: %s\n' "$*" >&2; exit 1; }
