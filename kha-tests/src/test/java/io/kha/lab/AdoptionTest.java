@@ -58,6 +58,12 @@ class AdoptionTest extends OnTheLab {
                 .toList();
     }
 
+    /** Sets the CPU priority of everything that is started over SSH from now on. */
+    private void reniceSsh(int niceness) {
+        everywhere("renice " + niceness + " -p $(pgrep -x sshd); true"); // a connection may end meanwhile
+        everywhere("nice").forEach(answer -> assertEquals(niceness, Integer.parseInt(answer.strip())));
+    }
+
     /** Where the DNS pods run is the owner's business with a network that is not kha's. */
     @Override
     void clean(Cluster defined, String what, Duration limit) {
@@ -114,6 +120,8 @@ class AdoptionTest extends OnTheLab {
                 String.join("", everywhere("ls -d /var/lib/kha /etc/kubernetes/kha-* 2>/dev/null; true"))
                         .strip());
 
+        // The hosts share two cores, so kha's first reads on all of them at once would starve the apiservers.
+        reniceSsh(19);
         double failures;
         try (var api = Load.onApi(defined, script.ssh("master-1", "cat /etc/kubernetes/pki/ca.crt"))) {
             pause(Duration.ofSeconds(5));
@@ -123,6 +131,8 @@ class AdoptionTest extends OnTheLab {
             pause(Duration.ofSeconds(30)); // a kubelet looks at its manifests every 20 seconds
             System.out.println("  API: " + api);
             failures = api.failures();
+        } finally {
+            reniceSsh(0);
         }
         assertEquals(processes, everywhere(PROCESSES));
         assertEquals(kubeconfigs, everywhere(KUBECONFIGS));

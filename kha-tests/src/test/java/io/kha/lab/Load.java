@@ -21,6 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -31,6 +32,7 @@ final class Load implements AutoCloseable {
 
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(32);
     private final AtomicInteger sent = new AtomicInteger();
+    private final AtomicLong slowestMs = new AtomicLong();
     private final List<String> failed = new CopyOnWriteArrayList<>();
     private final List<Instant> unanswered = new CopyOnWriteArrayList<>();
     private final long begun = System.nanoTime();
@@ -92,6 +94,7 @@ final class Load implements AutoCloseable {
         }
         long took = (System.nanoTime() - at) / 1_000_000;
         sent.incrementAndGet();
+        slowestMs.accumulateAndGet(took, Math::max);
         if (!said.endsWith(" 200")) {
             unanswered.add(Instant.now().minusMillis(took));
         }
@@ -170,7 +173,7 @@ final class Load implements AutoCloseable {
     @Override
     public String toString() {
         return failed.size() + " of " + sent + " requests failed "
-                + failed.stream().limit(200).toList();
+                + failed.stream().limit(200).toList() + ", and the slowest took " + slowestMs + " ms";
     }
 
     @Override
