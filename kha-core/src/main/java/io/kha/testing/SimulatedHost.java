@@ -135,12 +135,12 @@ public final class SimulatedHost {
         return fleet.locked(() -> parts.units.state(name));
     }
 
-    /** Starts a unit without waiting for it to be up. */
+    /** Starts a unit, such as {@code docker.service}, without waiting for it to be up. */
     public void start(String unit) {
         fleet.changing(() -> parts.units.start(unit, false));
     }
 
-    /** Stops a unit. */
+    /** Stops a unit, such as {@code docker.service}. */
     public void stop(String unit) {
         fleet.changing(() -> parts.units.stop(unit));
     }

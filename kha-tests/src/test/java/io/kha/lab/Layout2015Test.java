@@ -2,7 +2,9 @@ package io.kha.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.Problem;
 import io.kha.examples.FromBinaries;
 import io.kha.k8s.Application;
 import io.kha.k8s.ClusterClient;
@@ -90,6 +92,27 @@ class Layout2015Test extends OnTheLab {
                 assertEquals(0, load.failures(), load::toString);
             }
         }
+        thePlanWarnsUntilDockerRunsWithoutItsProxy(old, old.workers().get(0).name());
+    }
+
+    private void thePlanWarnsUntilDockerRunsWithoutItsProxy(Cluster old, String node) {
+        var turn = "sed -i -E 's/(\"userland-proxy\": )[a-z]+/\\1%s/' /etc/docker/daemon.json";
+        assertEquals(List.of(), withProxy(old));
+        // With a new bridge, the node is as one that never ran without the proxy.
+        script.ssh(node, "systemctl stop docker && ip link delete docker0");
+        script.ssh(node, turn.formatted(true) + " && systemctl start docker");
+        assertEquals(List.of(node), withProxy(old));
+        script.ssh(node, turn.formatted(false));
+        assertEquals(List.of(node), withProxy(old), "Docker has not restarted");
+        script.ssh(node, "systemctl restart docker");
+        assertEquals(List.of(), withProxy(old));
+    }
+
+    private List<String> withProxy(Cluster old) {
+        return kha.plan(old).problems().stream()
+                .filter(warning -> warning.what().contains("userland-proxy"))
+                .map(Problem::where)
+                .toList();
     }
 
     /** Of twelve requests to two pods, some come back to the sender. */

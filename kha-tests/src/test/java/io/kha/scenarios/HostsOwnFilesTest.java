@@ -251,7 +251,12 @@ class HostsOwnFilesTest {
         assertEquals(List.of(host.name()), withProxy(plan));
         assertTrue(plan.isEmpty(), plan::summary);
         assertEquals(executions, plan.executions());
+        host.write(path, corrected.replaceFirst("\"userland-proxy\": false", "\"userland-proxy\": \"false\""));
+        assertEquals(List.of(host.name()), withProxy(kha.plan(cluster)), "the value is a string");
         host.write(path, corrected);
+        host.sysctl("net.ipv4.conf.docker0.route_localnet", "0");
+        assertEquals(List.of(host.name()), withProxy(kha.plan(cluster)), "Docker has not restarted");
+        host.sysctl("net.ipv4.conf.docker0.route_localnet", "1");
         assertEquals(List.of(), withProxy(kha.plan(cluster)));
     }
 

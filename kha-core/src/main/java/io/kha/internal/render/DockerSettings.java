@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.util.JsonTrees;
 import java.io.IOException;
@@ -88,9 +89,9 @@ public final class DockerSettings {
         return new DockerSettings(fields.deepCopy().put(PROXY, false));
     }
 
-    /** Whether the file has the setting of {@link #withHairpin}. */
+    /** Whether the file has the setting of {@link #withHairpin}. Docker refuses the string {@code "false"}. */
     public boolean hasHairpin() {
-        return has(PROXY, "false");
+        return fields.path(PROXY).equals(BooleanNode.FALSE);
     }
 
     /** Returns the file's text for a Docker that has no bridge at all. */

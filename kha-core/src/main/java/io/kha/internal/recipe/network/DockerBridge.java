@@ -48,6 +48,9 @@ public final class DockerBridge extends FixedReadsStep implements Reviewer {
     private static final Read.Command PROXY_OFF =
             Read.passing("pgrep", "-f", "^[^ ]*dockerd.* --userland-proxy=false( |$)");
 
+    /** Docker sets this to 1 when it starts without its proxy, so 0 shows that a restart is still missing. */
+    private static final Read.Sysctl LOOPBACK_ROUTING = new Read.Sysctl("net.ipv4.conf.docker0.route_localnet");
+
     private static final Unfinished UNFINISHED = new Unfinished("docker-bridge");
     private static final Pattern LEASE = Pattern.compile("(?m)^FLANNEL_SUBNET=([\\d./]+)\\s+FLANNEL_MTU=(\\d{1,5})$");
 
@@ -55,7 +58,13 @@ public final class DockerBridge extends FixedReadsStep implements Reviewer {
         super(
                 StepId.BINARIES_DOCKER_BRIDGE,
                 "Docker's bridge is in the host's subnet",
-                List.of(SUBNET, Read.text(DockerSettings.PATH), HostAddresses.READ, UNFINISHED.read(), PROXY_OFF));
+                List.of(
+                        SUBNET,
+                        Read.text(DockerSettings.PATH),
+                        HostAddresses.READ,
+                        UNFINISHED.read(),
+                        PROXY_OFF,
+                        LOOPBACK_ROUTING));
     }
 
     /** The address of the host's bridge, with its prefix length. */
@@ -136,14 +145,16 @@ public final class DockerBridge extends FixedReadsStep implements Reviewer {
                         Problem.warning(
                                 String.join(", ", nodes),
                                 "a pod cannot reach itself through a Service, because Docker's userland-proxy is on",
-                                "on one node after the other: drain it, set `\"userland-proxy\": false` in "
+                                "on one node after the other: drain it, turn the proxy off, restart Docker, and uncordon the node. If Docker's unit has the flag `--userland-proxy`, set that to false and run `systemctl daemon-reload`. Otherwise set `\"userland-proxy\": false` in "
                                         + DockerSettings.PATH
-                                        + ", restart Docker, and uncordon the node. If Docker's unit has the flag `--userland-proxy`, set that to false instead, because Docker does not start with both"));
+                                        + ", without quotes around false. Docker does not start with both the flag and the setting"));
     }
 
     private static boolean usesProxy(Seen seen, Cluster cluster) {
+        boolean awaitsRestart = seen.get(LOOPBACK_ROUTING).equals("0")
+                && !seen.get(UNFINISHED.read()).exists(); // or else the plan restarts Docker
         return DockerSettings.read(seen.text(DockerSettings.PATH))
-                        .filter(settings -> isOurs(settings, cluster) && !settings.hasHairpin())
+                        .filter(settings -> isOurs(settings, cluster) && (!settings.hasHairpin() || awaitsRestart))
                         .isPresent()
                 && !seen.get(PROXY_OFF).ok();
     }
