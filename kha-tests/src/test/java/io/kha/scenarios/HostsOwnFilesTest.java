@@ -276,6 +276,8 @@ class HostsOwnFilesTest {
                 Fault.exit(1, "stopped here"));
         assertTrue(kha.apply(kha.plan(cluster)).toString().contains("stopped here"));
         assertTrue(host.text("/etc/docker/daemon.json").contains("bip"));
+        host.sysctl("net.ipv4.conf.docker0.route_localnet", "0");
+        assertEquals(List.of(), withProxy(kha.plan(cluster)), "the next apply restarts Docker");
         kha.apply(kha.resetCluster(cluster)).orThrow();
         var text = host.text("/etc/docker/daemon.json");
         assertFalse(text.contains("bip") || text.contains("userland-proxy"), text);

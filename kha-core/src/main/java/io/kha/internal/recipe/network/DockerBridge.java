@@ -48,7 +48,7 @@ public final class DockerBridge extends FixedReadsStep implements Reviewer {
     private static final Read.Command PROXY_OFF =
             Read.passing("pgrep", "-f", "^[^ ]*dockerd.* --userland-proxy=false( |$)");
 
-    /** Docker sets this to 1 when it starts without its proxy, so 0 shows that a restart is still missing. */
+    /** Docker sets this to 1 when it starts without its proxy, and never back. So 0 shows a missing restart, and 1 proves nothing. */
     private static final Read.Sysctl LOOPBACK_ROUTING = new Read.Sysctl("net.ipv4.conf.docker0.route_localnet");
 
     private static final Unfinished UNFINISHED = new Unfinished("docker-bridge");
@@ -145,9 +145,9 @@ public final class DockerBridge extends FixedReadsStep implements Reviewer {
                         Problem.warning(
                                 String.join(", ", nodes),
                                 "a pod cannot reach itself through a Service, because Docker's userland-proxy is on",
-                                "on one node after the other: drain it, turn the proxy off, restart Docker, and uncordon the node. If Docker's unit has the flag `--userland-proxy`, set that to false and run `systemctl daemon-reload`. Otherwise set `\"userland-proxy\": false` in "
+                                "on one node after the other: drain it, turn the proxy off, restart Docker, and uncordon the node. If `pgrep -a dockerd` shows the flag `--userland-proxy`, change it to `--userland-proxy=false`, and run `systemctl daemon-reload` before the restart. Otherwise set `\"userland-proxy\": false` in "
                                         + DockerSettings.PATH
-                                        + ", without quotes around false. Docker does not start with both the flag and the setting"));
+                                        + ", without quotes around false. Docker does not start with both the flag and the setting. If one of them is already false, only the restart is missing"));
     }
 
     private static boolean usesProxy(Seen seen, Cluster cluster) {
