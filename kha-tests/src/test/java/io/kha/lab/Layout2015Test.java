@@ -99,8 +99,12 @@ class Layout2015Test extends OnTheLab {
         var turn = "sed -i -E 's/(\"userland-proxy\": )[a-z]+/\\1%s/' /etc/docker/daemon.json";
         assertEquals(List.of(), withProxy(old));
         // With a new bridge, the node is as one that never ran without the proxy.
-        script.ssh(node, "systemctl stop docker && ip link delete docker0");
-        script.ssh(node, turn.formatted(true) + " && systemctl start docker");
+        script.ssh(node, turn.formatted(true));
+        script.ssh(node, "systemctl stop docker.socket docker && ip link delete docker0 && systemctl start docker");
+        assertEquals(
+                "0",
+                script.ssh(node, "cat /proc/sys/net/ipv4/conf/docker0/route_localnet")
+                        .strip());
         assertEquals(List.of(node), withProxy(old));
         script.ssh(node, turn.formatted(false));
         assertEquals(List.of(node), withProxy(old), "Docker has not restarted");
