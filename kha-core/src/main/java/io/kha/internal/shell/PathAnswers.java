@@ -42,11 +42,11 @@ final class PathAnswers {
     /** The state of a path; null if it is unknown. */
     @Nullable
     FileState state(String path) {
-        FileState state = states.get(path);
-        if (state != null) {
-            return state.isFile() && state.sha256().isEmpty() ? null : state;
+        if (gone.contains(path)) {
+            return FileState.ABSENT; // also if stat still saw it
         }
-        return gone.contains(path) ? FileState.ABSENT : null;
+        FileState state = states.get(path);
+        return state != null && state.isFile() && state.sha256().isEmpty() ? null : state;
     }
 
     private void state(Matcher m) {

@@ -173,6 +173,9 @@ final class Questions {
             script.line("wait");
             script.line("contents " + items.stream().map(Item::word).collect(Collectors.joining(" ")));
         }
+        if (!paths().isEmpty()) {
+            script.line("vanished");
+        }
     }
 
     private static boolean isBrief(Read.Command command) {

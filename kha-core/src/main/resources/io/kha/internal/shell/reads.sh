@@ -64,16 +64,24 @@ $unseen}"
 # space (those of a directory service do).
 stats() {
     missing "$@"
-    k=0 kept= # by their numbers: to set the arguments anew for each would take quadratic time
+    k=0 present= kept= # by their numbers: to set the arguments anew for each would take quadratic time
     for f; do
         k=$((k + 1))
-        if [ -e "$f" ] || [ -h "$f" ]; then kept="$kept \"\${$k}\""; fi
+        if [ -e "$f" ] || [ -h "$f" ]; then kept="$kept \"\${$k}\"" present="$present$f$NL"; fi
     done
     eval "set -- $kept"
-    [ "$#" = 0 ] || {
-        ask stat stat -c '%f/%u/%g/%U/%G/%s/%n' -- "$@"
-        [ "$r" = 0 ] || missing "$@" # one that went away meanwhile
-    }
+    [ "$#" = 0 ] || ask stat stat -c '%f/%u/%g/%U/%G/%s/%n' -- "$@"
+}
+
+# Tells which of the paths that stats found have been deleted since, as by a script of an interrupted run that is still at work.
+vanished() {
+    IFS=$NL
+    set -f
+    # shellcheck disable=SC2086 # split into lines on purpose
+    set -- $present
+    set +f
+    unset IFS
+    missing "$@"
 }
 
 # paths: digests of those that are regular files, targets of those that are links

@@ -49,4 +49,20 @@ class AbsentTest {
             assertEquals(wanted, answers);
         }
     }
+
+    @ParameterizedTest
+    @MethodSource("shells")
+    void a_file_that_is_deleted_while_it_is_read_is_absent(List<String> shell) throws Exception {
+        var deleted =
+                Read.text(Files.writeString(folder.resolve("a b*"), "text").toString());
+        var kept = Read.text(Files.writeString(folder.resolve("a bc"), "text").toString());
+        // Commands begin before stat, and contents are read after they have ended.
+        var deleting = Read.passing("sh", "-c", "sleep 0.3; rm -- \"$0\"", deleted.path());
+        try (var c = new ShellConnection(Shells.host(shell), Elevation.NONE, folder + "/state")) {
+            var answers = c.execute(Batch.reading(List.of(deleted, kept, deleting)), Watch.NONE)
+                    .answers();
+            assertEquals(FileState.ABSENT, answers.get(deleted));
+            assertEquals(4, ((FileState) answers.get(kept)).size());
+        }
+    }
 }

@@ -153,6 +153,15 @@ class AnswersTest {
     }
 
     @Test
+    void a_file_that_is_deleted_between_stat_and_its_digest_is_absent() {
+        var deleted = Read.file("/etc/deleted");
+        said("stat", "81a4/0/0/root/root/12//etc/deleted", "81a4/0/0/root/root/12//etc/unreadable");
+        said("stat-exit 0");
+        said("gone", "/etc/deleted");
+        assertEquals(Map.of(deleted, FileState.ABSENT), answers(deleted, Read.file("/etc/unreadable")));
+    }
+
+    @Test
     void names_of_users_and_groups_may_have_spaces() {
         var file = Read.file("/etc/a b");
         var folder = Read.file("/");
