@@ -131,8 +131,9 @@ final class Questions {
             jobs.add(0, "together " + BRIEF_SECONDS + " " + Words.quote(together.toString()));
         }
         start(script, jobs);
-        call(script, "stats", paths());
-        call(script, "digests", paths());
+        List<String> paths = paths();
+        call(script, "stats", paths);
+        call(script, "digests", paths);
         call(
                 script,
                 "settings",
@@ -173,7 +174,7 @@ final class Questions {
             script.line("wait");
             script.line("contents " + items.stream().map(Item::word).collect(Collectors.joining(" ")));
         }
-        if (!paths().isEmpty()) {
+        if (!paths.isEmpty()) {
             script.line("vanished");
         }
     }

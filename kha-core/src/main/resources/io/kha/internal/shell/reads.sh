@@ -39,12 +39,12 @@ absent() {
     esac
 }
 
-# paths that nothing is seen at: tells those that are surely not there, and why others are not seen.
+# paths that nothing is seen at: tells those that are surely not there, and why others are not seen. Leaves the rest in found.
 missing() {
-    gone= unseen=
+    found= gone= unseen=
     for f; do
         if [ -e "$f" ] || [ -h "$f" ]; then
-            continue
+            found="$found$f$NL"
         elif absent "$f"; then
             gone="$gone$f
 "
@@ -64,10 +64,11 @@ $unseen}"
 # space (those of a directory service do).
 stats() {
     missing "$@"
-    k=0 present= kept= # by their numbers: to set the arguments anew for each would take quadratic time
+    present=$found
+    k=0 kept= # by their numbers: to set the arguments anew for each would take quadratic time
     for f; do
         k=$((k + 1))
-        if [ -e "$f" ] || [ -h "$f" ]; then kept="$kept \"\${$k}\"" present="$present$f$NL"; fi
+        if [ -e "$f" ] || [ -h "$f" ]; then kept="$kept \"\${$k}\""; fi
     done
     eval "set -- $kept"
     [ "$#" = 0 ] || ask stat stat -c '%f/%u/%g/%U/%G/%s/%n' -- "$@"

@@ -65,4 +65,23 @@ class AbsentTest {
             assertEquals(4, ((FileState) answers.get(kept)).size());
         }
     }
+
+    @ParameterizedTest
+    @MethodSource("shells")
+    void every_path_has_an_answer_while_files_are_being_deleted(List<String> shell) throws Exception {
+        var files = Files.createDirectory(folder.resolve("files"));
+        var reads = new ArrayList<Read<?>>();
+        for (int i = 100; i < 400; i++) {
+            reads.add(
+                    Read.file(Files.writeString(files.resolve("f" + i), "text").toString()));
+            reads.add(Read.file(files + "/none" + i));
+        }
+        // One rm for each file, so that the deletions go on through all stages of the read.
+        reads.add(Read.passing("sh", "-c", "for f in \"$0\"/*; do rm -- \"$f\"; done", files.toString()));
+        try (var c = new ShellConnection(Shells.host(shell), Elevation.NONE, folder + "/state")) {
+            reads.removeAll(
+                    c.execute(Batch.reading(reads), Watch.NONE).answers().keySet());
+            assertEquals(List.of(), reads);
+        }
+    }
 }
