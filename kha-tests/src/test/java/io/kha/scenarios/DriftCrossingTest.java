@@ -142,7 +142,9 @@ class DriftCrossingTest {
             if (!plan.postponed().isEmpty()) {
                 var outcome = kha.apply(plan);
                 assertFalse(outcome instanceof Outcome.Failed, outcome::toString);
-                plan = start.command().plan().apply(kha, site);
+                // A renewal skips a node that lacks files, and leaves both the files and its certificates to an apply.
+                var next = start.command() == CrossingCommand.RENEW ? CrossingCommand.APPLY : start.command();
+                plan = next.plan().apply(kha, site);
             }
             kha.apply(plan).orThrow();
             for (var file : files) {
