@@ -1,5 +1,5 @@
 cluster: {kubernetes: 1.20.2, mirrors: {docker.io: https://mirror.example.org}}
 given:
-  m1: {files: {/etc/docker/daemon.json: '{"debug": true,}'}}
+  m1: {files: {/etc/docker/daemon.json: "{\n  \"debug\": true,\n}"}}
 expect:
-  refused: {where: m1, what: /etc/docker/daemon.json is not valid JSON, remedy: correct the file}
+  refused: {where: m1, what: /etc/docker/daemon.json is not valid JSON, remedy: correct the file at or before line 3}

@@ -40,6 +40,16 @@ public final class DockerSettings {
         return tree instanceof ObjectNode fields ? Optional.of(new DockerSettings(fields)) : Optional.empty();
     }
 
+    /** The line at which a text that {@link #read} refuses goes wrong, counted from 1. */
+    public static int faultyLine(String text) {
+        try {
+            JsonTrees.JSON.readTree(text);
+            return 1; // valid JSON, but not an object
+        } catch (JsonProcessingException e) {
+            return e.getLocation() == null ? 1 : e.getLocation().getLineNr();
+        }
+    }
+
     /** The mirrors of Docker Hub, without slashes at their ends. */
     public List<String> mirrors() {
         return addresses(fields.path(MIRRORS));

@@ -121,7 +121,8 @@ public final class ImageMirrors extends NamedStep {
         return Decision.refused(
                 seen.host().name(),
                 DockerSettings.PATH + " is not valid JSON, so Docker would not start with it",
-                "correct the file, then plan again");
+                "correct the file at or before line " + DockerSettings.faultyLine(seen.text(DockerSettings.PATH))
+                        + ", then plan again");
     }
 
     /** A node that had all these mirrors before kha came keeps them in its own way, which needs no restart. */
