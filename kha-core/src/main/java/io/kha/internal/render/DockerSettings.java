@@ -36,14 +36,19 @@ public final class DockerSettings {
 
     /** Reads a file's text; empty if Docker would refuse it. */
     public static Optional<DockerSettings> read(String text) {
-        var tree = text.isBlank() ? JSON.createObjectNode() : JsonTrees.orMissing(text);
-        return tree instanceof ObjectNode fields ? Optional.of(new DockerSettings(fields)) : Optional.empty();
+        try {
+            // Jackson's defaults would drop what follows an early closing brace.
+            var tree = text.isBlank() ? JSON.createObjectNode() : JSON.readTree(text);
+            return tree instanceof ObjectNode fields ? Optional.of(new DockerSettings(fields)) : Optional.empty();
+        } catch (JsonProcessingException e) {
+            return Optional.empty();
+        }
     }
 
     /** The line at which a text that {@link #read} refuses goes wrong, counted from 1. */
     public static int faultyLine(String text) {
         try {
-            JsonTrees.JSON.readTree(text);
+            JSON.readTree(text);
             return 1; // valid JSON, but not an object
         } catch (JsonProcessingException e) {
             return e.getLocation() == null ? 1 : e.getLocation().getLineNr();
