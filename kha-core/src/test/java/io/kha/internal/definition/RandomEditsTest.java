@@ -99,7 +99,10 @@ class RandomEditsTest {
             var report = "\nseed " + seed + ", " + changes + "\n" + text + "\n";
             try {
                 var edited = Definition.edit(file, wanted);
+                // A new path is written relative to the file, and a cluster that is read keeps its "..".
+                var absolute = edited.replace("../", folder.getParent() + "/");
                 var flaw = wanted.equals(Definition.read(Files.writeString(file, edited)))
+                                || wanted.equals(Definition.read(Files.writeString(file, absolute)))
                         ? flaw(text, edited, changes)
                         : Optional.of("another cluster");
                 flaw.ifPresent(it -> wrong.add(report + it + " in\n" + edited));
