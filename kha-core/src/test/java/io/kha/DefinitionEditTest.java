@@ -271,6 +271,16 @@ class DefinitionEditTest {
     }
 
     @Test
+    void newPath_staysAbsolute_ifTheFileIsInALinkedDirectory() throws IOException {
+        var key = folder.resolve("id_ed25519");
+        var link =
+                Files.createSymbolicLink(folder.resolve("prod"), Files.createDirectories(folder.resolve("disk/prod")));
+        var file = Files.writeString(link.resolve("cluster.yaml"), HEAD);
+        var wanted = Definition.parse(HEAD + "ssh: {key: " + key + "}\n");
+        assertEquals(wanted, Definition.read(Files.writeString(file, Definition.edit(file, wanted))));
+    }
+
+    @Test
     void manifestOfAUrl_isNotDownloaded() {
         var text = HEAD + "addons: {install: [{name: web, manifests: \"https://example.invalid/web.yaml\"}]}\n";
         var wanted = DefinitionReader.confined()

@@ -5,6 +5,7 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.util.LocalPaths;
 import io.kha.internal.util.Shown;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -150,8 +151,14 @@ final class EditedTrees implements SecretReferences {
         }
         boolean near = path.startsWith(folder)
                 || (path.getNameCount() > 0 && folder.startsWith(path.getRoot().resolve(path.getName(0))));
-        var text = LocalPaths.withSlashes((near ? folder.relativize(path) : path).toString());
+        var text = LocalPaths.withSlashes((near && !leavesALink(path) ? folder.relativize(path) : path).toString());
         return text.isEmpty() ? "." : text;
+    }
+
+    /** From a symbolic link, {@code ..} leads to the parent of its target, where another file or none has this name. */
+    private boolean leavesALink(Path path) {
+        return Stream.iterate(folder, dir -> dir != null && !path.startsWith(dir), Path::getParent)
+                .anyMatch(Files::isSymbolicLink);
     }
 
     /** A copy of a mapping or a list with each of its values changed; any other value itself. */
