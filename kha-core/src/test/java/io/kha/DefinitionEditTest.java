@@ -278,6 +278,10 @@ class DefinitionEditTest {
         var file = Files.writeString(link.resolve("cluster.yaml"), HEAD);
         var wanted = Definition.parse(HEAD + "ssh: {key: " + key + "}\n");
         assertEquals(wanted, Definition.read(Files.writeString(file, Definition.edit(file, wanted))));
+        var other = Files.writeString(link.resolve("other.yaml"), HEAD + "ssh: {key: ../id_ed25519}\n");
+        var edited = Definition.edit(file, Definition.read(other));
+        assertTrue(
+                edited.contains(folder.toRealPath().resolve("disk/id_ed25519").toString()), edited);
     }
 
     @Test

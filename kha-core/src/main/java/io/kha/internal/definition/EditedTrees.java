@@ -4,6 +4,7 @@ import io.kha.ErrorCode;
 import io.kha.internal.model.Draft;
 import io.kha.internal.util.LocalPaths;
 import io.kha.internal.util.Shown;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
@@ -71,7 +73,7 @@ final class EditedTrees implements SecretReferences {
 
     @Override
     public String path(String where, String absolute) {
-        return marked(Path.of(absolute).toAbsolutePath().normalize());
+        return marked(normalized(Path.of(absolute)));
     }
 
     /** Codecs can return only text for a path or a reference. */
@@ -111,9 +113,7 @@ final class EditedTrees implements SecretReferences {
                 .findFirst();
         if (reference.isPresent()) {
             var file = reference.get().get("file");
-            return file == null
-                    ? reference.get()
-                    : Map.of("file", spelled(Path.of(file).normalize(), sources.get(0)));
+            return file == null ? reference.get() : Map.of("file", spelled(normalized(Path.of(file)), sources.get(0)));
         }
         if (content.secret() instanceof Manifest) {
             throw ErrorCode.UNSUPPORTED.exception(
@@ -142,7 +142,7 @@ final class EditedTrees implements SecretReferences {
     /** As the definition has it already; else relative, unless it is in a hidden directory of the home or far from the file. */
     private String spelled(Path path, Sources sources) {
         var known = sources.paths().entrySet().stream()
-                .filter(it -> Path.of(it.getKey()).normalize().equals(path))
+                .filter(it -> normalized(Path.of(it.getKey())).equals(path))
                 .map(Map.Entry::getValue)
                 .findFirst();
         var home = Environment.abbreviated(path.toString());
@@ -153,6 +153,23 @@ final class EditedTrees implements SecretReferences {
                 || (path.getNameCount() > 0 && folder.startsWith(path.getRoot().resolve(path.getName(0))));
         var text = LocalPaths.withSlashes((near && !leavesALink(path) ? folder.relativize(path) : path).toString());
         return text.isEmpty() ? "." : text;
+    }
+
+    /** Unlike {@link Path#normalize}, it names the same file where {@code ..} follows a symbolic link. */
+    private static Path normalized(Path path) {
+        var absolute = path.toAbsolutePath();
+        var result = Objects.requireNonNull(absolute.getRoot());
+        for (var name : absolute) {
+            try {
+                boolean leavesLink = name.toString().equals("..") && Files.isSymbolicLink(result);
+                result = (leavesLink ? result.toRealPath() : result)
+                        .resolve(name)
+                        .normalize();
+            } catch (IOException e) { // the link leads nowhere
+                return absolute;
+            }
+        }
+        return result;
     }
 
     /** From a symbolic link, {@code ..} leads to the parent of its target, where another file or none has this name. */
