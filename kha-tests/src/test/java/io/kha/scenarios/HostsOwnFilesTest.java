@@ -293,6 +293,11 @@ class HostsOwnFilesTest {
         Converged.to(kha, cluster);
         assertFalse(host.text(path).contains("192.168.9.1"));
         assertTrue(host.text(path).contains("\"userland-proxy\": false"), host.text(path));
+        var valid = host.text(path);
+        host.write(path, valid + "}\n");
+        var errors = kha.resetCluster(cluster).errors().toString();
+        assertTrue(errors.contains(path + " is not valid JSON"), errors);
+        host.write(path, valid);
         stumbling(kha.resetCluster(cluster));
         var text = host.text(path);
         assertTrue(

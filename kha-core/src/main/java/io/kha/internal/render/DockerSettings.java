@@ -34,7 +34,7 @@ public final class DockerSettings {
         this.fields = fields;
     }
 
-    /** Reads a file's text; empty if Docker would refuse it. */
+    /** Reads a file's text; empty if it is anything but one JSON object. */
     public static Optional<DockerSettings> read(String text) {
         try {
             // Jackson's defaults would drop what follows an early closing brace.

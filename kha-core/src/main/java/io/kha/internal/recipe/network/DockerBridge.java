@@ -182,6 +182,14 @@ public final class DockerBridge extends FixedReadsStep implements Reviewer {
         return HostScript.of("docker-bridge").detached(Duration.ofMinutes(5), Map.of());
     }
 
+    /** A reset would leave kha's bridge in a file that it cannot edit, and delete the copy of the host's own settings. */
+    public static Optional<Decision> undoRefusal(Seen seen, Cluster cluster) {
+        return Flanneld.isUsed(cluster)
+                        && DockerSettings.read(seen.text(DockerSettings.PATH)).isEmpty()
+                ? Optional.of(ImageMirrors.notJson(seen))
+                : Optional.empty();
+    }
+
     /** Gives Docker its own bridge again, for a reset. Docker forgets the old subnet only by a start without a bridge. */
     public static List<Op> undo(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();

@@ -106,7 +106,9 @@ public record HostReset(StepId stepId, String title)
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        var obstacle = StoppedDocker.refusal(seen, fleet).or(() -> ExistingEtcdLimits.resetRefusal(seen, cluster));
+        var obstacle = StoppedDocker.refusal(seen, fleet)
+                .or(() -> DockerBridge.undoRefusal(seen, cluster))
+                .or(() -> ExistingEtcdLimits.resetRefusal(seen, cluster));
         if (obstacle.isPresent()) {
             return obstacle.get();
         }

@@ -116,11 +116,11 @@ public final class ImageMirrors extends NamedStep {
                                 seen, DockerSettings.PATH, settings.get().with(mirrors)));
     }
 
-    /** The refusal to change settings that Docker itself would refuse. */
+    /** The refusal to change settings that cannot be read whole. */
     public static Decision notJson(Seen seen) {
         return Decision.refused(
                 seen.host().name(),
-                DockerSettings.PATH + " is not valid JSON, so Docker would not start with it",
+                DockerSettings.PATH + " is not valid JSON, so kha cannot edit it, and Docker may not start with it",
                 "correct the file at or before line " + DockerSettings.faultyLine(seen.text(DockerSettings.PATH))
                         + ", then plan again");
     }
