@@ -52,14 +52,14 @@ class SshTest extends WithSshd {
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
-                });
+                }, Thread.ofPlatform()::start);
                 var back = CompletableFuture.supplyAsync(() -> {
                     try {
                         return tunnel.in().readNBytes(sent.length);
                     } catch (IOException e) {
                         throw new UncheckedIOException(e);
                     }
-                });
+                }, Thread.ofPlatform()::start);
                 tunnel.out().write(sent);
                 tunnel.out().flush();
                 assertArrayEquals(sent, back.get(60, TimeUnit.SECONDS), cipher);

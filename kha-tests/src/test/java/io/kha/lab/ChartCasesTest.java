@@ -165,7 +165,7 @@ class ChartCasesTest extends OnTheLab {
                     "-p",
                     "{\"metadata\": {\"finalizers\": null}}");
             return there;
-        });
+        }, Thread.ofPlatform()::start);
         applied(plan);
         assertTrue(operatorWasThere.join());
         assertFalse(exists("store/main"));

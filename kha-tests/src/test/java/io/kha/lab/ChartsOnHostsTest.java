@@ -124,7 +124,7 @@ class ChartsOnHostsTest extends OnTheLab {
 
     private void helmIsKilled(String helm) {
         var wanted = defined(lab, helm, kong(lab));
-        var killing = CompletableFuture.runAsync(() -> script.ssh(MASTER, "kill -KILL " + helmAtWork()));
+        var killing = CompletableFuture.runAsync(() -> script.ssh(MASTER, "kill -KILL " + helmAtWork()), Thread.ofPlatform()::start);
         var outcome = kha.apply(kha.plan(wanted), Progress.console());
         System.out.println(outcome);
         killing.join();

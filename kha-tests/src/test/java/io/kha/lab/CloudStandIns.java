@@ -64,7 +64,7 @@ final class CloudStandIns implements AutoCloseable {
     /** Takes the master and the worker. */
     CloudStandIns(List<Host> two) {
         this.two = two;
-        this.work = CompletableFuture.runAsync(this::work, task -> new Thread(task, "stand-ins").start());
+        this.work = CompletableFuture.runAsync(this::work, Thread.ofPlatform().name("stand-ins")::start);
     }
 
     void startController() {

@@ -31,7 +31,7 @@ final class ConfirmedWrites {
     /** Writes two ConfigMaps a second while the work runs. */
     void during(Cluster cluster, Runnable work) {
         var ended = new AtomicBoolean();
-        var writer = CompletableFuture.runAsync(() -> write(cluster, ended), task -> new Thread(task).start());
+        var writer = CompletableFuture.runAsync(() -> write(cluster, ended), Thread.ofPlatform()::start);
         try {
             work.run();
         } finally {

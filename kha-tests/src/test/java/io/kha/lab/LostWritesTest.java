@@ -163,8 +163,7 @@ class LostWritesTest extends OnTheLab {
                     if (event.equals(moment)) {
                         reached.complete(null);
                     }
-                }),
-                task -> new Thread(task).start());
+                }), Thread.ofPlatform()::start);
         CompletableFuture.anyOf(reached, run).join();
         if (run.isDone()) {
             run.join().orThrow(); // no cut has happened yet

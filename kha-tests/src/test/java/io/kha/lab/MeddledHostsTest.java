@@ -375,7 +375,7 @@ class MeddledHostsTest extends OnTheLab {
     /** Applies, and interferes once that unit runs on the worker. */
     private Outcome meanwhile(Cluster wanted, String unit, Runnable interference) {
         var plan = plan(wanted);
-        var apply = CompletableFuture.supplyAsync(() -> kha.apply(plan, Progress.console()));
+        var apply = CompletableFuture.supplyAsync(() -> kha.apply(plan, Progress.console()), Thread.ofPlatform()::start);
         try {
             eventually(unit + " runs", Duration.ofMinutes(4), () -> {
                 assertFalse(apply.isDone(), () -> apply.join().toString());

@@ -24,7 +24,7 @@ final class WipedMasters {
                     confirmed.add(name);
                 }
             }
-        });
+        }, Thread.ofPlatform()::start);
         try {
             for (var master : List.of("master-1", "master-2")) {
                 int wanted = confirmed.size() + 10;

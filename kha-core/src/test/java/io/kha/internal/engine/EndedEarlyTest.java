@@ -157,7 +157,7 @@ class EndedEarlyTest {
         try (var kha = kha(hosts, Placement.onApi(GivenApi.object("/a")), Placement.onApi(waits))) {
             var stop = Cancellation.create();
             var plan = kha.plan(bench.cluster);
-            var run = CompletableFuture.supplyAsync(() -> kha.apply(plan, e -> {}, stop));
+            var run = CompletableFuture.supplyAsync(() -> kha.apply(plan, e -> {}, stop), Thread.ofPlatform()::start);
             assertTrue(api.waiting.await(30, TimeUnit.SECONDS));
             stop.cancel();
             var cancelled = assertInstanceOf(Outcome.Cancelled.class, run.get(SOON.toSeconds(), TimeUnit.SECONDS));

@@ -252,7 +252,7 @@ class SharedKhaTest {
                 told.add(ended.call());
             } else if (it.event() instanceof Event.Began && told.size() == 1) {
                 var status =
-                        CompletableFuture.supplyAsync(() -> self.join().status(cluster), r -> new Thread(r).start());
+                        CompletableFuture.supplyAsync(() -> self.join().status(cluster), Thread.ofPlatform()::start);
                 assertTrue(
                         status.orTimeout(20, TimeUnit.SECONDS).join().host("w1").reachable());
                 told.add("unblocked");

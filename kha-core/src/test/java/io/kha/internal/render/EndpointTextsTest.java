@@ -137,10 +137,10 @@ class EndpointTextsTest {
         var bash = Tool.of("bash");
         try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             var check = program("check", Keepalived.check(healthPort(server.getLocalPort())));
-            var good = CompletableFuture.runAsync(() -> answer(server, "ok\n"));
+            var good = CompletableFuture.runAsync(() -> answer(server, "ok\n"), Thread.ofPlatform()::start);
             assertEquals(0, bash.run(check).exit());
             good.join();
-            var bad = CompletableFuture.runAsync(() -> answer(server, "no\n"));
+            var bad = CompletableFuture.runAsync(() -> answer(server, "no\n"), Thread.ofPlatform()::start);
             assertEquals(1, bash.run(check).exit());
             bad.join();
             var begin = System.nanoTime();

@@ -382,7 +382,7 @@ class SmallFilesTest {
                 } catch (InterruptedException e) {
                     throw new IllegalStateException(e);
                 }
-            });
+            }, Thread.ofPlatform()::start);
             while (named == 0 ? lefts(folder).isEmpty() : !Files.exists(folder.resolve("a"))) {
                 Thread.sleep(20);
             }
