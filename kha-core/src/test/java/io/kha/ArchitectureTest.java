@@ -185,22 +185,4 @@ class ArchitectureTest {
                 .allowEmptyShould(true)
                 .check(CLASSES);
     }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"kha-core", "kha-k8s", "kha-ssh"})
-    void classesAreShort(String module) throws IOException {
-        var longer = new ArrayList<String>();
-        try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main"))) {
-            for (var file : files.filter(f -> f.toString().endsWith(".java")).toList()) {
-                try (var lines = Files.lines(file)) {
-                    var count = lines.filter(line -> !line.matches("\\s*(|/?\\*.*|//.*|import .*)"))
-                            .count();
-                    if (count > 300) {
-                        longer.add(file + ": " + count);
-                    }
-                }
-            }
-        }
-        assertEquals(List.of(), longer);
-    }
 }

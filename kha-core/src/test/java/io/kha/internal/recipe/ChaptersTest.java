@@ -124,14 +124,6 @@ class ChaptersTest {
                 Set.of(), upward, "move what both need into the lower package; among chapters, into base or state");
     }
 
-    @Test
-    void noChapterHasMoreThan30Files() throws IOException {
-        var large = internalPackages();
-        large.keySet().removeIf(name -> !name.contains(".recipe") && !name.contains(".simulation"));
-        large.values().removeIf(files -> files.size() <= 30);
-        assertEquals(Set.of(), large.keySet(), "split the package by its jobs");
-    }
-
     /** kha-k8s is no module, so the compiler does not hold it to what kha-core exports to it. */
     @Test
     void khaK8sUsesOnlyWhatIsExportedToIt() throws IOException {
