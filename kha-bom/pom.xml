@@ -28,9 +28,9 @@
       <dependency><groupId>io.kha</groupId><artifactId>kha-ssh</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kha</groupId><artifactId>kha-k8s</artifactId><version>${project.version}</version></dependency>
       <!-- These work only in one version, and other libraries bring older ones. -->
-      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>1.86</version></dependency>
-      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>1.86</version></dependency>
-      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>1.86</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>1.87</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>1.87</version></dependency>
+      <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>1.87</version></dependency>
     </dependencies>
   </dependencyManagement>
 </project>

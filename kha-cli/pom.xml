@@ -83,7 +83,7 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.1</version>
+            <groupId>org.cyclonedx</groupId><artifactId>cyclonedx-maven-plugin</artifactId><version>2.9.3</version>
             <executions><execution><phase>package</phase><goals><goal>makeBom</goal></goals></execution></executions>
             <configuration>
               <projectType>application</projectType>

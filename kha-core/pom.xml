@@ -57,7 +57,7 @@
     <plugins>
       <!-- Writes the resource that Build reads. The first value that kha.commit gets stays: -Dkha.commit, git archive's, or git's. -->
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version>
         <executions><execution><id>commit</id><phase>process-resources</phase><goals><goal>run</goal></goals></execution></executions>
         <configuration>
           <target xmlns:unless="ant:unless">

@@ -6,13 +6,17 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.2.0</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
   <groupId>org.example</groupId>
   <artifactId>cluster-service</artifactId>
   <version>1</version>
   <description>An example of kha behind an HTTP API.</description>
+
+  <properties>
+    <java.version>25</java.version>
+  </properties>
 
   <dependencyManagement>
     <dependencies>
@@ -42,8 +46,8 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.9.0</version>
-            <configuration><java><palantirJavaFormat/><removeUnusedImports/></java></configuration>
+            <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.12.0</version>
+            <configuration><java><palantirJavaFormat><version>2.103.0</version></palantirJavaFormat><removeUnusedImports/></java></configuration>
             <executions><execution><phase>process-sources</phase><goals><goal>check</goal></goals></execution></executions>
           </plugin>
           <plugin>
@@ -56,8 +60,8 @@
                 <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
               </compilerArgs>
               <annotationProcessorPaths>
-                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.42.0</version></path>
-                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>0.14.3</version></path>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>2.54.0</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>0.14.4</version></path>
               </annotationProcessorPaths>
             </configuration>
           </plugin>
