@@ -29,16 +29,18 @@ final class Maintainer {
     static final Secret SECRET = Secret.of("A".repeat(43) + "=");
     static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
-    static final Cluster PROD = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(Host.of("m1", "10.0.0.1"))
-            .workers(Host.of("w1", "10.0.0.11"))
-            .etcd(Etcd.stacked())
-            .endpoint(Endpoint.nodeProxy())
-            .network(Cni.flannel("10.244.0.0/16"))
-            .downloads(d -> d)
-            .ssh(login -> login.user("ops"))
-            .system(s -> s.modules("dm_crypt").sysctl(Map.of("vm.max_map_count", "262144")))
-            .maintenance(m -> m.afterReturn(Gate.pause(Duration.ofSeconds(1)))));
+    static final Cluster PROD = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(Host.of("m1", "10.0.0.1"))
+                    .workers(Host.of("w1", "10.0.0.11"))
+                    .etcd(Etcd.stacked())
+                    .endpoint(Endpoint.nodeProxy())
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .downloads(d -> d)
+                    .ssh(login -> login.user("ops"))
+                    .system(s -> s.modules("dm_crypt").sysctl(Map.of("vm.max_map_count", "262144")))
+                    .maintenance(m -> m.afterReturn(Gate.pause(Duration.ofSeconds(1)))));
 
     static final Cluster UPGRADED = PROD.with(c -> c.kubernetes("1.36.2"));
 

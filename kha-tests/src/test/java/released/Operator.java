@@ -31,61 +31,69 @@ final class Operator {
     static final Secret SECRET = Secret.of("A".repeat(43) + "=");
     static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
-    static final Cluster EXTERNAL = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(Host.of("m1", "10.0.0.1"))
-            .workers(Host.of("w1", "10.0.0.11").port(2222))
-            .etcd(Etcd.external().dataDir("/srv/etcd").clientPort(4001).peerPort(4002))
-            .endpoint(Endpoint.vip("10.0.0.80")
-                    .on("eth0")
-                    .port(9443)
-                    .healthPort(8099)
-                    .routerId(77))
-            .network(Cni.flannel("10.244.0.0/16").nodePrefix(25).backend("host-gw"))
-            .serviceSubnet("10.112.0.0/16")
-            .dnsDomain("example.org")
-            .programs(
-                    Programs.apt(a -> a.uri("https://packages.example.org/k8s").unsigned()))
-            .images(i -> i.repository("registry.example.org/k8s")
-                    .mirror("docker.io", "https://mirror.example.org")
-                    .login("registry.example.org", "ops", SECRET))
-            .kubeadm(k -> k.certSans("api.example.org")
-                    .ignorePreflight("Swap")
-                    .extraArgs(Kubeadm.Component.APISERVER, Map.of("event-ttl", "2h"))
-                    .extraVolumes(Kubeadm.Component.APISERVER, List.of(new Kubeadm.Volume("/srv/a", "/a", true)))
-                    .auditPolicy("{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}")
-                    .encryptionKeys(SECRET)
-                    .kubelet(Map.of("maxPods", 50))
-                    .kubeProxy(Map.of("mode", "nftables"))
-                    .kubectlUsers("root"))
-            .pki(p -> p.leafValidity(Duration.ofDays(200)).renewBefore(Duration.ofDays(20)))
-            .system(s -> s.proxy(
-                    HttpProxy.at("http://proxy.example.org:3128").user("ops").password(SECRET)))
-            .maintenance(m -> m.maxUnavailable("25%").drainTimeout(Duration.ofMinutes(3))));
+    static final Cluster EXTERNAL = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(Host.of("m1", "10.0.0.1"))
+                    .workers(Host.of("w1", "10.0.0.11").port(2222))
+                    .etcd(Etcd.external().dataDir("/srv/etcd").clientPort(4001).peerPort(4002))
+                    .endpoint(Endpoint.vip("10.0.0.80")
+                            .on("eth0")
+                            .port(9443)
+                            .healthPort(8099)
+                            .routerId(77))
+                    .network(Cni.flannel("10.244.0.0/16").nodePrefix(25).backend("host-gw"))
+                    .serviceSubnet("10.112.0.0/16")
+                    .dnsDomain("example.org")
+                    .programs(Programs.apt(
+                            a -> a.uri("https://packages.example.org/k8s").unsigned()))
+                    .images(i -> i.repository("registry.example.org/k8s")
+                            .mirror("docker.io", "https://mirror.example.org")
+                            .login("registry.example.org", "ops", SECRET))
+                    .kubeadm(k -> k.certSans("api.example.org")
+                            .ignorePreflight("Swap")
+                            .extraArgs(Kubeadm.Component.APISERVER, Map.of("event-ttl", "2h"))
+                            .extraVolumes(
+                                    Kubeadm.Component.APISERVER, List.of(new Kubeadm.Volume("/srv/a", "/a", true)))
+                            .auditPolicy("{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}")
+                            .encryptionKeys(SECRET)
+                            .kubelet(Map.of("maxPods", 50))
+                            .kubeProxy(Map.of("mode", "nftables"))
+                            .kubectlUsers("root"))
+                    .pki(p -> p.leafValidity(Duration.ofDays(200)).renewBefore(Duration.ofDays(20)))
+                    .system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")
+                            .user("ops")
+                            .password(SECRET)))
+                    .maintenance(m -> m.maxUnavailable("25%").drainTimeout(Duration.ofMinutes(3))));
 
-    static final Cluster STACKED = Cluster.of("stacked", c -> c.kubernetes("1.35.6")
-            .masters("10.0.0.1")
-            .etcd(Etcd.stacked().extraArgs(Map.of("election-timeout", "2500")))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    static final Cluster STACKED = Cluster.of(
+            "stacked",
+            c -> c.kubernetes("1.35.6")
+                    .masters("10.0.0.1")
+                    .etcd(Etcd.stacked().extraArgs(Map.of("election-timeout", "2500")))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
-    static final Cluster BINARIES = Cluster.of("old", c -> c.kubernetes("1.7.0")
-            .masters("10.0.0.1")
-            .leaving("10.0.0.2")
-            .endpoint(Endpoint.existing("api.example.org", 6443))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .runtime(ContainerRuntime.docker())
-            .programs(Programs.present())
-            .system(s -> s.repository("own.repo", "[own]\ngpgcheck=1\n")
-                    .update()
-                    .selinuxPermissive()
-                    .firewallOff())
-            .binaries(Binaries.units()
-                    .packages("kubernetes", "flannel")
-                    .environmentFiles()
-                    .flanneld("0.14.0")
-                    .plainHttp()
-                    .ecdsa()
-                    .withoutDns()));
+    static final Cluster BINARIES = Cluster.of(
+            "old",
+            c -> c.kubernetes("1.7.0")
+                    .masters("10.0.0.1")
+                    .leaving("10.0.0.2")
+                    .endpoint(Endpoint.existing("api.example.org", 6443))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .runtime(ContainerRuntime.docker())
+                    .programs(Programs.present())
+                    .system(s -> s.repository("own.repo", "[own]\ngpgcheck=1\n")
+                            .update()
+                            .selinuxPermissive()
+                            .firewallOff())
+                    .binaries(Binaries.units()
+                            .packages("kubernetes", "flannel")
+                            .environmentFiles()
+                            .flanneld("0.14.0")
+                            .plainHttp()
+                            .ecdsa()
+                            .withoutDns()));
 
     private Operator() {}
 

@@ -53,16 +53,18 @@ final class Orchestrator {
     private final List<String> told = new ArrayList<>();
 
     static Cluster cluster() {
-        return Cluster.of("shop", c -> c.kubernetes("1.36.2")
-                .masters(Host.of("m1", "10.1.0.11"), Host.of("m2", "10.1.0.12"), Host.of("m3", "10.1.0.13"))
-                .workers(Hosts.range("10.1.0.21", 2))
-                .etcd(Etcd.external(e -> e.extraArgs(Map.of("quota-backend-bytes", "4294967296"))))
-                .endpoint(Endpoint.vip(
-                        "10.1.0.10/24",
-                        v -> v.on("eth0").port(8443).keepalived().nginx()))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .kubeadm(Kubeadm.of(k -> k.kubelet(Map.of("maxPods", 200))))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        return Cluster.of(
+                "shop",
+                c -> c.kubernetes("1.36.2")
+                        .masters(Host.of("m1", "10.1.0.11"), Host.of("m2", "10.1.0.12"), Host.of("m3", "10.1.0.13"))
+                        .workers(Hosts.range("10.1.0.21", 2))
+                        .etcd(Etcd.external(e -> e.extraArgs(Map.of("quota-backend-bytes", "4294967296"))))
+                        .endpoint(Endpoint.vip(
+                                "10.1.0.10/24",
+                                v -> v.on("eth0").port(8443).keepalived().nginx()))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .kubeadm(Kubeadm.of(k -> k.kubelet(Map.of("maxPods", 200))))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     }
 
     static Ssh ssh(Path key) {

@@ -59,15 +59,18 @@ final class Supervisor {
     static final Secret SECRET = Secret.of("A".repeat(43) + "=");
     static final String MAPS = "/api/v1/namespaces/default/configmaps";
 
-    static final Cluster PROD = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(Host.of("m1", "10.0.0.1"))
-            .workers(Host.of("w1", "10.0.0.11"))
-            .etcd(Etcd.stacked())
-            .endpoint(Endpoint.nodeProxy())
-            .network(Cni.flannel("10.244.0.0/16"))
-            .downloads(d -> d)
-            .addons(Addons.of(Manifests.of("site", "{apiVersion: v1, kind: ConfigMap, metadata: {name: site}}\n")))
-            .maintenance(m -> m.acceptPdbs(List.of("shop/primary"))));
+    static final Cluster PROD = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(Host.of("m1", "10.0.0.1"))
+                    .workers(Host.of("w1", "10.0.0.11"))
+                    .etcd(Etcd.stacked())
+                    .endpoint(Endpoint.nodeProxy())
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .downloads(d -> d)
+                    .addons(Addons.of(
+                            Manifests.of("site", "{apiVersion: v1, kind: ConfigMap, metadata: {name: site}}\n")))
+                    .maintenance(m -> m.acceptPdbs(List.of("shop/primary"))));
 
     static final Cluster UPGRADED = PROD.with(c -> c.kubernetes("1.36.2"));
 
@@ -148,8 +151,9 @@ final class Supervisor {
         var counted = new Counted(fleet);
         var calls = new CopyOnWriteArrayList<String>();
         var recipe = Recipe.standard().after("nodes/ready", Placement.on(Cluster::workers, new RackIsSaved()));
-        try (var kha =
-                Kha.over(counted, o -> o.executor(Runnable::run).recipe(recipe).listener(told -> {
+        try (var kha = Kha.over(
+                counted,
+                o -> o.executor(Runnable::run).recipe(recipe).listener(told -> {
                     if (told.event() instanceof Event.CallEnded ended) {
                         calls.add(ended.call());
                     }

@@ -82,14 +82,13 @@ public final class Health implements JsonDocument {
                 + (count < 0
                         ? "an unknown number of failures"
                         : count == 0 ? "no failure" : Plan.counted(count, "failure"));
-        var fact =
-                switch (state) {
-                    case DOWN -> "API DOWN";
-                    case UNKNOWN -> "state UNKNOWN";
-                    case DEGRADED -> "DEGRADED, " + risk;
-                    case DIFFERS -> "works but differs from the definition, " + risk;
-                    case HEALTHY -> risk;
-                };
+        var fact = switch (state) {
+            case DOWN -> "API DOWN";
+            case UNKNOWN -> "state UNKNOWN";
+            case DEGRADED -> "DEGRADED, " + risk;
+            case DIFFERS -> "works but differs from the definition, " + risk;
+            case HEALTHY -> risk;
+        };
         return reason.isEmpty() ? fact : fact + ": " + reason;
     }
 }

@@ -414,8 +414,10 @@ public final class Kha implements AutoCloseable {
      */
     public Diagnosis diagnose(Cluster cluster, Path file) {
         Objects.requireNonNull(file, "file");
-        return calls.diagnose(cluster, it -> it.diagnosis(it.resolved(cluster), recipe, setup.checks, setup.parts)
-                .into(file));
+        return calls.diagnose(
+                cluster,
+                it -> it.diagnosis(it.resolved(cluster), recipe, setup.checks, setup.parts)
+                        .into(file));
     }
 
     /** Returns a drill with the default parts. See {@link #drill(Cluster, Consumer)}. */

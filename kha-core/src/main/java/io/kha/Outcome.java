@@ -99,10 +99,13 @@ public sealed interface Outcome extends JsonDocument {
         }
 
         Optional<Diagnostic> cause() {
-            return remaining.coded(ErrorCode.WINDOW_CLOSED).findFirst().or(() -> remaining
-                    .coded(ErrorCode.POSTPONED)
-                    .min(Comparator.comparing(Cancelled::needsOnlyApply))
-                    .filter(any -> remaining.isEmpty()));
+            return remaining
+                    .coded(ErrorCode.WINDOW_CLOSED)
+                    .findFirst()
+                    .or(() -> remaining
+                            .coded(ErrorCode.POSTPONED)
+                            .min(Comparator.comparing(Cancelled::needsOnlyApply))
+                            .filter(any -> remaining.isEmpty()));
         }
 
         /** Another apply does not help while there is a cause that the user has to remove. */

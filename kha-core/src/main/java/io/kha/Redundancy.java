@@ -240,9 +240,12 @@ final class Redundancy {
                 .filter(host -> host.node().isPresent() && !host.outForRepair())
                 .filter(host -> !host.ready().orElse(true))
                 .toList();
-        return Stream.concat(alarms, leaders).findFirst().or(() -> nodes.stream()
+        return Stream.concat(alarms, leaders)
                 .findFirst()
-                .map(first -> (nodes.size() == 1 ? first.name() + " is" : nodes.size() + " nodes are") + " not Ready"));
+                .or(() -> nodes.stream()
+                        .findFirst()
+                        .map(first -> (nodes.size() == 1 ? first.name() + " is" : nodes.size() + " nodes are")
+                                + " not Ready"));
     }
 
     private boolean differs() {
@@ -252,7 +255,8 @@ final class Redundancy {
         return !unjoined.isEmpty()
                 || !usesEndpoint()
                 || status.otherNodes().stream().anyMatch(HostStatus::leaving)
-                || cluster.hosts().stream().anyMatch(host -> Stream.ofNullable(kubelets.get(host.name()))
-                        .anyMatch(version -> !KubeletSkew.isAsDefined(version, host, cluster)));
+                || cluster.hosts().stream()
+                        .anyMatch(host -> Stream.ofNullable(kubelets.get(host.name()))
+                                .anyMatch(version -> !KubeletSkew.isAsDefined(version, host, cluster)));
     }
 }

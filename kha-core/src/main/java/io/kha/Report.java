@@ -72,8 +72,9 @@ public record Report(List<String> checks, List<Finding> findings) implements Jso
     @Override
     public String toString() {
         var text = new StringBuilder(verdict());
-        CheckIds.causes(checks).lines(findings).forEach(line -> text.append("\n  ")
-                .append(line));
+        CheckIds.causes(checks)
+                .lines(findings)
+                .forEach(line -> text.append("\n  ").append(line));
         var leaders = CheckIds.leaders(checks);
         return leaders.isEmpty()
                 ? text.toString()

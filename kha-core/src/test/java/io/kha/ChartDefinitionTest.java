@@ -23,10 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 class ChartDefinitionTest {
     private static final Chart REMOTE = Chart.of("shop", "oci://registry.example.org/charts", "shop", "1.2.3");
     private static final Addons HELM = Addons.none().helm(Path.of("/bin/sh"));
-    private static final Cluster PLAIN = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(Host.of("m1", "10.0.0.1"))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private static final Cluster PLAIN = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Host.of("m1", "10.0.0.1"))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.present()));
 
     @TempDir
     Path folder;

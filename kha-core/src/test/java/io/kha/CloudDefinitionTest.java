@@ -14,11 +14,13 @@ import org.junit.jupiter.api.Test;
 class CloudDefinitionTest {
     private static final String MANIFEST =
             "{apiVersion: v1, kind: ConfigMap, metadata: {name: a, namespace: b}, data: {pods: \"{podSubnet}\"}}\n";
-    private static final Cluster PLAIN = Cluster.of("one", c -> c.kubernetes("1.34.3")
-            .masters(Host.of("m1", "10.0.0.1"))
-            .workers(Host.of("w1", "10.0.0.11"))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private static final Cluster PLAIN = Cluster.of(
+            "one",
+            c -> c.kubernetes("1.34.3")
+                    .masters(Host.of("m1", "10.0.0.1"))
+                    .workers(Host.of("w1", "10.0.0.11"))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.present()));
 
     private static void refused(Consumer<Cluster.Builder> change, String... words) {
         var errors = assertThrows(InvalidClusterException.class, () -> PLAIN.with(change)).problems().stream()

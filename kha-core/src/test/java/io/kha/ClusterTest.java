@@ -19,17 +19,19 @@ import org.junit.jupiter.api.Test;
 class ClusterTest {
 
     private static Cluster sample() {
-        return Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters("192.168.60.71", "192.168.60.72", "192.168.60.73")
-                .workers(Hosts.range("192.168.60.81", 8))
-                .etcd(Etcd.external())
-                .endpoint(Endpoint.vip("192.168.60.80")
-                        .on("eth0")
-                        .port(8443)
-                        .keepalived()
-                        .nginx())
-                .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.present()));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters("192.168.60.71", "192.168.60.72", "192.168.60.73")
+                        .workers(Hosts.range("192.168.60.81", 8))
+                        .etcd(Etcd.external())
+                        .endpoint(Endpoint.vip("192.168.60.80")
+                                .on("eth0")
+                                .port(8443)
+                                .keepalived()
+                                .nginx())
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .programs(Programs.present()));
     }
 
     @Test
@@ -126,11 +128,13 @@ class ClusterTest {
         var masters = new ArrayList<>(Hosts.of("10.0.0.1"));
         var inner = new ArrayList<Object>(List.of("a"));
         var fields = new TreeMap<String, Object>(Map.of("list", inner));
-        var cluster = Cluster.of("one", c -> c.kubernetes("1.36.2")
-                .programs(Programs.present())
-                .masters(masters)
-                .network(Cni.bridge("10.244.0.0/16"))
-                .kubeadm(k -> k.kubelet(fields)));
+        var cluster = Cluster.of(
+                "one",
+                c -> c.kubernetes("1.36.2")
+                        .programs(Programs.present())
+                        .masters(masters)
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .kubeadm(k -> k.kubelet(fields)));
         masters.clear();
         inner.add("b");
         fields.clear();
@@ -144,11 +148,13 @@ class ClusterTest {
 
     @Test
     void oneMaster_withoutEndpoint_isItsOwn() {
-        var cluster = Cluster.of("one", c -> c.kubernetes("1.36.2")
-                .programs(Programs.present())
-                .masters("fd00::0A")
-                .serviceSubnet("fd01::/112")
-                .network(Cni.bridge("fd02::/48")));
+        var cluster = Cluster.of(
+                "one",
+                c -> c.kubernetes("1.36.2")
+                        .programs(Programs.present())
+                        .masters("fd00::0A")
+                        .serviceSubnet("fd01::/112")
+                        .network(Cni.bridge("fd02::/48")));
         assertEquals("[fd00::a]:6443", cluster.endpoint().hostPort());
         assertEquals("fd01::a", cluster.clusterDns());
         assertEquals(64, cluster.network().nodePrefix());
@@ -156,24 +162,28 @@ class ClusterTest {
 
     @Test
     void etcdMembers_byTheAddressOfAMaster_areThatMaster() {
-        var cluster = Cluster.of("mixed", c -> c.kubernetes("1.36.2")
-                .programs(Programs.present())
-                .masters(Host.of("m1", "10.0.0.1").port(2222))
-                .workers(Host.of("w1", "10.0.0.2"))
-                .etcd(Etcd.external("10.0.0.1", "10.0.0.31", "10.0.0.32"))
-                .network(Cni.bridge("10.244.0.0/16")));
+        var cluster = Cluster.of(
+                "mixed",
+                c -> c.kubernetes("1.36.2")
+                        .programs(Programs.present())
+                        .masters(Host.of("m1", "10.0.0.1").port(2222))
+                        .workers(Host.of("w1", "10.0.0.2"))
+                        .etcd(Etcd.external("10.0.0.1", "10.0.0.31", "10.0.0.32"))
+                        .network(Cni.bridge("10.244.0.0/16")));
         assertEquals("[m1, ip-10-0-0-31, ip-10-0-0-32]", cluster.etcdMembers().toString());
         assertEquals("[m1, ip-10-0-0-31, ip-10-0-0-32, w1]", cluster.hosts().toString());
     }
 
     @Test
     void vip_ofIpv6_isNormalised() {
-        var cluster = Cluster.of("six", c -> c.kubernetes("1.36.2")
-                .programs(Programs.present())
-                .masters(Hosts.range("fd00::1", 3))
-                .endpoint(Endpoint.vip("FD00::0:10/64").on("ens3"))
-                .serviceSubnet("FD01::/108")
-                .network(Cni.flannel("FD02::/48")));
+        var cluster = Cluster.of(
+                "six",
+                c -> c.kubernetes("1.36.2")
+                        .programs(Programs.present())
+                        .masters(Hosts.range("fd00::1", 3))
+                        .endpoint(Endpoint.vip("FD00::0:10/64").on("ens3"))
+                        .serviceSubnet("FD01::/108")
+                        .network(Cni.flannel("FD02::/48")));
         assertEquals("[fd00::10]:8443", cluster.endpoint().hostPort());
         assertEquals(64, cluster.endpoint().vip().orElseThrow().prefix());
         assertEquals(16, cluster.endpoint().vip().orElseThrow().routerId());

@@ -14,10 +14,12 @@ import org.junit.jupiter.api.Test;
 
 /** Definitions with settings of the cluster's DNS. */
 class DnsDefinitionTest {
-    private static final Cluster PLAIN = Cluster.of("one", c -> c.kubernetes("1.34.3")
-            .masters("10.0.0.1")
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private static final Cluster PLAIN = Cluster.of(
+            "one",
+            c -> c.kubernetes("1.34.3")
+                    .masters("10.0.0.1")
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.present()));
 
     private static void refused(Consumer<Cluster.Builder> change, String... words) {
         var errors = assertThrows(InvalidClusterException.class, () -> PLAIN.with(change)).problems().stream()

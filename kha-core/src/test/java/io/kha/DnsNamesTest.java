@@ -19,19 +19,23 @@ class DnsNamesTest {
     private final Map<String, List<String>> records = new HashMap<>(
             Map.of("m1.example.org", List.of("fd00:0:0:0:0:0:0:1", "10.0.0.1"), "w1.example.org", List.of("10.0.0.2")));
     private final List<String> asked = new ArrayList<>();
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.34.2")
-            .masters(Host.of("m1", "M1.example.org"))
-            .workers("w1.example.org")
-            .etcd(Etcd.external("m1.example.org"))
-            .programs(Programs.present())
-            .network(Cni.bridge("10.244.0.0/16")));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.34.2")
+                    .masters(Host.of("m1", "M1.example.org"))
+                    .workers("w1.example.org")
+                    .etcd(Etcd.external("m1.example.org"))
+                    .programs(Programs.present())
+                    .network(Cni.bridge("10.244.0.0/16")));
 
     private Plan plan(Cluster defined) {
         var fleet = SimulatedFleet.of(Hosts.of("10.0.0.1", "10.0.0.2", "fd00::1"));
-        try (var kha = Kha.over(fleet, o -> o.recipe(Recipe.of(List.of())).resolver(name -> {
-            asked.add(name);
-            return records.getOrDefault(name, List.of());
-        }))) {
+        try (var kha = Kha.over(
+                fleet,
+                o -> o.recipe(Recipe.of(List.of())).resolver(name -> {
+                    asked.add(name);
+                    return records.getOrDefault(name, List.of());
+                }))) {
             return kha.plan(defined);
         }
     }

@@ -43,10 +43,12 @@ class FileCacheTest {
         }
         Files.setLastModifiedTime(next, FileTime.fromMillis(0)); // as reproducible builds do
         var archive = Files.move(next, folder.resolve("server.tar"), StandardCopyOption.ATOMIC_MOVE);
-        return Cluster.of("one", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.archive(archive)));
+        return Cluster.of(
+                "one",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.archive(archive)));
     }
 
     private static Content.Local kubelet(FileCache cache, Cluster cluster) {

@@ -69,8 +69,9 @@ class FileLimitsTest {
             inventory(
                     "aliases and groups are expanded",
                     "g0: &g0 {hosts: {w1: }}\n"
-                            + lines(25, i -> "g%d: &g%1$d {children: {a%1$d: *g%2$d, b%1$d: *g%2$d}}"
-                                    .formatted(i + 1, i)),
+                            + lines(
+                                    25,
+                                    i -> "g%d: &g%1$d {children: {a%1$d: *g%2$d, b%1$d: *g%2$d}}".formatted(i + 1, i)),
                     "");
             inventory("20000 hosts", lines(400, i -> "r" + i + "-[1:5000].example.org"), "");
             inventory("20000 hosts", "r[1:900]-[1:900]" + "x".repeat(250), "");
@@ -118,8 +119,10 @@ class FileLimitsTest {
                     copies(1, "", "a0: &a0 x\n" + lines(40, i -> "a%d: &a%1$d [*a%2$d, *a%2$d]".formatted(i + 1, i))),
                     values);
             expect("<>", copies(1, "", lines(70_000, i -> "k" + i + ": 1\n---")), values);
-            expect("1 MiB", Path.of("/dev/zero"), endless -> GivenFile.read(endless)
-                    .trouble());
+            expect(
+                    "1 MiB",
+                    Path.of("/dev/zero"),
+                    endless -> GivenFile.read(endless).trouble());
             expect(
                     "empty",
                     copies(1, "", "-----BEGIN PGP PUBLIC KEY BLOCK-----\n".repeat(28_000))
@@ -127,9 +130,10 @@ class FileLimitsTest {
                     file -> KeyExpiry.of(ArmouredKey.of(GivenFile.read(file).bytes()))
                             .toString());
             Files.move(copies(300, ".crt", " ".repeat(1_000_000) + "-----BEGIN "), top.resolve("etcd"));
-            expect("MiB together", top, folder -> SignedFolder.read(folder)
-                    .troubles()
-                    .toString());
+            expect(
+                    "MiB together",
+                    top,
+                    folder -> SignedFolder.read(folder).troubles().toString());
             var within = Files.createDirectory(top.resolve("within"));
             Files.move(copies(3, ".crt", " ".repeat(1_000_000) + "-----BEGIN "), within.resolve("etcd"));
             expect("[]", within, folder -> SignedFolder.read(folder).troubles().toString());

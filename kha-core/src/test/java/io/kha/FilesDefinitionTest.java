@@ -256,12 +256,15 @@ class FilesDefinitionTest {
                     kube-apiserver.yaml: |
                       spec: {priority: 1}
                 """);
-        var expected = cluster("1.34.3", c -> c.system(s -> s.file(
-                        "/usr/local/bin/hook", ConfigFile.text("#!/bin/sh\n").mode("755")))
-                .kubeadm(k -> k.oidc(OIDC.groupsPrefix("oidc:"))
-                        .file(APISERVER, "a.conf", ConfigFile.secret(Secret.of("hidden")))
-                        .file(APISERVER, "b.conf", ConfigFile.text("b \n"))
-                        .patches(Map.of("kube-apiserver.yaml", "spec: {priority: 1}"))));
+        var expected = cluster(
+                "1.34.3",
+                c -> c.system(s -> s.file(
+                                "/usr/local/bin/hook",
+                                ConfigFile.text("#!/bin/sh\n").mode("755")))
+                        .kubeadm(k -> k.oidc(OIDC.groupsPrefix("oidc:"))
+                                .file(APISERVER, "a.conf", ConfigFile.secret(Secret.of("hidden")))
+                                .file(APISERVER, "b.conf", ConfigFile.text("b \n"))
+                                .patches(Map.of("kube-apiserver.yaml", "spec: {priority: 1}"))));
         assertEquals(expected, Definition.read(file));
         var written = Definition.toYaml(expected, where -> Map.of("file", secret.toString()));
         assertFalse(written.contains("hidden"), written);
@@ -286,7 +289,8 @@ class FilesDefinitionTest {
     @Test
     void secretFilesAreMaskedAlsoInRunsThatDoNotSendThem() {
         var cluster = cluster(
-                "1.34.3", c -> c.system(s -> s.file("/etc/own/a", ConfigFile.secret(Secret.of("[a]\nkey = hidden-1\n")))
+                "1.34.3",
+                c -> c.system(s -> s.file("/etc/own/a", ConfigFile.secret(Secret.of("[a]\nkey = hidden-1\n")))
                                 .file("/etc/own/b", ConfigFile.text("shown as it is")))
                         .kubeadm(k -> k.file(APISERVER, "a", ConfigFile.secret(Secret.of("hidden-2,ci,1")))
                                 .file(APISERVER, "b", ConfigFile.secret(Secret.of(new byte[] {-1, 0, -2})))));

@@ -116,7 +116,8 @@ class HardeningSettingsTest {
                 "etcd.yaml", "{spec: {securityContext: {runAsUser: 999}}}",
                 "etcd1.yaml", "{spec: {priority: 1}} # no runAsUser",
                 "kube-scheduler.yaml", "{spec: {securityContext: {runAsUser: 999}}}");
-        assertEquals(List.of("kubeadm.patches.etcd.yaml"), refused(c -> c.etcd(Etcd.stacked())
-                .kubeadm(k -> k.patches(patches))));
+        assertEquals(
+                List.of("kubeadm.patches.etcd.yaml"),
+                refused(c -> c.etcd(Etcd.stacked()).kubeadm(k -> k.patches(patches))));
     }
 }

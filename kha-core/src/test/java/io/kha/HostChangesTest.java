@@ -114,8 +114,9 @@ class HostChangesTest {
     void leavingKnowsAHostThatTheSameChangeDeletes() {
         var rest = CLUSTER.workers().subList(1, 4);
         for (var word : List.of("w1", "10.0.0.21")) {
-            assertEquals(CLUSTER.with(c -> c.retire("w1")), CLUSTER.with(c -> c.leaving(word)
-                    .workers(rest)));
+            assertEquals(
+                    CLUSTER.with(c -> c.retire("w1")),
+                    CLUSTER.with(c -> c.leaving(word).workers(rest)));
         }
     }
 

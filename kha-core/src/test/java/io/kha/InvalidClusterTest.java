@@ -315,8 +315,9 @@ class InvalidClusterTest {
                         "images.mirror: \"a.example.org\" is not an http or https address without a query",
                         "images.mirror: the address of a mirror contains a user name"),
                 say(
-                        c -> c.kubernetes("1.20.2").images(i -> i.mirror("docker.io", "https://a.example.org/hub")
-                                .mirror("quay.io", "https://a.example.org")),
+                        c -> c.kubernetes("1.20.2")
+                                .images(i -> i.mirror("docker.io", "https://a.example.org/hub")
+                                        .mirror("quay.io", "https://a.example.org")),
                         "images.mirror: Docker does not support a mirror with a path: https://a.example.org/hub",
                         "images.mirror: Docker has mirrors only for docker.io, not for quay.io"),
                 say(

@@ -27,22 +27,26 @@ class InventoryTest {
     private static final Path INI = Path.of("src/test/resources/inventories/ini/hosts");
     private static final Path YAML = Path.of("src/test/resources/inventories/yaml/hosts");
     private static final Path FORMS = Path.of("src/test/resources/inventories/forms/hosts.ini");
-    private static final Cluster DEFAULTS = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.11")
-            .endpoint(Endpoint.nodeProxy())
-            .etcd(Etcd.stacked())
-            .network(Cni.flannel("10.244.0.0/16")));
+    private static final Cluster DEFAULTS = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.11")
+                    .endpoint(Endpoint.nodeProxy())
+                    .etcd(Etcd.stacked())
+                    .network(Cni.flannel("10.244.0.0/16")));
 
     @TempDir
     private Path folder;
 
     private static Cluster cluster(Inventory inventory) {
-        return Cluster.of("prod", c -> inventory
-                .addTo(c)
-                .kubernetes("1.36.2")
-                .endpoint(Endpoint.nodeProxy())
-                .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.present()));
+        return Cluster.of(
+                "prod",
+                c -> inventory
+                        .addTo(c)
+                        .kubernetes("1.36.2")
+                        .endpoint(Endpoint.nodeProxy())
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .programs(Programs.present()));
     }
 
     private static void says(Object said, String... words) {

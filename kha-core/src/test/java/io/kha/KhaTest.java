@@ -12,11 +12,13 @@ import org.junit.jupiter.api.Test;
 
 /** What a Kha refuses by itself. */
 class KhaTest {
-    private final Cluster cluster = Cluster.of("one", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1")
-            .endpoint(Endpoint.existing("10.0.0.1", 6443))
-            .network(Cni.none("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private final Cluster cluster = Cluster.of(
+            "one",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.1")
+                    .endpoint(Endpoint.existing("10.0.0.1", 6443))
+                    .network(Cni.none("10.244.0.0/16"))
+                    .programs(Programs.present()));
 
     private static Kha kha(Transport hosts) {
         return Kha.over(hosts, o -> o.executor(Runnable::run).recipe(Recipe.of(List.of())));

@@ -64,10 +64,12 @@ class ManifestReadingTest {
                   <<: &login
                     password: swordfish-and-chips
                 """;
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.11")
-                .network(Cni.bridge("10.244.0.0/16"))
-                .addons(Addons.of(Manifests.of("db", secret))));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.11")
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .addons(Addons.of(Manifests.of("db", secret))));
 
         var message = assertThrows(KhaException.class, () -> Definition.toYaml(cluster))
                 .getMessage();

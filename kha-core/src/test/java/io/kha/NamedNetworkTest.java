@@ -116,8 +116,9 @@ class NamedNetworkTest {
                         .stream()
                         .map(file -> file.address().toString())
                         .toList());
-        assertThrows(IllegalArgumentException.class, () -> Cni.cilium("10.244.0.0/16", "1.20.0")
-                .chart(c -> Chart.of("cilium", folder)));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> Cni.cilium("10.244.0.0/16", "1.20.0").chart(c -> Chart.of("cilium", folder)));
     }
 
     @ParameterizedTest

@@ -11,12 +11,14 @@ class NodeProxyDefinitionTest {
     private static List<String> refusals(NodeProxy proxy) {
         return assertThrows(
                         InvalidClusterException.class,
-                        () -> Cluster.of("prod", c -> c.kubernetes("1.34.2")
-                                .masters("10.0.0.1")
-                                .workers("10.0.0.2")
-                                .endpoint(proxy)
-                                .network(Cni.bridge("10.244.0.0/16"))
-                                .programs(Programs.present())))
+                        () -> Cluster.of(
+                                "prod",
+                                c -> c.kubernetes("1.34.2")
+                                        .masters("10.0.0.1")
+                                        .workers("10.0.0.2")
+                                        .endpoint(proxy)
+                                        .network(Cni.bridge("10.244.0.0/16"))
+                                        .programs(Programs.present())))
                 .problems()
                 .stream()
                 .filter(problem -> problem.severity() == Problem.Severity.ERROR)

@@ -16,10 +16,12 @@ import org.junit.jupiter.api.io.TempDir;
 class PlanFileTest {
     @Test
     void aPlanIsReadHoweverItsFileWasSaved(@TempDir Path folder) throws Exception {
-        var cluster = Cluster.of("one", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.11")
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.present()));
+        var cluster = Cluster.of(
+                "one",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.11")
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.present()));
         String json;
         try (var kha = Kha.over(SimulatedFleet.of(cluster), o -> o.executor(Runnable::run))) {
             json = kha.plan(cluster).toJson();

@@ -24,11 +24,13 @@ class PoolTest {
     private static final Host MASTER = Host.of("m1", "10.0.0.1");
     private static final Host WORKER = Host.of("w1", "10.0.0.11");
     private static final Pool GPU = Pool.named("gpu").hosts("w1");
-    private static final Cluster PLAIN = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(MASTER)
-            .workers(WORKER)
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private static final Cluster PLAIN = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(MASTER)
+                    .workers(WORKER)
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.present()));
 
     private static List<String> refused(Consumer<Cluster.Builder> change) {
         return assertThrows(InvalidClusterException.class, () -> PLAIN.with(change)).problems().stream()
@@ -157,8 +159,9 @@ class PoolTest {
 
     @Test
     void whatAReleaseOrTheDnsCannotBearIsRefused() {
-        assertEquals(List.of("pools[0].kubelet"), refused(c -> c.kubernetes("1.29.1")
-                .pools(GPU.kubelet(Map.of("maxPods", 30)))));
+        assertEquals(
+                List.of("pools[0].kubelet"),
+                refused(c -> c.kubernetes("1.29.1").pools(GPU.kubelet(Map.of("maxPods", 30)))));
         assertEquals(
                 List.of("mastersRunPods", "pools"),
                 refused(c -> c.kubernetes("1.14.1").pools(GPU).mastersRunPods(true)));

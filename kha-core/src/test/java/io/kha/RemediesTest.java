@@ -190,7 +190,8 @@ class RemediesTest {
                 "network: {manifest: \"ftp://me:hidden@host/a b.yaml\", podSubnet: 10.244.0.0/16}"
             })
     void aPasswordBeforeAnAddressIsNotRepeated(String line) {
-        assertFalse(problems(with(line)).toString().contains("hidden"), () -> problems(with(line))
-                .toString());
+        assertFalse(
+                problems(with(line)).toString().contains("hidden"),
+                () -> problems(with(line)).toString());
     }
 }

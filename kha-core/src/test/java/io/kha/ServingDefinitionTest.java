@@ -19,12 +19,14 @@ import org.junit.jupiter.api.Test;
 
 /** The definition of serving certificates for kubelets. */
 class ServingDefinitionTest {
-    private static final Cluster SIGNED = Cluster.of("prod", c -> c.kubernetes("1.34.3")
-            .masters("10.0.0.1")
-            .workers(Host.of("w1", "10.0.0.2"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.present())
-            .pki(p -> p.kubeletServingCertificates(true).renewBefore(Duration.ofDays(20))));
+    private static final Cluster SIGNED = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.34.3")
+                    .masters("10.0.0.1")
+                    .workers(Host.of("w1", "10.0.0.2"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.present())
+                    .pki(p -> p.kubeletServingCertificates(true).renewBefore(Duration.ofDays(20))));
 
     private static List<String> refused(Consumer<Cluster.Builder> change) {
         return assertThrows(InvalidClusterException.class, () -> SIGNED.with(change)).problems().stream()

@@ -19,12 +19,14 @@ import org.junit.jupiter.api.Test;
 /** The packages, services, modules, kernel settings and ports of a definition. */
 class SystemNamesTest {
     private static final Host WORKER = Host.of("w1", "10.0.0.11");
-    private static final Cluster PLAIN = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(Host.of("m1", "10.0.0.1"))
-            .workers(WORKER)
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private static final Cluster PLAIN = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Host.of("m1", "10.0.0.1"))
+                    .workers(WORKER)
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.present()));
 
     private static Cluster pooled(UnaryOperator<OperatingSystem> system) {
         return PLAIN.with(c -> c.pools(Pool.named("storage").hosts("w1").system(system)));

@@ -123,11 +123,13 @@ class WrittenDefinitionTest {
 
     @Test
     void keysAreWrittenAsWhereTheyAre() throws IOException {
-        var cluster = Cluster.of("one", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.present())
-                .pki(p -> p.clusterCa(ca.certificate(), ca.key())));
+        var cluster = Cluster.of(
+                "one",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.present())
+                        .pki(p -> p.clusterCa(ca.certificate(), ca.key())));
         var thrown = assertThrows(KhaException.class, () -> Definition.toYaml(cluster));
         assertTrue(thrown.getMessage().startsWith("pki.clusterCa.key is a secret"), thrown.getMessage());
         var yaml = Definition.toYaml(cluster, where -> Map.of("file", "ca.key"));
@@ -197,8 +199,8 @@ class WrittenDefinitionTest {
 
     private static List<Host> hosts(Random random, String network, int count) {
         return IntStream.rangeClosed(1, count)
-                .mapToObj(
-                        i -> some(random, Host.of(network + i), h -> Host.of("h" + network.charAt(5) + i, h.address())))
+                .mapToObj(i ->
+                        some(random, Host.of(network + i), h -> Host.of("h" + network.charAt(5) + i, h.address())))
                 .map(h -> some(random, h, host -> host.port(2222)))
                 .toList();
     }
@@ -224,9 +226,12 @@ class WrittenDefinitionTest {
                 List.of(Cni::flannel, Cni::bridge, Cni::none, subnet -> Cni.manifest(subnet, "kind: A\nname: \"b\""));
         var cni = some(random, kinds.get(random.nextInt(4)).apply("10.244.0.0/16"), n -> n.nodePrefix(25));
         return cni.kind() == Cni.Kind.FLANNEL
-                ? some(random, cni, n -> n.image("r.example.org/f:1")
-                        .pluginImage("r.example.org/p:1")
-                        .backend("host-gw"))
+                ? some(
+                        random,
+                        cni,
+                        n -> n.image("r.example.org/f:1")
+                                .pluginImage("r.example.org/p:1")
+                                .backend("host-gw"))
                 : cni;
     }
 

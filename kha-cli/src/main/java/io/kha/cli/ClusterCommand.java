@@ -123,11 +123,13 @@ abstract class ClusterCommand extends HostsCommand {
         }
         var hosts =
                 simulated ? SimulatedFleet.of(cluster) : hosts(login, folder -> SimulatedFleet.keptIn(folder, cluster));
-        try (var kha = Kha.over(hosts, options -> configure(log.addTo(options))
-                .author(author())
-                .listener(this::heard)
-                .listener(this::showDownload)
-                .downloadCache(cache.folder(terminal().environment())))) {
+        try (var kha = Kha.over(
+                hosts,
+                options -> configure(log.addTo(options))
+                        .author(author())
+                        .listener(this::heard)
+                        .listener(this::showDownload)
+                        .downloadCache(cache.folder(terminal().environment())))) {
             if (builds) {
                 terminal().err().println("Building " + cluster.name() + " on simulated hosts first.");
                 kha.apply(kha.plan(cluster)).orThrow();

@@ -131,8 +131,10 @@ public final class Main {
                 .description("Prints the shell completion script for bash and zsh.")
                 .footer("%nExample:", "  source <(kha completion)");
         line.getCommandSpec().version("kha " + Kha.version());
-        line.getSubcommands().values().forEach(command -> command.getCommandSpec()
-                .version(line.getCommandSpec().version()));
+        line.getSubcommands()
+                .values()
+                .forEach(command ->
+                        command.getCommandSpec().version(line.getCommandSpec().version()));
         return line.setOut(new PrintWriter(terminal.out(), true, Charset.defaultCharset()))
                 .setErr(new PrintWriter(terminal.err(), true, Charset.defaultCharset()))
                 .setExpandAtFiles(false)

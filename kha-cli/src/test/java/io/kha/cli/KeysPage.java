@@ -102,8 +102,10 @@ final class KeysPage {
         forms.forEach(form ->
                 owners.put(form.get("properties").properties().iterator().next(), new ArrayList<>()));
         for (var form : forms) {
-            form.get("properties").properties().forEach(key -> owners.computeIfAbsent(key, it -> new ArrayList<>())
-                    .add(form));
+            form.get("properties")
+                    .properties()
+                    .forEach(key ->
+                            owners.computeIfAbsent(key, it -> new ArrayList<>()).add(form));
         }
         boolean top = forms.equals(List.of(schema));
         var rows = new ArrayList<String>();

@@ -85,9 +85,10 @@ public final class SimulatedFleet implements Transport {
                         .map(Vip::interfaceName)
                         .filter(name -> !name.isEmpty())
                         .orElse("eth0"));
-        cluster.dualStack().ifPresent(dual -> cluster.hosts().stream()
-                .filter(host -> fleet.parts.named.containsKey(host.name()))
-                .forEach(host -> dual.addressOf(host).ifPresent(fleet.host(host.name())::addAddress)));
+        cluster.dualStack()
+                .ifPresent(dual -> cluster.hosts().stream()
+                        .filter(host -> fleet.parts.named.containsKey(host.name()))
+                        .forEach(host -> dual.addressOf(host).ifPresent(fleet.host(host.name())::addAddress)));
         return fleet;
     }
 

@@ -76,11 +76,15 @@ class ChangedDefinitionTest {
     }
 
     private static Cluster etcdOf(List<String> members, Map<String, String> arguments) {
-        return Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .etcd(Etcd.external().members(members.toArray(String[]::new)).extraArgs(arguments))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .etcd(Etcd.external()
+                                .members(members.toArray(String[]::new))
+                                .extraArgs(arguments))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     }
 
     /** Three of five are asked to restart one by one while the other two are off: with one of the three away there is no quorum. */

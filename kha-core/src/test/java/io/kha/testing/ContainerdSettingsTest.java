@@ -114,8 +114,9 @@ class ContainerdSettingsTest {
 
     @Test
     void theHostsOwnFileIsEditedByLines() {
-        var wanted = withDropIn("version = 3\n").with(c -> c.system(s -> s.containerd(d -> d.root("/data/containerd")))
-                .images(i -> i.mirror("registry.k8s.io", "https://mirror.example.org")));
+        var wanted = withDropIn("version = 3\n")
+                .with(c -> c.system(s -> s.containerd(d -> d.root("/data/containerd")))
+                        .images(i -> i.mirror("registry.k8s.io", "https://mirror.example.org")));
         var lab = new Lab(wanted);
         for (var host : lab.fleet.hosts()) {
             host.write(ContainerdConfig.PATH, OWN);

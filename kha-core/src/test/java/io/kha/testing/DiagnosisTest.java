@@ -40,11 +40,13 @@ class DiagnosisTest {
     private static final String PASSWORD = "canary p@ss/wörd";
     private static final String KEY = base64("canary-of-32-bytes-for-secretbox");
 
-    private static final Cluster SMALL = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1")
-            .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private static final Cluster SMALL = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.1")
+                    .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     @TempDir
     Path folder;

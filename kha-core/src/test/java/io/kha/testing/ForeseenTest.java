@@ -34,10 +34,12 @@ import org.junit.jupiter.api.io.TempDir;
 class ForeseenTest {
     private static final String MASTER = "ip-10-0-0-1";
     private static final String CA = "/etc/kubernetes/pki/oidc-ca.crt";
-    private static final Cluster ONE = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1")
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private static final Cluster ONE = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.1")
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     private static Cluster flagged(Cluster cluster, Component component, String flag, String path) {
         return cluster.with(c -> c.kubeadm(k -> k.extraArgs(component, Map.of(flag, path))));
@@ -70,8 +72,8 @@ class ForeseenTest {
         var cluster = flagged(ONE, Component.SCHEDULER, "config", "/in/s.yaml");
         var head = "ERROR " + MASTER + ": kube-scheduler's flag config names /in/s.yaml, but ";
         assertEquals(List.of(head + "its pod does not see that file of the host"), ofFlags(new Lab(cluster)));
-        var lab = new Lab(cluster.with(
-                c -> c.kubeadm(k -> k.extraVolumes(Component.SCHEDULER, List.of(new Volume("/srv/", "/in", true))))));
+        var lab = new Lab(cluster.with(c ->
+                c.kubeadm(k -> k.extraVolumes(Component.SCHEDULER, List.of(new Volume("/srv/", "/in", true))))));
         assertEquals(List.of(head + "the host has no /srv/s.yaml"), ofFlags(lab));
         lab.fleet.host(MASTER).write("/srv/s.yaml", "");
         assertEquals(List.of(), ofFlags(lab));

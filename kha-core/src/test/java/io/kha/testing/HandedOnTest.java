@@ -50,18 +50,24 @@ class HandedOnTest {
         for (var name : PROGRAMS) {
             Files.writeString(folder.resolve(name), "#!/bin/sh\n#" + name + " ".repeat(SIZE - 11 - name.length()));
         }
-        cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .workers(IntStream.range(11, 30).mapToObj(i -> "10.0.0." + i).toArray(String[]::new))
-                .network(Cni.none("10.244.0.0/16"))
-                .programs(Programs.folder(folder)));
+        cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .workers(IntStream.range(11, 30)
+                                .mapToObj(i -> "10.0.0." + i)
+                                .toArray(String[]::new))
+                        .network(Cni.none("10.244.0.0/16"))
+                        .programs(Programs.folder(folder)));
         fleet = SimulatedFleet.of(cluster);
     }
 
     private void apply(int parallelism) {
-        try (var kha = Kha.over(fleet, o -> (parallelism == 1 ? o.executor(Runnable::run) : o)
-                .parallelism(parallelism)
-                .recipe(FILES))) {
+        try (var kha = Kha.over(
+                fleet,
+                o -> (parallelism == 1 ? o.executor(Runnable::run) : o)
+                        .parallelism(parallelism)
+                        .recipe(FILES))) {
             var lines = Progress.to(new PrintStream(progress, true, StandardCharsets.UTF_8));
             kha.apply(kha.plan(cluster), event -> {
                         lines.accept(event);

@@ -14,11 +14,17 @@ import org.junit.jupiter.api.Test;
 class HostsOfOthersTest {
     private static final String NAME = "ip-10-0-0-1";
     private static final String REPOSITORY = "https://packages.example.org/k8s/";
-    private final Lab lab = new Lab(Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1")
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri(REPOSITORY)
-                    .key("-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nabc\n-----END PGP PUBLIC KEY BLOCK-----\n")))));
+    private final Lab lab = new Lab(
+            Cluster.of(
+                    "prod",
+                    c -> c.kubernetes("1.36.2")
+                            .masters("10.0.0.1")
+                            .network(Cni.bridge("10.244.0.0/16"))
+                            .programs(
+                                    Programs.apt(
+                                            a -> a.uri(REPOSITORY)
+                                                    .key(
+                                                            "-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nabc\n-----END PGP PUBLIC KEY BLOCK-----\n")))));
     private final SimulatedHost host = lab.fleet.host(NAME);
 
     @Test

@@ -25,12 +25,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ImagesTest {
     static final String MASTER = "ip-10-0-0-1";
     static final String WORKER = "ip-10-0-0-11";
-    static final Cluster SMALL = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters("10.0.0.1")
-            .workers("10.0.0.11")
-            .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    static final Cluster SMALL = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters("10.0.0.1")
+                    .workers("10.0.0.11")
+                    .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private static final String SHOP = "r.example.org/shop:1";
 
     @TempDir

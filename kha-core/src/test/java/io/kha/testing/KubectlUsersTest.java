@@ -14,9 +14,10 @@ class KubectlUsersTest {
     KubectlUsersTest() {
         var other = new Lab();
         lab = new Lab(other.cluster.with(c -> c.kubeadm(k -> k.kubectlUsers("root", "ops"))), other.fleet);
-        lab.cluster.masters().forEach(master -> lab.fleet
-                .host(master.name())
-                .write("/etc/passwd", "ops:x:1000:1000::/home/ops:/bin/bash\n"));
+        lab.cluster
+                .masters()
+                .forEach(master ->
+                        lab.fleet.host(master.name()).write("/etc/passwd", "ops:x:1000:1000::/home/ops:/bin/bash\n"));
     }
 
     @Test

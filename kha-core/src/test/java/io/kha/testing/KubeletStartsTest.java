@@ -14,11 +14,13 @@ class KubeletStartsTest {
     private static final String CHECK = "kubelet/starts";
 
     private static Lab built(String version) {
-        var lab = new Lab(Cluster.of("prod", c -> c.kubernetes(version)
-                .masters("10.0.0.1")
-                .workers("10.0.0.11")
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))));
+        var lab = new Lab(Cluster.of(
+                "prod",
+                c -> c.kubernetes(version)
+                        .masters("10.0.0.1")
+                        .workers("10.0.0.11")
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))));
         lab.apply().orThrow();
         assertEquals(List.of(), lab.findings(CHECK));
         return lab;

@@ -47,12 +47,14 @@ final class Lab {
 
     static final ClusterApi API = new MapsApi(new NodesOnly());
 
-    private static final Cluster USUAL = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-            .workers("10.0.0.11")
-            .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(io.kha.Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private static final Cluster USUAL = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                    .workers("10.0.0.11")
+                    .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(io.kha.Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     final Cluster cluster;
     final SimulatedFleet fleet;

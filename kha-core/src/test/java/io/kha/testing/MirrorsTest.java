@@ -15,12 +15,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Mirrors of registries, with containerd and with Docker. */
 class MirrorsTest {
     private static Cluster cluster(String version) {
-        return Cluster.of("prod", c -> c.kubernetes(version)
-                .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-                .workers("10.0.0.11")
-                .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes(version)
+                        .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                        .workers("10.0.0.11")
+                        .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     }
 
     private static Cluster mirrored(Cluster cluster) {

@@ -88,8 +88,8 @@ class ParallelTest {
         var threads = Executors.newFixedThreadPool(2);
         try {
             // While another execution is under way a wait really waits.
-            threads.submit(
-                    () -> other.execute(new Batch(List.of(new Op.Remove("/opt/x")), List.of(), epoch), new Watch() {
+            threads.submit(() ->
+                    other.execute(new Batch(List.of(new Op.Remove("/opt/x")), List.of(), epoch), new Watch() {
                         @Override
                         public void begin(int index) {
                             try {

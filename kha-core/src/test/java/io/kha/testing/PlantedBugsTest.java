@@ -142,9 +142,11 @@ class PlantedBugsTest {
     void isFound(Bug bug) {
         var wanted = Trial.undisturbed(bug.kind);
         long first = Long.getLong("kha.bug.first", FIRST.getOrDefault(bug, 0L));
-        long seed = Seeds.finding(bug, first, "PlantedBugsTest#isFound", each -> !new Trial(each, bug.kind, bug)
-                .run(wanted)
-                .isEmpty());
+        long seed = Seeds.finding(
+                bug,
+                first,
+                "PlantedBugsTest#isFound",
+                each -> !new Trial(each, bug.kind, bug).run(wanted).isEmpty());
         var trial = new Trial(seed, bug.kind, bug);
         var found = trial.run(wanted);
         System.out.println(bug + " found by seed " + seed + ": " + found.substring(0, Math.min(160, found.length())));

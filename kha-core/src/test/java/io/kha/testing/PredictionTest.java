@@ -69,14 +69,16 @@ class PredictionTest {
 
     @Test
     void whatThePlanSaysIsWhatTheHostsHaveDone_withDockerAndContainers() throws Exception {
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.20.2")
-                .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-                .workers("10.0.0.11")
-                .runtime(ContainerRuntime.docker())
-                .etcd(Etcd.external().container())
-                .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.20.2")
+                        .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                        .workers("10.0.0.11")
+                        .runtime(ContainerRuntime.docker())
+                        .etcd(Etcd.external().container())
+                        .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         comesTrue(
                 cluster,
                 "{api=2, await=10, container=6, mkdir=3, module=8, packages=16, remove=6, run=28, sysctl=12, unit=45, write=139}",

@@ -39,11 +39,13 @@ class ProxyTest {
     private static final Pattern PASSWORD = Pattern.compile("sesame|bWU6c2VzYW1l");
 
     private static Cluster cluster(String version) {
-        return Cluster.of("prod", c -> c.kubernetes(version)
-                .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-                .endpoint(Endpoint.vip("10.0.0.80"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes(version)
+                        .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                        .endpoint(Endpoint.vip("10.0.0.80"))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     }
 
     private static Cluster behind(Cluster cluster, String password) {
@@ -148,8 +150,10 @@ class ProxyTest {
         var proxy =
                 HttpProxy.at("http://me:sesame@proxy:3128").user("me:sesame").noProxy("*.org", "a'b");
         var refused = assertThrows(
-                InvalidClusterException.class, () -> cluster("1.36.2").with(c -> c.system(s -> s.proxy(proxy))
-                        .images(i -> i.login("me:sesame@registry", "", Secret.of("sesame\n")))));
+                InvalidClusterException.class,
+                () -> cluster("1.36.2")
+                        .with(c -> c.system(s -> s.proxy(proxy))
+                                .images(i -> i.login("me:sesame@registry", "", Secret.of("sesame\n")))));
         assertEquals(
                 List.of(
                         "system.proxy.url",

@@ -116,11 +116,13 @@ class QuorumGateTest {
 
     private static Cluster cluster(int n, Etcd etcd) {
         var addresses = IntStream.rangeClosed(1, n).mapToObj(i -> "10.0.0." + i).toArray(String[]::new);
-        return Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters("10.0.1.1")
-                .etcd(etcd.members(addresses))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.1.1")
+                        .etcd(etcd.members(addresses))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     }
 
     private Cluster cluster(int n, Reason reason) {

@@ -18,13 +18,15 @@ class ResetAdviceTest {
     private static final Pattern RESET = Pattern.compile("`(kubeadm reset[^`]*)`");
 
     private static Cluster cluster(String version, List<String> masters, List<String> workers) {
-        return Cluster.of("prod", c -> c.kubernetes(version)
-                .masters(masters.toArray(String[]::new))
-                .workers(workers.toArray(String[]::new))
-                .etcd(Etcd.external().members("10.0.0.1", "10.0.0.2", "10.0.0.3"))
-                .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes(version)
+                        .masters(masters.toArray(String[]::new))
+                        .workers(workers.toArray(String[]::new))
+                        .etcd(Etcd.external().members("10.0.0.1", "10.0.0.2", "10.0.0.3"))
+                        .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     }
 
     @Test

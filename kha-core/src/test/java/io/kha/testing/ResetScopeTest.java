@@ -35,8 +35,9 @@ class ResetScopeTest {
     }
 
     private List<Plan> plans(Kha kha) {
-        return List.of(kha.resetCluster(lab.cluster), kha.plan(lab.cluster.with(c -> c.masters("10.0.0.1")
-                .leaving("10.0.0.2", "10.0.0.3"))));
+        return List.of(
+                kha.resetCluster(lab.cluster),
+                kha.plan(lab.cluster.with(c -> c.masters("10.0.0.1").leaving("10.0.0.2", "10.0.0.3"))));
     }
 
     @Test

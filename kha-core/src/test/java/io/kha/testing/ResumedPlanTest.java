@@ -43,11 +43,13 @@ class ResumedPlanTest {
     /** The runtime's configuration is decided with a look at the masters, the rest of that step without. */
     @Test
     void aHalfDoneStepOnTheOnlyChangedHostGoesOn() {
-        var cluster = Cluster.of("two", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.11")
-                .workers("10.0.0.21")
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        var cluster = Cluster.of(
+                "two",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.11")
+                        .workers("10.0.0.21")
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         var fleet = SimulatedFleet.of(cluster);
         fleet.failAt(p -> p.host().equals("ip-10-0-0-11") && p.kind() == Point.Kind.OP, Failure.exit(1, "no"));
         fleet.failAt(

@@ -55,12 +55,14 @@ class SayingsTest {
     private static Sayings simulated() throws Exception {
         var sayings = new Sayings();
         for (var version : Recorded.VERSIONS) {
-            var cluster = Cluster.of("prod", c -> c.kubernetes(version)
-                    .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-                    .workers("10.0.0.11")
-                    .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
-                    .network(Cni.bridge("10.244.0.0/16"))
-                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+            var cluster = Cluster.of(
+                    "prod",
+                    c -> c.kubernetes(version)
+                            .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                            .workers("10.0.0.11")
+                            .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
+                            .network(Cni.bridge("10.244.0.0/16"))
+                            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
             var lab = new Lab(cluster);
             try (var kha = lab.kha(new Listening(lab.fleet, sayings))) {
                 for (var host : List.of("ip-10-0-0-2", "ip-10-0-0-11")) { // a master and a worker

@@ -48,14 +48,20 @@ class ScenariosTest {
     static Stream<Cluster> shapes() {
         return Stream.of(
                 cluster("1.36.2", c -> c.masters("10.0.0.1").workers("10.0.0.11")),
-                cluster("1.36.2", c -> c.masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-                        .etcd(Etcd.external("10.0.0.21", "10.0.0.22", "10.0.0.23"))
-                        .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))),
-                cluster("1.20.2", c -> c.masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-                        .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))),
-                cluster("1.29.1", c -> c.masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-                        .workers("10.0.0.11", "10.0.0.12")
-                        .endpoint(Endpoint.existing("api.example.org", 6443))));
+                cluster(
+                        "1.36.2",
+                        c -> c.masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                                .etcd(Etcd.external("10.0.0.21", "10.0.0.22", "10.0.0.23"))
+                                .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))),
+                cluster(
+                        "1.20.2",
+                        c -> c.masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                                .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))),
+                cluster(
+                        "1.29.1",
+                        c -> c.masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                                .workers("10.0.0.11", "10.0.0.12")
+                                .endpoint(Endpoint.existing("api.example.org", 6443))));
     }
 
     @SlowAfterFirstCase
@@ -69,11 +75,13 @@ class ScenariosTest {
 
     @Test
     void plansIpv6() {
-        var plan = new Lab(cluster("1.36.2", c -> c.masters("fd00::1", "fd00::2", "fd00::3")
-                        .workers("fd00::11")
-                        .endpoint(Endpoint.vip("fd00::80/64").on("eth0"))
-                        .serviceSubnet("fd01::/112")
-                        .network(Cni.bridge("fd02::/56"))))
+        var plan = new Lab(cluster(
+                        "1.36.2",
+                        c -> c.masters("fd00::1", "fd00::2", "fd00::3")
+                                .workers("fd00::11")
+                                .endpoint(Endpoint.vip("fd00::80/64").on("eth0"))
+                                .serviceSubnet("fd01::/112")
+                                .network(Cni.bridge("fd02::/56"))))
                 .plan();
         assertEquals(List.of(), plan.problems());
         assertTrue(plan.diff().contains("sysctl net.ipv6.conf.all.forwarding=1"), plan::diff);

@@ -21,10 +21,12 @@ class SigningKeysTest {
     private static final String ROCKY = "ID=rocky\nID_LIKE=\"rhel centos fedora\"\nVERSION_ID=10.0\n";
 
     private static Cluster cluster(SigningKey key) {
-        return Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.key(key.text()))));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.key(key.text()))));
     }
 
     private static List<Problem> problems(Lab lab) {

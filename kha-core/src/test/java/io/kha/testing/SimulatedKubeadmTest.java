@@ -18,12 +18,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The simulated kubeadm does what the real one of the same version does. */
 class SimulatedKubeadmTest {
     private static Lab lab(String version, Cni network) {
-        var lab = new Lab(Cluster.of("prod", c -> c.kubernetes(version)
-                .masters("10.0.0.1")
-                .workers("10.0.0.2")
-                .runtime(ContainerRuntime.containerd())
-                .network(network)
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))));
+        var lab = new Lab(Cluster.of(
+                "prod",
+                c -> c.kubernetes(version)
+                        .masters("10.0.0.1")
+                        .workers("10.0.0.2")
+                        .runtime(ContainerRuntime.containerd())
+                        .network(network)
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))));
         lab.apply();
         return lab;
     }

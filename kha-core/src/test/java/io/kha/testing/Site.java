@@ -62,12 +62,14 @@ final class Site {
 
     /** A definition whose hosts are given as "h1 h2", with a VIP of the team's own. */
     static Cluster cluster(int team, String masters, String workers) {
-        return Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters(hosts(words(masters)))
-                .workers(hosts(words(workers)))
-                .endpoint(Endpoint.vip("10.0.0.8" + team).on("eth0"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters(hosts(words(masters)))
+                        .workers(hosts(words(workers)))
+                        .endpoint(Endpoint.vip("10.0.0.8" + team).on("eth0"))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     }
 
     static List<String> words(String names) {
@@ -153,9 +155,11 @@ final class Site {
         names.forEach(name -> fleet.crash(fleet.host(name)));
         for (var name : names) {
             var host = fleet.host(name);
-            unmounted.computeIfAbsent(name, n -> host.below(DATA).stream()
-                    .filter(path -> host.file(path).isFile())
-                    .collect(Collectors.toMap(path -> path, host::text)));
+            unmounted.computeIfAbsent(
+                    name,
+                    n -> host.below(DATA).stream()
+                            .filter(path -> host.file(path).isFile())
+                            .collect(Collectors.toMap(path -> path, host::text)));
             host.delete(DATA + "/member");
         }
         names.forEach(name -> fleet.boot(fleet.host(name)));

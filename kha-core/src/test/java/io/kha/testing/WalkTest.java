@@ -75,8 +75,10 @@ class WalkTest {
     })
     void aGuardThatIsTakenOutIsFound(String step, long first, String words) {
         long seed = Seeds.finding(
-                "the lack of " + step, first, "WalkTest#aGuardThatIsTakenOutIsFound", each -> walk(each, step)
-                        .startsWith(words));
+                "the lack of " + step,
+                first,
+                "WalkTest#aGuardThatIsTakenOutIsFound",
+                each -> walk(each, step).startsWith(words));
         System.out.println("The lack of " + step + " is found by seed " + seed);
         assertEquals("", walk(seed, ""), "with the guard");
     }

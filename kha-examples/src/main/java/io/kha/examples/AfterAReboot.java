@@ -13,13 +13,15 @@ final class AfterAReboot {
     private AfterAReboot() {}
 
     static Cluster cluster() {
-        return Cluster.of("noted", c -> c.kubernetes("1.9.1")
-                .masters(Hosts.range("192.168.60.71", 3)) // each with an etcd member, always with TLS
-                .workers(Hosts.range("192.168.60.81", 2))
-                .endpoint(Endpoint.existing("lb.example.org", 6443)) // a name of the apiservers' certificates
-                .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.apt(
-                        a -> a.uri("https://mirror.example.org/kubernetes-el7/").unsigned())));
+        return Cluster.of(
+                "noted",
+                c -> c.kubernetes("1.9.1")
+                        .masters(Hosts.range("192.168.60.71", 3)) // each with an etcd member, always with TLS
+                        .workers(Hosts.range("192.168.60.81", 2))
+                        .endpoint(Endpoint.existing("lb.example.org", 6443)) // a name of the apiservers' certificates
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://mirror.example.org/kubernetes-el7/")
+                                .unsigned())));
     }
 
     /** Builds the cluster, or mends it: a kubelet that does not run, swap that is on again, cgroup drivers that differ. */

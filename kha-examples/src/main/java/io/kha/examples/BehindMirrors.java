@@ -15,7 +15,8 @@ final class BehindMirrors {
 
     static Cluster cluster(Path docker, Path calico) {
         return Cluster.of(
-                "mirrored", c -> c.kubernetes("1.19.0")
+                "mirrored",
+                c -> c.kubernetes("1.19.0")
                         .masters("10.10.252.215")
                         .workers("10.10.252.214", "10.10.252.213")
                         .serviceSubnet("10.10.0.0/16") // holds the hosts, of which the plan warns

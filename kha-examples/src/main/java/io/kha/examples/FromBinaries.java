@@ -21,15 +21,17 @@ public final class FromBinaries {
 
     static Cluster today() {
         // tag::binaries[]
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-                .workers("10.0.0.11", "10.0.0.12")
-                .endpoint(Endpoint.vip("10.0.0.80"))
-                .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.archive(Path.of("kubernetes-server-linux-amd64.tar.gz"))
-                        .cni(Path.of("cni-plugins.tgz")))
-                .etcd(Etcd.external().programs(Path.of("etcd-v3.6.14-linux-amd64")))
-                .binaries(Binaries.units()));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                        .workers("10.0.0.11", "10.0.0.12")
+                        .endpoint(Endpoint.vip("10.0.0.80"))
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .programs(Programs.archive(Path.of("kubernetes-server-linux-amd64.tar.gz"))
+                                .cni(Path.of("cni-plugins.tgz")))
+                        .etcd(Etcd.external().programs(Path.of("etcd-v3.6.14-linux-amd64")))
+                        .binaries(Binaries.units()));
         // end::binaries[]
         return cluster;
     }
@@ -53,15 +55,17 @@ public final class FromBinaries {
                 .flanneld("0.14.0")
                 .plainHttp()
                 .withoutDns();
-        var cluster = Cluster.of("old", c -> c.kubernetes("1.7.0")
-                .masters(master)
-                .workers(first, second)
-                .etcd(Etcd.external().members(master, first).clientPort(4001))
-                .network(Cni.flannel("10.0.0.0/16"))
-                .serviceSubnet("192.168.56.144/28")
-                .programs(Programs.present())
-                .kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, admission))
-                .binaries(layout));
+        var cluster = Cluster.of(
+                "old",
+                c -> c.kubernetes("1.7.0")
+                        .masters(master)
+                        .workers(first, second)
+                        .etcd(Etcd.external().members(master, first).clientPort(4001))
+                        .network(Cni.flannel("10.0.0.0/16"))
+                        .serviceSubnet("192.168.56.144/28")
+                        .programs(Programs.present())
+                        .kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, admission))
+                        .binaries(layout));
         // end::of2015[]
         return cluster;
     }

@@ -79,17 +79,22 @@ public record Lab(Map<String, String> env) {
 
     /** A highly available cluster on all of its hosts, with everything sent from the controller. */
     public Cluster cluster() {
-        return offline(Cluster.of("lab", c -> networks(c)
-                .kubernetes(get("LAB_VERSION"))
-                .masters(hosts("MASTER"))
-                .workers(hosts("WORKER"))
-                // Two members would lose their quorum at each restart.
-                .etcd(
-                        hosts("MASTER").size() == 2
-                                ? Etcd.external().members(hosts("MASTER").get(0))
-                                : Etcd.external())
-                .endpoint(Endpoint.vip(get("LAB_VIP")).on(get("LAB_INTERFACE")).port(8443))
-                .programs(Programs.folder(Path.of(get("LAB_PROGRAMS"))))));
+        return offline(Cluster.of(
+                "lab",
+                c -> networks(c)
+                        .kubernetes(get("LAB_VERSION"))
+                        .masters(hosts("MASTER"))
+                        .workers(hosts("WORKER"))
+                        // Two members would lose their quorum at each restart.
+                        .etcd(
+                                hosts("MASTER").size() == 2
+                                        ? Etcd.external()
+                                                .members(hosts("MASTER").get(0))
+                                        : Etcd.external())
+                        .endpoint(Endpoint.vip(get("LAB_VIP"))
+                                .on(get("LAB_INTERFACE"))
+                                .port(8443))
+                        .programs(Programs.folder(Path.of(get("LAB_PROGRAMS"))))));
     }
 
     /** Networks in the families that the lab's hosts have. */
@@ -144,14 +149,17 @@ public record Lab(Map<String, String> env) {
         var dns = Files.exists(folder.resolve("real-coredns.tar")) ? "real-coredns" : "coredns";
         var flanneld = get("LAB_RUNTIME").equals("docker") && Files.exists(Path.of(get("LAB_PROGRAMS"), "flanneld"));
         var units = Binaries.units().dnsImage(dns.equals("coredns") ? imageOf("coredns") : "kha.lab/coredns:1");
-        return cluster().with(c -> c.binaries(
-                        flanneld ? units.flanneld(env.getOrDefault("KHA_LAB_FLANNELD", "0.14.0")) : units)
-                .network(flanneld ? Cni.flannel("10.244.0.0/16") : cluster().network())
-                .etcd(Etcd.external())
-                .kubeadm(k -> k.ignorePreflight(new String[0]))
-                .images(i -> i.archives(Stream.of("pause", "nginx", dns)
-                        .map(name -> folder.resolve(name + ".tar"))
-                        .toArray(Path[]::new))));
+        return cluster()
+                .with(c -> c.binaries(flanneld ? units.flanneld(env.getOrDefault("KHA_LAB_FLANNELD", "0.14.0")) : units)
+                        .network(
+                                flanneld
+                                        ? Cni.flannel("10.244.0.0/16")
+                                        : cluster().network())
+                        .etcd(Etcd.external())
+                        .kubeadm(k -> k.ignorePreflight(new String[0]))
+                        .images(i -> i.archives(Stream.of("pause", "nginx", dns)
+                                .map(name -> folder.resolve(name + ".tar"))
+                                .toArray(Path[]::new))));
     }
 
     /** The cluster on all hosts in the layout that {@code KHA_LAB_LAYOUT} names: external (the default), stacked or binaries. */
@@ -171,8 +179,8 @@ public record Lab(Map<String, String> env) {
         var minor = env.get("KHA_LAB_ETCD_MINOR");
         return minor == null
                 ? cluster
-                : cluster.with(
-                        c -> c.etcd(cluster.etcd().programs(Path.of(env.getOrDefault("KHA_LAB_ETCD", ""), minor))));
+                : cluster.with(c ->
+                        c.etcd(cluster.etcd().programs(Path.of(env.getOrDefault("KHA_LAB_ETCD", ""), minor))));
     }
 
     public String layout() {
@@ -214,10 +222,10 @@ public record Lab(Map<String, String> env) {
     public Cluster rpms(Cluster cluster) {
         var docker = "[docker-ce-stable]\nname=Docker CE Stable\nbaseurl=" + get("LAB_DOCKER_RPM")
                 + "\ngpgcheck=1\ngpgkey=" + get("LAB_DOCKER_RPM") + "/repodata/repomd.xml.key\n";
-        return cluster.with(
-                c -> c.programs(Programs.apt(a -> a.uri(get("LAB_RPM")).key(Path.of(get("LAB_RPM_KEY")))))
-                        .etcd(cluster.etcd().programs(Path.of(get("LAB_PROGRAMS"))))
-                        .system(s -> s.repository("docker-ce.repo", docker).update()));
+        return cluster.with(c -> c.programs(
+                        Programs.apt(a -> a.uri(get("LAB_RPM")).key(Path.of(get("LAB_RPM_KEY")))))
+                .etcd(cluster.etcd().programs(Path.of(get("LAB_PROGRAMS"))))
+                .system(s -> s.repository("docker-ce.repo", docker).update()));
     }
 
     /** What the lab's kernel and sandbox need of kubeadm, the kubelet and kube-proxy; hosts of one's own need none of it. */

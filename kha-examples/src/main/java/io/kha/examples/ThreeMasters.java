@@ -28,21 +28,24 @@ final class ThreeMasters {
     private ThreeMasters() {}
 
     static Cluster cluster(Path images) {
-        return Cluster.of("first", c -> c.kubernetes("1.7.0")
-                .masters(Hosts.range("192.168.60.71", 3))
-                .workers(Hosts.range("192.168.60.81", 8))
-                .etcd(Etcd.external().container())
-                .endpoint(Endpoint.vip("192.168.60.80").port(8443))
-                .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.apt(
-                        a -> a.uri("https://mirror.example.org/kubernetes-el7/").unsigned()))
-                .images(i -> i.archives(images))
-                .kubeadm(k -> k.extraArgs(
-                        Component.APISERVER,
-                        Map.of(
-                                "admission-control",
-                                "NamespaceLifecycle,LimitRanger,ServiceAccount,DefaultStorageClass,ResourceQuota")))
-                .system(s -> s.update().selinuxPermissive().firewallOff()));
+        return Cluster.of(
+                "first",
+                c -> c.kubernetes("1.7.0")
+                        .masters(Hosts.range("192.168.60.71", 3))
+                        .workers(Hosts.range("192.168.60.81", 8))
+                        .etcd(Etcd.external().container())
+                        .endpoint(Endpoint.vip("192.168.60.80").port(8443))
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://mirror.example.org/kubernetes-el7/")
+                                .unsigned()))
+                        .images(i -> i.archives(images))
+                        .kubeadm(
+                                k -> k.extraArgs(
+                                        Component.APISERVER,
+                                        Map.of(
+                                                "admission-control",
+                                                "NamespaceLifecycle,LimitRanger,ServiceAccount,DefaultStorageClass,ResourceQuota")))
+                        .system(s -> s.update().selinuxPermissive().firewallOff()));
     }
 
     static NodePort run(Transport ssh, Cluster cluster) {

@@ -282,11 +282,14 @@ class ReadmeTest {
     void error_isWhatTheLibrarySays() throws IOException {
         var e = Assertions.assertThrows(
                 InvalidClusterException.class,
-                () -> Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                        .programs(io.kha.Programs.present())
-                        .masters("192.168.60.71", "192.168.60.72")
-                        .endpoint(Endpoint.vip("192.168.60.80").on("eth0").port(8443))
-                        .network(Cni.flannel("10.244.0.0/16"))));
+                () -> Cluster.of(
+                        "prod",
+                        c -> c.kubernetes("1.36.2")
+                                .programs(io.kha.Programs.present())
+                                .masters("192.168.60.71", "192.168.60.72")
+                                .endpoint(
+                                        Endpoint.vip("192.168.60.80").on("eth0").port(8443))
+                                .network(Cni.flannel("10.244.0.0/16"))));
         var shown = e.getMessage().lines().map(line -> "    " + line).toList();
         assertTrue(
                 Files.readString(Path.of("../docs/reference/definition.md")).contains(String.join("\n", shown)),

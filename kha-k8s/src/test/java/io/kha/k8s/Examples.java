@@ -16,11 +16,16 @@ public final class Examples {
     }
 
     public static Cluster ha(String version) {
-        return Cluster.of("prod", c -> c.kubernetes(version)
-                .programs(Programs.present())
-                .masters(Host.of("m1", "192.168.60.71"), Host.of("m2", "192.168.60.72"), Host.of("m3", "192.168.60.73"))
-                .workers(Host.of("w1", "192.168.60.81"))
-                .endpoint(Endpoint.vip("192.168.60.80").on("eth0").port(8443))
-                .network(Cni.flannel("10.244.0.0/16")));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes(version)
+                        .programs(Programs.present())
+                        .masters(
+                                Host.of("m1", "192.168.60.71"),
+                                Host.of("m2", "192.168.60.72"),
+                                Host.of("m3", "192.168.60.73"))
+                        .workers(Host.of("w1", "192.168.60.81"))
+                        .endpoint(Endpoint.vip("192.168.60.80").on("eth0").port(8443))
+                        .network(Cni.flannel("10.244.0.0/16")));
     }
 }

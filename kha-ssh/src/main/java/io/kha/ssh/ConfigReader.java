@@ -65,11 +65,14 @@ final class ConfigReader {
         try {
             size += Files.size(file);
             count(1, file.toString());
-            SavedText.lines(file, MEBIBYTES, (number, saved) -> decoded(saved)
-                    .lines()
-                    .map(String::strip)
-                    .filter(wanted)
-                    .forEach(text -> lines.add(line(file + ", line " + number, text, depth))));
+            SavedText.lines(
+                    file,
+                    MEBIBYTES,
+                    (number, saved) -> decoded(saved)
+                            .lines()
+                            .map(String::strip)
+                            .filter(wanted)
+                            .forEach(text -> lines.add(line(file + ", line " + number, text, depth))));
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "the SSH configuration " + file

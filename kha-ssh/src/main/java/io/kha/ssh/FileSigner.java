@@ -15,14 +15,13 @@ final class FileSigner implements AuthAgent.Signer {
     @Override
     public byte[] sign(HostKey key, byte[] data, int flags) {
         String type = key.type().replace(AuthAgent.CERTIFICATE, "");
-        var algorithm =
-                switch (type) {
-                    case "ssh-rsa" -> flags == AuthAgent.SHA512 ? KeyAlgorithms.RSASHA512() : KeyAlgorithms.RSASHA256();
-                    case "ecdsa-sha2-nistp256" -> KeyAlgorithms.ECDSASHANistp256();
-                    case "ecdsa-sha2-nistp384" -> KeyAlgorithms.ECDSASHANistp384();
-                    case "ecdsa-sha2-nistp521" -> KeyAlgorithms.ECDSASHANistp521();
-                    default -> KeyAlgorithms.EdDSA25519();
-                };
+        var algorithm = switch (type) {
+            case "ssh-rsa" -> flags == AuthAgent.SHA512 ? KeyAlgorithms.RSASHA512() : KeyAlgorithms.RSASHA256();
+            case "ecdsa-sha2-nistp256" -> KeyAlgorithms.ECDSASHANistp256();
+            case "ecdsa-sha2-nistp384" -> KeyAlgorithms.ECDSASHANistp384();
+            case "ecdsa-sha2-nistp521" -> KeyAlgorithms.ECDSASHANistp521();
+            default -> KeyAlgorithms.EdDSA25519();
+        };
         var signature = algorithm.create().newSignature();
         signature.initSign(own);
         signature.update(data);

@@ -145,17 +145,16 @@ final class HostConfig {
             var word = words.next().toLowerCase(Locale.ROOT);
             var criterion = word.replaceFirst("^!", "");
             var patterns = criterion.matches("all|canonical|final") || !words.hasNext() ? "" : words.next();
-            Optional<Boolean> holds =
-                    switch (criterion) {
-                        case "all" -> Optional.of(true);
-                        case "final", "canonical" -> Optional.of(finalName != null);
-                        case "host" ->
-                            among(patterns.toLowerCase(Locale.ROOT), hostName().orElse(alias));
-                        case "originalhost" -> among(patterns.toLowerCase(Locale.ROOT), alias);
-                        case "user" -> among(patterns, user());
-                        case "localuser" -> among(patterns, System.getProperty("user.name"));
-                        default -> Optional.empty();
-                    };
+            Optional<Boolean> holds = switch (criterion) {
+                case "all" -> Optional.of(true);
+                case "final", "canonical" -> Optional.of(finalName != null);
+                case "host" ->
+                    among(patterns.toLowerCase(Locale.ROOT), hostName().orElse(alias));
+                case "originalhost" -> among(patterns.toLowerCase(Locale.ROOT), alias);
+                case "user" -> among(patterns, user());
+                case "localuser" -> among(patterns, System.getProperty("user.name"));
+                default -> Optional.empty();
+            };
             if (holds.equals(Optional.of(word.startsWith("!")))) {
                 return Optional.of(false);
             }

@@ -135,20 +135,19 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
                 .map(Path::toString)
                 .map(file -> "-F " + (file.matches("[\\w./-]+") ? file : "'" + file.replace("'", "'\\''") + "'") + " ");
         var check = "check that `ssh " + config.orElse("") + arguments.alias() + "` works with the same settings";
-        var advice =
-                switch (kind) {
-                    case HOST_KEY ->
-                        "kha always verifies host keys: compare the key with the one on the host's console, and add it to known_hosts or to a file given with "
-                                + Remedy.KNOWN_HOSTS.in(login.wording);
-                    case AUTHENTICATION ->
-                        program.canAsk()
-                                ? check
-                                : check + "; a password, passphrase or second factor needs "
-                                        + (program.multiplexes
-                                                ? "a terminal, or SSH_ASKPASS with SSH_ASKPASS_REQUIRE=force"
-                                                : "WSL, because OpenSSH for Windows cannot share a connection");
-                    default -> check;
-                };
+        var advice = switch (kind) {
+            case HOST_KEY ->
+                "kha always verifies host keys: compare the key with the one on the host's console, and add it to known_hosts or to a file given with "
+                        + Remedy.KNOWN_HOSTS.in(login.wording);
+            case AUTHENTICATION ->
+                program.canAsk()
+                        ? check
+                        : check + "; a password, passphrase or second factor needs "
+                                + (program.multiplexes
+                                        ? "a terminal, or SSH_ASKPASS with SSH_ASKPASS_REQUIRE=force"
+                                        : "WSL, because OpenSSH for Windows cannot share a connection");
+            default -> check;
+        };
         var unused = ConfiguredLogins.unusedLine(login.hostLines, host, arguments.alias());
         var what = unknownHost()
                 .map(name -> Statement.of("the host key of " + name + " is unknown")

@@ -54,10 +54,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class CancelledApplyTest extends WithSshd {
     private static final Duration LONG = Duration.ofMinutes(1);
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(Host.of("here", "10.0.0.1"))
-            .network(Cni.none("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Host.of("here", "10.0.0.1"))
+                    .network(Cni.none("10.244.0.0/16"))
+                    .programs(Programs.present()));
     private static final String WORK =
             "echo began >>done; until [ -e go ]; do echo working; sleep 0.1; done; echo ended >>done";
 

@@ -242,10 +242,12 @@ class ConfigTest extends WithSshd {
     }
 
     private static Cluster of(Host host) {
-        return Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters(host)
-                .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.present()));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters(host)
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .programs(Programs.present()));
     }
 
     @Test

@@ -33,16 +33,18 @@ import org.junit.jupiter.api.io.TempDir;
 /** How a plan tells a dead host from a slow one. */
 @Tag("slow")
 class DeadHostTest {
-    private static final Cluster CLUSTER = Cluster.of("shop", c -> c.kubernetes("1.36.2")
-            .masters(Host.of("quick", "192.0.2.1"))
-            .workers(
-                    Host.of("slow", "192.0.2.2"),
-                    Host.of("dead", "192.0.2.3"),
-                    Host.of("behind", "192.0.2.4"),
-                    Host.of("awaited", "192.0.2.5"),
-                    Host.of("mute", "192.0.2.6"))
-            .network(Cni.none("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private static final Cluster CLUSTER = Cluster.of(
+            "shop",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Host.of("quick", "192.0.2.1"))
+                    .workers(
+                            Host.of("slow", "192.0.2.2"),
+                            Host.of("dead", "192.0.2.3"),
+                            Host.of("behind", "192.0.2.4"),
+                            Host.of("awaited", "192.0.2.5"),
+                            Host.of("mute", "192.0.2.6"))
+                    .network(Cni.none("10.244.0.0/16"))
+                    .programs(Programs.present()));
 
     @TempDir
     Path folder;

@@ -209,12 +209,11 @@ class HostKeyMatrixTest {
     /** A key by its name, and of which form. */
     private String key(String name, @Nullable String form, String type) {
         String foreign = type.equals("rsa") ? "other_ecdsa" : "other_rsa";
-        String full =
-                switch (name) {
-                    case "host", "other" -> name + "_" + type;
-                    case "foreign" -> foreign;
-                    default -> name;
-                };
+        String full = switch (name) {
+            case "host", "other" -> name + "_" + type;
+            case "foreign" -> foreign;
+            default -> name;
+        };
         try {
             String[] words = Files.readString(Path.of(keys.get(full) + ".pub")).split(" ");
             String blob = words[1];

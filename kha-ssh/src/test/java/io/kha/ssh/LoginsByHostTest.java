@@ -24,11 +24,13 @@ class LoginsByHostTest extends WithSshd {
     private static final String NAME = "here.example.org";
 
     private static Cluster pooled(Host host) {
-        return Cluster.of("prod", c -> c.kubernetes("1.34.2")
-                .masters(host)
-                .pools(Pool.named("edge").hosts(List.of(host)))
-                .programs(Programs.present())
-                .network(Cni.bridge("10.244.0.0/16")));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.34.2")
+                        .masters(host)
+                        .pools(Pool.named("edge").hosts(List.of(host)))
+                        .programs(Programs.present())
+                        .network(Cni.bridge("10.244.0.0/16")));
     }
 
     /** The cluster of a plan for which the host's DNS name had the loopback address. */

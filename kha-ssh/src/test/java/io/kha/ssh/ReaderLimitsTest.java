@@ -82,8 +82,9 @@ class ReaderLimitsTest {
         for (var jump : Map.of("%h.a", "by way of itself", "%h%h", "grows").entrySet()) {
             var login = new Settings("ops");
             login.config = ConfigLine.read(Files.writeString(file, "ProxyJump " + jump.getKey()));
-            refused(jump.getValue(), () -> new ConfiguredLogins(login, any -> Ssh.as("ops"))
-                    .of(login, Host.of("m1"), Optional.empty()));
+            refused(
+                    jump.getValue(),
+                    () -> new ConfiguredLogins(login, any -> Ssh.as("ops")).of(login, Host.of("m1"), Optional.empty()));
         }
     }
 

@@ -46,20 +46,24 @@ class SshTest extends WithSshd {
                     Connection c = sshd.ssh().connect(sshd.host());
                     var tunnel = c.tunnel(Sshd.ADDRESS, server.getLocalPort());
                     var there = server.accept()) {
-                var echo = CompletableFuture.runAsync(() -> {
-                    try {
-                        there.getInputStream().transferTo(there.getOutputStream());
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                }, Thread.ofPlatform()::start);
-                var back = CompletableFuture.supplyAsync(() -> {
-                    try {
-                        return tunnel.in().readNBytes(sent.length);
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                }, Thread.ofPlatform()::start);
+                var echo = CompletableFuture.runAsync(
+                        () -> {
+                            try {
+                                there.getInputStream().transferTo(there.getOutputStream());
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        },
+                        Thread.ofPlatform()::start);
+                var back = CompletableFuture.supplyAsync(
+                        () -> {
+                            try {
+                                return tunnel.in().readNBytes(sent.length);
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        },
+                        Thread.ofPlatform()::start);
                 tunnel.out().write(sent);
                 tunnel.out().flush();
                 assertArrayEquals(sent, back.get(60, TimeUnit.SECONDS), cipher);

@@ -36,11 +36,13 @@ final class Definitions {
         if (name.equals(LAB)) {
             return Lab.ofThisProcess().cluster();
         }
-        var small = Cluster.of(name, c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.11")
-                .workers("10.0.0.21")
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        var small = Cluster.of(
+                name,
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.11")
+                        .workers("10.0.0.21")
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         return name.endsWith("01")
                 ? small.with(
                         c -> c.masters("10.0.0.11", "10.0.0.12", "10.0.0.13").endpoint(Endpoint.vip("10.0.0.10")))

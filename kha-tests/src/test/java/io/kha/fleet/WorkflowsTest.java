@@ -143,10 +143,12 @@ class WorkflowsTest {
         try (var other = machines.connect(Host.of("10.0.0.11"))) {
             other.lease("a person", false);
             workflows.approve("locked");
-            workflows.await("a second attempt", () -> workflows
-                    .activity("locked")
-                    .filter(a -> a.getAttempt() > 1)
-                    .isPresent());
+            workflows.await(
+                    "a second attempt",
+                    () -> workflows
+                            .activity("locked")
+                            .filter(a -> a.getAttempt() > 1)
+                            .isPresent());
             assertEquals(List.of(), machines.log());
         }
         workflows.await("locked", Phase.HEALTHY);
@@ -161,11 +163,13 @@ class WorkflowsTest {
                         },
                         Fault.silence());
         workflows.approve(name);
-        workflows.await("a heartbeat with an event", () -> workflows
-                .activity(name)
-                .map(workflows::progress)
-                .orElse("")
-                .startsWith("ip-"));
+        workflows.await(
+                "a heartbeat with an event",
+                () -> workflows
+                        .activity(name)
+                        .map(workflows::progress)
+                        .orElse("")
+                        .startsWith("ip-"));
     }
 
     @Test
@@ -208,9 +212,10 @@ class WorkflowsTest {
         machines.killAt(point -> new Op.Remove("/etc/kubernetes/pki/etcd/server.crt").equals(point.op()));
         machines.advance(Duration.ofDays(340));
         workflows.await("the renewal", () -> {
-            assertNotEquals(Phase.DRIFTED, workflows.phase("kept"), () -> fleet.plan(workflows.state("kept"))
-                    .map(Plan::diff)
-                    .orElse(""));
+            assertNotEquals(
+                    Phase.DRIFTED,
+                    workflows.phase("kept"),
+                    () -> fleet.plan(workflows.state("kept")).map(Plan::diff).orElse(""));
             return !master.text("/etc/kubernetes/pki/apiserver.crt").equals(before);
         });
         awaitRecovery("kept");

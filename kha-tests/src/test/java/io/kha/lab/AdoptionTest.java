@@ -67,11 +67,14 @@ class AdoptionTest extends OnTheLab {
     /** Where the DNS pods run is the owner's business with a network that is not kha's. */
     @Override
     void clean(Cluster defined, String what, Duration limit) {
-        eventually(what, limit, () -> kha.verify(defined).findings().stream()
-                .map(Finding::toString)
-                .filter(finding -> !finding.contains("all DNS pods are on this node"))
-                .filter(finding -> !finding.contains(EDIT))
-                .collect(Collectors.joining("\n")));
+        eventually(
+                what,
+                limit,
+                () -> kha.verify(defined).findings().stream()
+                        .map(Finding::toString)
+                        .filter(finding -> !finding.contains("all DNS pods are on this node"))
+                        .filter(finding -> !finding.contains(EDIT))
+                        .collect(Collectors.joining("\n")));
     }
 
     @Test
@@ -88,11 +91,14 @@ class AdoptionTest extends OnTheLab {
     @Test
     @Order(1)
     void theFirstPlanCostsNoRequest() throws Exception {
-        eventually("all pods are Ready", Duration.ofMinutes(4), () -> script.ssh(
-                        "master-1",
-                        KUBECTL + "get pods -A --no-headers 2>&1 | grep -v ' 1/1 '; " + KUBECTL
-                                + "get nodes | grep NotReady; true")
-                .strip());
+        eventually(
+                "all pods are Ready",
+                Duration.ofMinutes(4),
+                () -> script.ssh(
+                                "master-1",
+                                KUBECTL + "get pods -A --no-headers 2>&1 | grep -v ' 1/1 '; " + KUBECTL
+                                        + "get nodes | grep NotReady; true")
+                        .strip());
         var processes = everywhere(PROCESSES);
         var kubeconfigs = everywhere(KUBECONFIGS);
         var found = read();

@@ -162,9 +162,12 @@ class BehindProxyTest extends OnTheLab {
                     progress.accept(event);
                 })
                 .orThrow();
-        eventually("healthy", Duration.ofMinutes(3), () -> kha.verify(wanted).findings().stream()
-                .map(Finding::toString)
-                .collect(Collectors.joining("\n")));
+        eventually(
+                "healthy",
+                Duration.ofMinutes(3),
+                () -> kha.verify(wanted).findings().stream()
+                        .map(Finding::toString)
+                        .collect(Collectors.joining("\n")));
         var second = kha.plan(wanted);
         assertTrue(second.isEmpty() && second.errors().isEmpty(), second::diff);
         assertEquals(wanted.hosts().size(), second.executions());

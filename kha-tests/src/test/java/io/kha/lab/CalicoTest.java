@@ -84,10 +84,11 @@ class CalicoTest extends OnTheLab {
         var files = lab.get("KHA_LAB_NETWORK");
         Command.run(List.of("bash", "-ec", PUBLISH, "-", files, registry, site.get("LAB_SITE_FILES"), OLDER, NEWER))
                 .orFail("publishing Calico's charts and images");
-        init = ClusterLife.ofInit(site.lines()).with(c -> c.kubernetes(lab.get("KHA_LAB_UPGRADES"))
-                .masters(cluster.masters())
-                .workers(cluster.workers())
-                .images(i -> i.mirror("kha.lab", registry).mirror("quay.io", registry)));
+        init = ClusterLife.ofInit(site.lines())
+                .with(c -> c.kubernetes(lab.get("KHA_LAB_UPGRADES"))
+                        .masters(cluster.masters())
+                        .workers(cluster.workers())
+                        .images(i -> i.mirror("kha.lab", registry).mirror("quay.io", registry)));
         makeBpfFolder();
     }
 

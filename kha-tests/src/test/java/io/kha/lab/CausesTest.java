@@ -54,9 +54,10 @@ class CausesTest extends OnTheLab {
         var flags = new HashMap<>(more);
         flags.put("token-auth-file", TOKENS);
         var proxy = HttpProxy.at("http://127.0.0.1:3128").user("ops").password(Secret.of(PROXY_PASSWORD));
-        return lab.cluster().with(c -> c.system(s -> s.proxy(proxy))
-                .images(i -> i.login("registry.kha.lab", "robot", Secret.of(REGISTRY_PASSWORD)))
-                .kubeadm(k -> k.encryptionKeys(Secret.of(KEY)).extraArgs(Component.APISERVER, flags)));
+        return lab.cluster()
+                .with(c -> c.system(s -> s.proxy(proxy))
+                        .images(i -> i.login("registry.kha.lab", "robot", Secret.of(REGISTRY_PASSWORD)))
+                        .kubeadm(k -> k.encryptionKeys(Secret.of(KEY)).extraArgs(Component.APISERVER, flags)));
     }
 
     @Test

@@ -109,8 +109,9 @@ class ChangedSettingsTest extends OnTheLab {
                 Set.of("kube-apiserver", "kube-scheduler", "kube-controller").containsAll(restarted),
                 restarted::toString);
         persistently("--tls-server-name=api.example.org", "create", "namespace", "audited");
-        assertTrue(masters().stream().anyMatch(master -> script.ssh(master, "cat /var/log/kubernetes/audit/audit.log")
-                .contains("\"name\":\"audited\"")));
+        assertTrue(masters().stream()
+                .anyMatch(master -> script.ssh(master, "cat /var/log/kubernetes/audit/audit.log")
+                        .contains("\"name\":\"audited\"")));
         kubeadmAgrees();
     }
 
@@ -170,8 +171,8 @@ class ChangedSettingsTest extends OnTheLab {
     @Test
     @Order(4)
     void fieldsOfKubeletAndKubeProxy() {
-        var wrong = kha.apply(kha.plan(
-                        now.with(c -> c.kubeadm(k -> k.extraArgs(Component.KUBELET, Map.of("no-such-flag", "1"))))))
+        var wrong = kha.apply(kha.plan(now.with(
+                        c -> c.kubeadm(k -> k.extraArgs(Component.KUBELET, Map.of("no-such-flag", "1"))))))
                 .toString();
         System.out.println(wrong);
         assertTrue(wrong.contains("no-such-flag") && wrong.contains("settings of the host were rolled back"), wrong);
@@ -214,9 +215,11 @@ class ChangedSettingsTest extends OnTheLab {
                 .forEach(host -> assertEquals(
                         "",
                         script.ssh(host.name(), "grep -l " + lab.get("LAB_VIP") + " /etc/kubernetes/*.conf; true")));
-        eventually("all images are the repository's", Duration.ofMinutes(1), () -> persistently(
-                        "get", "pods", "-n", "kube-system", "-o", "jsonpath={..spec.containers[*].image}")
-                .replaceAll("kha.lab/moved/\\S+ ?", ""));
+        eventually(
+                "all images are the repository's",
+                Duration.ofMinutes(1),
+                () -> persistently("get", "pods", "-n", "kube-system", "-o", "jsonpath={..spec.containers[*].image}")
+                        .replaceAll("kha.lab/moved/\\S+ ?", ""));
         kubeadmAgrees();
     }
 }

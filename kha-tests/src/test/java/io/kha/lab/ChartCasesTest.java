@@ -146,26 +146,28 @@ class ChartCasesTest extends OnTheLab {
         says(hooked, "hook", "PersistentVolumeClaim/data");
         assertFalse(hooked.contains("stay"), hooked);
         assertTrue(exists("store/main"));
-        var operatorWasThere = CompletableFuture.supplyAsync(() -> {
-            persistently(
-                    "-n",
-                    "cases",
-                    "wait",
-                    "store/main",
-                    "--for=jsonpath={.metadata.deletionTimestamp}",
-                    "--timeout=2m");
-            pause(Duration.ofSeconds(5)); // a kha that does not wait would go on
-            var there = exists("serviceaccount/operator");
-            persistently(
-                    "-n",
-                    "cases",
-                    "patch",
-                    "store/main",
-                    "--type=merge",
-                    "-p",
-                    "{\"metadata\": {\"finalizers\": null}}");
-            return there;
-        }, Thread.ofPlatform()::start);
+        var operatorWasThere = CompletableFuture.supplyAsync(
+                () -> {
+                    persistently(
+                            "-n",
+                            "cases",
+                            "wait",
+                            "store/main",
+                            "--for=jsonpath={.metadata.deletionTimestamp}",
+                            "--timeout=2m");
+                    pause(Duration.ofSeconds(5)); // a kha that does not wait would go on
+                    var there = exists("serviceaccount/operator");
+                    persistently(
+                            "-n",
+                            "cases",
+                            "patch",
+                            "store/main",
+                            "--type=merge",
+                            "-p",
+                            "{\"metadata\": {\"finalizers\": null}}");
+                    return there;
+                },
+                Thread.ofPlatform()::start);
         applied(plan);
         assertTrue(operatorWasThere.join());
         assertFalse(exists("store/main"));

@@ -49,8 +49,9 @@ class ChartsOnHostsTest extends OnTheLab {
 
     private static Cluster defined(Lab lab, Addons addons) {
         var nginx = Path.of(lab.get("LAB_IMAGES"), "nginx.tar");
-        return lab.cluster().with(c -> c.addons(addons)
-                .images(i -> i.archives(Lists.with(i.archives(), nginx).toArray(Path[]::new))));
+        return lab.cluster()
+                .with(c -> c.addons(addons)
+                        .images(i -> i.archives(Lists.with(i.archives(), nginx).toArray(Path[]::new))));
     }
 
     private static Cluster defined(Lab lab, String helm, Addon... addons) {
@@ -124,7 +125,8 @@ class ChartsOnHostsTest extends OnTheLab {
 
     private void helmIsKilled(String helm) {
         var wanted = defined(lab, helm, kong(lab));
-        var killing = CompletableFuture.runAsync(() -> script.ssh(MASTER, "kill -KILL " + helmAtWork()), Thread.ofPlatform()::start);
+        var killing = CompletableFuture.runAsync(
+                () -> script.ssh(MASTER, "kill -KILL " + helmAtWork()), Thread.ofPlatform()::start);
         var outcome = kha.apply(kha.plan(wanted), Progress.console());
         System.out.println(outcome);
         killing.join();
@@ -183,10 +185,13 @@ class ChartsOnHostsTest extends OnTheLab {
         controllerIsKilled("3");
         oneValueChanges("3");
         says(shownAndApplied(defined(lab, Addons.none().purge("gate"))), "Namespace/gate");
-        eventually("all of it is gone", Duration.ofSeconds(90), () -> objects()
-                .lines()
-                .filter(line -> line.contains("kong") || line.contains("gate"))
-                .collect(Collectors.joining(" ")));
+        eventually(
+                "all of it is gone",
+                Duration.ofSeconds(90),
+                () -> objects()
+                        .lines()
+                        .filter(line -> line.contains("kong") || line.contains("gate"))
+                        .collect(Collectors.joining(" ")));
 
         helmIsKilled("4");
         oneValueChanges("4");

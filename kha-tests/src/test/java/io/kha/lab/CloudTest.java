@@ -30,13 +30,14 @@ class CloudTest extends OnTheLab {
 
     /** The hosts get no image of kube-proxy, and cannot pull one. */
     private static Cluster defined(Lab lab, CloudProvider cloud) {
-        return lab.cluster().with(c -> c.network(Cni.manifest("10.244.0.0/16", CloudStandIns.NETWORK))
-                .serviceProxy(ServiceProxy.none())
-                .kubeadm(k -> k.kubeProxy(Map.of()))
-                .images(i -> i.archives(i.archives().stream()
-                        .filter(path -> !path.endsWith("kube-proxy.tar"))
-                        .toArray(Path[]::new)))
-                .cloudProvider(cloud));
+        return lab.cluster()
+                .with(c -> c.network(Cni.manifest("10.244.0.0/16", CloudStandIns.NETWORK))
+                        .serviceProxy(ServiceProxy.none())
+                        .kubeadm(k -> k.kubeProxy(Map.of()))
+                        .images(i -> i.archives(i.archives().stream()
+                                .filter(path -> !path.endsWith("kube-proxy.tar"))
+                                .toArray(Path[]::new)))
+                        .cloudProvider(cloud));
     }
 
     private static Cluster changed(Cluster cluster) {

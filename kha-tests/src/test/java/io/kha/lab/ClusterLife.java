@@ -249,9 +249,11 @@ final class ClusterLife {
 
     /** The cluster is healthy and as defined, and has the application and the Secret that were made at the start. */
     private void isWell() {
-        eventually("verify finds nothing", () -> kha.verify(cluster).findings().stream()
-                .map(Object::toString)
-                .collect(Collectors.joining("\n")));
+        eventually(
+                "verify finds nothing",
+                () -> kha.verify(cluster).findings().stream()
+                        .map(Object::toString)
+                        .collect(Collectors.joining("\n")));
         var again = kha.plan(cluster);
         assertTrue(again.isUpToDate(), again::diff);
         assertEquals(

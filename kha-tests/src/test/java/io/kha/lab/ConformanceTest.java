@@ -92,8 +92,9 @@ class ConformanceTest extends OnTheLab {
                         "--report-dir=" + reports)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
-        ginkgo.environment().keySet().removeIf(name -> name.toLowerCase(Locale.ROOT)
-                .endsWith("_proxy"));
+        ginkgo.environment()
+                .keySet()
+                .removeIf(name -> name.toLowerCase(Locale.ROOT).endsWith("_proxy"));
         ginkgo.environment()
                 .put("KUBECACHEDIR", Path.of(lab.get("LAB_STATE"), "kubectl").toString());
         var running = ginkgo.start();

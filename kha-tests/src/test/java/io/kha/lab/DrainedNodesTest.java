@@ -154,9 +154,10 @@ class DrainedNodesTest extends OnTheLab {
         var moved = newer.with(c -> c.workers(newer.workers().get(0), Host.of("worker-2", address)));
         kha.close();
         kha = Kha.over(lab.ssh());
-        eventually("the host answers", Duration.ofMinutes(1), () -> kha.plan(moved).errors().stream()
-                .map(Object::toString)
-                .collect(Collectors.joining()));
+        eventually(
+                "the host answers",
+                Duration.ofMinutes(1),
+                () -> kha.plan(moved).errors().stream().map(Object::toString).collect(Collectors.joining()));
         assertEquals("", told(moved, "the node has the address " + old));
         become(moved);
         persistently("-n", "kube-system", "logs", "-l", "k8s-app=kube-proxy", "--tail", "1");

@@ -68,12 +68,11 @@ class DrilledClusterTest extends OnTheLab {
         assertEquals(0, report.lostWrites());
         assertTrue(kha.plan(cluster).isEmpty(), () -> kha.plan(cluster).diff());
         for (var act : report.acts()) {
-            var limit =
-                    switch (act.part()) {
-                        case Drill.CONTROLLER_MANAGER, Drill.SCHEDULER -> LEADER;
-                        case Drill.KEEPALIVED -> Duration.ofSeconds(1);
-                        default -> VIP;
-                    };
+            var limit = switch (act.part()) {
+                case Drill.CONTROLLER_MANAGER, Drill.SCHEDULER -> LEADER;
+                case Drill.KEEPALIVED -> Duration.ofSeconds(1);
+                default -> VIP;
+            };
             act.failovers()
                     .forEach(t -> t.after().ifPresent(after -> assertTrue(after.compareTo(limit) <= 0, t::toString)));
             assertTrue(act.longestOutage().compareTo(Duration.ofSeconds(6)) <= 0, report::toString);

@@ -113,9 +113,11 @@ class GatedNodesTest extends OnTheLab {
                 .redirectOutput(file("controller.log").toFile())
                 .start();
         try {
-            eventually("the gate runs", Duration.ofSeconds(90), () -> script.ssh(
-                            "worker-1", "[ -e /srv/entered ] || echo not yet")
-                    .strip());
+            eventually(
+                    "the gate runs",
+                    Duration.ofSeconds(90),
+                    () -> script.ssh("worker-1", "[ -e /srv/entered ] || echo not yet")
+                            .strip());
         } finally {
             controller.destroyForcibly().waitFor();
             System.out.println(Files.readString(file("controller.log")));

@@ -143,8 +143,11 @@ final class ImageRegistry implements AutoCloseable {
             pulled.add(exchange.getRemoteAddress().getAddress().getHostAddress() + " " + name);
             exchange.getResponseHeaders().set("Docker-Content-Digest", digest(manifest));
         }
-        send(exchange, manifest == null ? -1 : manifest.length, MANIFEST, () -> exchange.getResponseBody()
-                .write(manifest == null ? new byte[0] : manifest));
+        send(
+                exchange,
+                manifest == null ? -1 : manifest.length,
+                MANIFEST,
+                () -> exchange.getResponseBody().write(manifest == null ? new byte[0] : manifest));
     }
 
     private interface Body {

@@ -13,10 +13,11 @@ final class InitDefinition {
     public static void main(String[] args) throws IOException {
         var lab = Lab.ofThisProcess().cluster();
         var version = lab.kubernetes().toString();
-        var cluster = ClusterLife.ofInit(new LabSite(version).lines()).with(c -> c.kubernetes(version)
-                .masters(lab.masters())
-                .workers(lab.workers())
-                .network(lab.network()));
+        var cluster = ClusterLife.ofInit(new LabSite(version).lines())
+                .with(c -> c.kubernetes(version)
+                        .masters(lab.masters())
+                        .workers(lab.workers())
+                        .network(lab.network()));
         Files.writeString(Path.of(args[0]), Definition.toYaml(cluster));
     }
 }

@@ -133,15 +133,17 @@ class InitOnHostsTest {
     }
 
     private List<String> writeUntilTwoAreLost(String survivor) {
-        return WipedMasters.underWrites(script, name -> Command.run(List.of(
-                        home + "/bin/kubectl",
-                        "--kubeconfig=" + home + "/admin.conf",
-                        "--server=https://" + survivor + ":6443",
-                        "--request-timeout=5s",
-                        "create",
-                        "configmap",
-                        name))
-                .ok());
+        return WipedMasters.underWrites(
+                script,
+                name -> Command.run(List.of(
+                                home + "/bin/kubectl",
+                                "--kubeconfig=" + home + "/admin.conf",
+                                "--server=https://" + survivor + ":6443",
+                                "--request-timeout=5s",
+                                "create",
+                                "configmap",
+                                name))
+                        .ok());
     }
 
     private void define(String key, String value) throws IOException {

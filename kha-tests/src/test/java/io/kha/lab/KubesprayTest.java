@@ -48,10 +48,13 @@ class KubesprayTest extends OnTheLab {
     /** Where the DNS pods run is the owner's business with a network that is not kha's. */
     @Override
     void clean(Cluster defined, String what, Duration limit) {
-        eventually(what, limit, () -> kha.verify(defined).findings().stream()
-                .map(Finding::toString)
-                .filter(finding -> !finding.contains("all DNS pods are on this node"))
-                .collect(Collectors.joining("\n")));
+        eventually(
+                what,
+                limit,
+                () -> kha.verify(defined).findings().stream()
+                        .map(Finding::toString)
+                        .filter(finding -> !finding.contains("all DNS pods are on this node"))
+                        .collect(Collectors.joining("\n")));
     }
 
     private static void says(Object said, String words) {
@@ -66,11 +69,14 @@ class KubesprayTest extends OnTheLab {
                 new ProcessBuilder("bash", "src/test/resources/kubespray-by-hand", file("").toString()).inheritIO();
         assertEquals(0, process.start().waitFor());
         members = everywhere(ETCD);
-        eventually("all pods are Ready", Duration.ofMinutes(2), () -> script.ssh(
-                        "master-1",
-                        KUBECTL + "get pods -A --no-headers 2>&1 | grep -v ' 1/1 '; " + KUBECTL
-                                + "get nodes | grep NotReady; true")
-                .strip());
+        eventually(
+                "all pods are Ready",
+                Duration.ofMinutes(2),
+                () -> script.ssh(
+                                "master-1",
+                                KUBECTL + "get pods -A --no-headers 2>&1 | grep -v ' 1/1 '; " + KUBECTL
+                                        + "get nodes | grep NotReady; true")
+                        .strip());
     }
 
     @Test

@@ -65,7 +65,8 @@ class LastMemberTest extends OnTheLab {
                 + cluster.kubeadm().bindPort();
         persistently("get", "nodes"); // fetches the kubeconfig, on this thread
         return WipedMasters.underWrites(
-                script, name -> kubectl(server, "--request-timeout=5s", "create", "configmap", name)
+                script,
+                name -> kubectl(server, "--request-timeout=5s", "create", "configmap", name)
                         .ok());
     }
 
@@ -107,9 +108,12 @@ class LastMemberTest extends OnTheLab {
     }
 
     private void healthy() {
-        eventually("healthy", Duration.ofMinutes(4), () -> kha.verify(cluster).findings().stream()
-                .map(Finding::toString)
-                .filter(finding -> !finding.contains("all DNS pods are on this node")) // the scheduler's choice
-                .collect(Collectors.joining("\n")));
+        eventually(
+                "healthy",
+                Duration.ofMinutes(4),
+                () -> kha.verify(cluster).findings().stream()
+                        .map(Finding::toString)
+                        .filter(finding -> !finding.contains("all DNS pods are on this node")) // the scheduler's choice
+                        .collect(Collectors.joining("\n")));
     }
 }

@@ -21,10 +21,11 @@ class LastReleaseTest extends OnTheLab {
     @Test
     void itsNextApplyRestartsNothing_andItsBackupIsRestored() throws Exception {
         var site = new LabSite(lab.get("LAB_VERSION"));
-        var written = ClusterLife.ofInit(site.lines()).with(c -> c.kubernetes(lab.get("LAB_VERSION"))
-                .masters(cluster.masters())
-                .workers(cluster.workers())
-                .network(cluster.network()));
+        var written = ClusterLife.ofInit(site.lines())
+                .with(c -> c.kubernetes(lab.get("LAB_VERSION"))
+                        .masters(cluster.masters())
+                        .workers(cluster.workers())
+                        .network(cluster.network()));
         var definition = Files.writeString(file("cluster.yaml"), Definition.toYaml(written));
         ReleasedClusterTest.released(
                 "Apply", definition.toString(), file("backup").toString());

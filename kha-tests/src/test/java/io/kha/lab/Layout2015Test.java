@@ -65,11 +65,11 @@ class Layout2015Test extends OnTheLab {
                 .map(name -> Path.of(lab.get("LAB_IMAGES"), name + ".tar"))
                 .toArray(Path[]::new);
         var guide = FromBinaries.of2015(hosts.get(0), hosts.get(1), hosts.get(2));
-        var old = guide.with(
-                c -> c.system(s -> s.repository("lab.list", "deb [trusted=yes] " + lab.get("LAB_APT") + " /\n"))
-                        .images(i -> i.archives(images))
-                        .etcd(guide.etcd().programs(Path.of(lab.get("LAB_PROGRAMS"))))
-                        .kubeadm(k -> k.kubeProxy(lab.kubeadm().kubeProxy())));
+        var old = guide.with(c -> c.system(
+                        s -> s.repository("lab.list", "deb [trusted=yes] " + lab.get("LAB_APT") + " /\n"))
+                .images(i -> i.archives(images))
+                .etcd(guide.etcd().programs(Path.of(lab.get("LAB_PROGRAMS"))))
+                .kubeadm(k -> k.kubeProxy(lab.kubeadm().kubeProxy())));
         become(old);
         // Not as a table, which the lab's later kubectl would ask of a server that has none.
         var ready = "get nodes -o 'jsonpath={.items[*].status.conditions[?(@.type==\"Ready\")].status}'";

@@ -19,11 +19,12 @@ class LifeTest extends OnTheLab {
     @Test
     void realHostsLiveItByTheSameStepsAsSimulatedOnes(@TempDir Path folder) throws IOException {
         var site = new LabSite(lab.get("LAB_VERSION"), lab.get("KHA_LAB_UPGRADES"));
-        var first = ClusterLife.ofInit(site.lines()).with(c -> c.kubernetes(lab.get("LAB_VERSION"))
-                .masters(cluster.masters())
-                .workers(cluster.workers())
-                .network(cluster.network())
-                .images(i -> i.mirror("kha.lab", site.get("LAB_REGISTRY"))));
+        var first = ClusterLife.ofInit(site.lines())
+                .with(c -> c.kubernetes(lab.get("LAB_VERSION"))
+                        .masters(cluster.masters())
+                        .workers(cluster.workers())
+                        .network(cluster.network())
+                        .images(i -> i.mirror("kha.lab", site.get("LAB_REGISTRY"))));
         var next = first.with(c -> c.kubernetes(lab.get("KHA_LAB_UPGRADES")));
         var simulated = SimulatedLab.life(first, next, folder);
         var real = ClusterLife.live(new RealHosts(this), first, next, file("backup"));

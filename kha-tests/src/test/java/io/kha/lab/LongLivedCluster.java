@@ -51,11 +51,16 @@ abstract class LongLivedCluster extends OnTheLab {
     Cluster prepared() throws IOException {
         var site = site();
         Files.createDirectories(home);
-        var first = ClusterLife.ofInit(site.lines()).with(c -> c.kubernetes(lab.get("LAB_VERSION"))
-                .masters(cluster.masters())
-                .workers(cluster.workers().subList(0, 1))
-                .endpoint(single() ? Endpoint.existing(cluster.masters().get(0).address(), 6443) : cluster.endpoint())
-                .images(i -> i.mirror("kha.lab", site.get("LAB_REGISTRY"))));
+        var first = ClusterLife.ofInit(site.lines())
+                .with(c -> c.kubernetes(lab.get("LAB_VERSION"))
+                        .masters(cluster.masters())
+                        .workers(cluster.workers().subList(0, 1))
+                        .endpoint(
+                                single()
+                                        ? Endpoint.existing(
+                                                cluster.masters().get(0).address(), 6443)
+                                        : cluster.endpoint())
+                        .images(i -> i.mirror("kha.lab", site.get("LAB_REGISTRY"))));
         return withContainerd(completed(first, site), site, containerds().get(0));
     }
 

@@ -163,7 +163,8 @@ class LostWritesTest extends OnTheLab {
                     if (event.equals(moment)) {
                         reached.complete(null);
                     }
-                }), Thread.ofPlatform()::start);
+                }),
+                Thread.ofPlatform()::start);
         CompletableFuture.anyOf(reached, run).join();
         if (run.isDone()) {
             run.join().orThrow(); // no cut has happened yet

@@ -68,12 +68,13 @@ class ManifestsAndDnsTest extends OnTheLab {
 
     private static Cluster defined(Lab lab, Addons addons) {
         var nginx = Path.of(lab.get("LAB_IMAGES"), "nginx.tar");
-        return lab.cluster().with(c -> c.addons(addons)
-                .images(i -> i.archives(Lists.with(i.archives(), nginx).toArray(Path[]::new)))
-                .dns(d -> d.replicas(3)
-                        .limits(Map.of("memory", "0.25Gi"))
-                        .upstream("192.0.2.53")
-                        .zone("corp.example", "192.0.2.54:5353")));
+        return lab.cluster()
+                .with(c -> c.addons(addons)
+                        .images(i -> i.archives(Lists.with(i.archives(), nginx).toArray(Path[]::new)))
+                        .dns(d -> d.replicas(3)
+                                .limits(Map.of("memory", "0.25Gi"))
+                                .upstream("192.0.2.53")
+                                .zone("corp.example", "192.0.2.54:5353")));
     }
 
     private static void says(Object text, String words) {

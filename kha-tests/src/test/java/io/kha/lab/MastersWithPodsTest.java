@@ -26,9 +26,10 @@ import org.junit.jupiter.api.Test;
 class MastersWithPodsTest extends OnTheLab {
     private static Cluster open(Lab lab) {
         var nginx = Path.of(lab.get("LAB_IMAGES"), "nginx.tar");
-        return lab.cluster().with(c -> c.workers(List.of())
-                .mastersRunPods(true)
-                .images(i -> i.archives(Lists.with(i.archives(), nginx).toArray(Path[]::new))));
+        return lab.cluster()
+                .with(c -> c.workers(List.of())
+                        .mastersRunPods(true)
+                        .images(i -> i.archives(Lists.with(i.archives(), nginx).toArray(Path[]::new))));
     }
 
     @Test

@@ -110,11 +110,12 @@ class MeddledHostsTest extends OnTheLab {
     @Order(1)
     void aBuildAndARebootRaiseNoAlarm() throws IOException {
         var site = new LabSite(older, newer);
-        become(define(ClusterLife.ofInit(site.lines()).with(c -> c.kubernetes(older)
-                .masters(cluster.masters())
-                .workers(cluster.workers())
-                .network(cluster.network())
-                .images(i -> i.mirror("kha.lab", site.get("LAB_REGISTRY"))))));
+        become(define(ClusterLife.ofInit(site.lines())
+                .with(c -> c.kubernetes(older)
+                        .masters(cluster.masters())
+                        .workers(cluster.workers())
+                        .network(cluster.network())
+                        .images(i -> i.mirror("kha.lab", site.get("LAB_REGISTRY"))))));
         script.reboot(MASTER);
         script.snapshot(WORKER);
         clean(defined(), "healthy after the reboot", Duration.ofMinutes(3));
@@ -375,7 +376,8 @@ class MeddledHostsTest extends OnTheLab {
     /** Applies, and interferes once that unit runs on the worker. */
     private Outcome meanwhile(Cluster wanted, String unit, Runnable interference) {
         var plan = plan(wanted);
-        var apply = CompletableFuture.supplyAsync(() -> kha.apply(plan, Progress.console()), Thread.ofPlatform()::start);
+        var apply =
+                CompletableFuture.supplyAsync(() -> kha.apply(plan, Progress.console()), Thread.ofPlatform()::start);
         try {
             eventually(unit + " runs", Duration.ofMinutes(4), () -> {
                 assertFalse(apply.isDone(), () -> apply.join().toString());

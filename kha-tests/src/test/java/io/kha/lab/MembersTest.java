@@ -64,8 +64,9 @@ class MembersTest extends OnTheLab {
     @Order(2)
     void hostsThatLeftMakeAnotherCluster() {
         List.of("master-4", "master-5", "worker-1").forEach(this::isBare);
-        var other =
-                lab.offline(Cluster.of("other", c -> c.kubernetes(lab.version().toString())
+        var other = lab.offline(Cluster.of(
+                "other",
+                c -> c.kubernetes(lab.version().toString())
                         .masters(numbered(5))
                         .workers(cluster.workers())
                         .network(Cni.bridge("10.245.0.0/16"))
@@ -95,9 +96,10 @@ class MembersTest extends OnTheLab {
     void theFirstMasterIsReplacedAtAnotherAddress() {
         script.crash("master-1");
         var replaced = of(4, 2, 3).with(c -> c.leaving(numbered(1)));
-        eventually("the dead node is not Ready", Duration.ofMinutes(3), () -> kha.plan(replaced).errors().stream()
-                .map(Object::toString)
-                .collect(Collectors.joining()));
+        eventually(
+                "the dead node is not Ready",
+                Duration.ofMinutes(3),
+                () -> kha.plan(replaced).errors().stream().map(Object::toString).collect(Collectors.joining()));
         become(replaced);
         assertEquals("lab: no changes", kha.plan(of(4, 2, 3)).toString());
         assertEquals(

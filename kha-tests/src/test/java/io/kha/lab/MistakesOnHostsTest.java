@@ -56,9 +56,11 @@ class MistakesOnHostsTest extends OnTheLab {
             """;
 
     private final Pool db = Pool.named("db").hosts(List.of(cluster.host("worker-2")));
-    private final Cluster base = withBusybox(lab).with(c -> c.pools(db.labels(Map.of("example.org/role", "db")))
-            .system(s -> s.file(KEYS, keys("first")))
-            .kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", KEYS))));
+    private final Cluster base = withBusybox(lab)
+            .with(c -> c.pools(db.labels(Map.of("example.org/role", "db")))
+                    .system(s -> s.file(KEYS, keys("first")))
+                    .kubeadm(
+                            k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", KEYS))));
 
     static Cluster withBusybox(Lab lab) {
         var busybox = Path.of(lab.get("LAB_IMAGES"), "busybox.tar");

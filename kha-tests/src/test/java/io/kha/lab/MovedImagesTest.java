@@ -33,8 +33,9 @@ class MovedImagesTest extends OnTheLab {
         become(cluster);
         var before = script.ssh("master-1", PROCESSES);
         var mistyped = from("registyr.kha.test/k8s");
-        var said = assertThrows(KhaException.class, () -> kha.apply(kha.plan(mistyped), Progress.console())
-                        .orThrow())
+        var said = assertThrows(
+                        KhaException.class,
+                        () -> kha.apply(kha.plan(mistyped), Progress.console()).orThrow())
                 .getMessage();
         System.out.println(said);
         assertTrue(said.contains("registyr.kha.test/k8s/kube-apiserver") && said.contains("cannot be pulled"), said);

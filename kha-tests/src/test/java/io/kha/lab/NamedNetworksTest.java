@@ -98,8 +98,8 @@ class NamedNetworksTest extends OnTheLab {
     }
 
     private void begin(Cluster wanted, int helm, Cni network) {
-        last = wanted.with(
-                c -> c.network(network).addons(Addons.none().helm(Path.of(lab.get("KHA_LAB_HELM_" + helm)))));
+        last = wanted.with(c ->
+                c.network(network).addons(Addons.none().helm(Path.of(lab.get("KHA_LAB_HELM_" + helm)))));
         become(last);
     }
 

@@ -30,11 +30,13 @@ class NamesTest extends OnTheLab {
     private static final String WORKER = "worker-1" + DOMAIN;
 
     private final Map<String, String> records = new ConcurrentHashMap<>();
-    private final Cluster named = lab.offline(Cluster.of("lab", c -> c.kubernetes(lab.get("LAB_VERSION"))
-            .masters(MASTER)
-            .pools(Pool.named("edge").hosts(WORKER))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(cluster.programs())));
+    private final Cluster named = lab.offline(Cluster.of(
+            "lab",
+            c -> c.kubernetes(lab.get("LAB_VERSION"))
+                    .masters(MASTER)
+                    .pools(Pool.named("edge").hosts(WORKER))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(cluster.programs())));
 
     @Test
     void hostsAreReachedByNameAndAWorkerFollowsItsRecord() throws IOException {
@@ -52,9 +54,10 @@ class NamesTest extends OnTheLab {
                 "sed -i s/" + old + "/" + address + "/ /etc/systemd/network/10-eth0.network;"
                         + " systemd-run --on-active=1 --timer-property=AccuracySec=100ms sh -c 'networkctl reload; networkctl reconfigure eth0'");
         records.put(WORKER, address);
-        eventually("the host answers", Duration.ofMinutes(1), () -> kha.plan(named).errors().stream()
-                .map(Object::toString)
-                .collect(Collectors.joining()));
+        eventually(
+                "the host answers",
+                Duration.ofMinutes(1),
+                () -> kha.plan(named).errors().stream().map(Object::toString).collect(Collectors.joining()));
         var findings = kha.verify(named).findings().toString();
         assertTrue(findings.contains("the node has the address " + old), findings);
         become(named);

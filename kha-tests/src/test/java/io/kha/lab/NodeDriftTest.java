@@ -54,10 +54,11 @@ class NodeDriftTest extends OnTheLab {
     @Order(1)
     void isBuilt() throws IOException {
         var version = lab.get("LAB_VERSION");
-        var first = ClusterLife.ofInit(new LabSite(version).lines()).with(c -> c.kubernetes(version)
-                .masters(cluster.masters())
-                .workers(cluster.workers())
-                .network(cluster.network()));
+        var first = ClusterLife.ofInit(new LabSite(version).lines())
+                .with(c -> c.kubernetes(version)
+                        .masters(cluster.masters())
+                        .workers(cluster.workers())
+                        .network(cluster.network()));
         Files.writeString(definition, Definition.toYaml(first));
         become(defined());
     }

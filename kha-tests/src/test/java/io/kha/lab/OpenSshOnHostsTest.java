@@ -65,8 +65,10 @@ class OpenSshOnHostsTest extends OnTheLab {
         kha.close();
         var left = "ls /var/tmp | grep kha-; pgrep -af 'kha-[i]s-there|kha-[t]ransport-kit'; pgrep -ax cat; true";
         for (var host : newer.hosts()) {
-            eventually("nothing is left", Duration.ofSeconds(20), () -> script.ssh(host.name(), left)
-                    .strip());
+            eventually(
+                    "nothing is left",
+                    Duration.ofSeconds(20),
+                    () -> script.ssh(host.name(), left).strip());
         }
     }
 }

@@ -54,10 +54,14 @@ class PooledNodesTest extends OnTheLab {
     /** The first taints leave the DNS one node that it likes, and verify rightly warns of that until the upgrade moves the pods. */
     @Override
     void clean(Cluster defined, String what, Duration limit) {
-        eventually(what, limit, () -> kha.verify(defined).findings().stream()
-                .filter(finding -> defined.equals(newer) || !finding.what().startsWith("all DNS pods are on this node"))
-                .map(Object::toString)
-                .collect(Collectors.joining()));
+        eventually(
+                what,
+                limit,
+                () -> kha.verify(defined).findings().stream()
+                        .filter(finding ->
+                                defined.equals(newer) || !finding.what().startsWith("all DNS pods are on this node"))
+                        .map(Object::toString)
+                        .collect(Collectors.joining()));
     }
 
     private JsonNode get(String node, String below) {

@@ -24,8 +24,8 @@ class ProxiesToVipTest extends InStages {
     private static final String KUBECTL = "kubectl --kubeconfig /etc/kubernetes/admin.conf ";
     private static final String KUBELETS_SERVER = "$(sed -n 's/^ *server: //p' /etc/kubernetes/kubelet.conf)";
 
-    private final Cluster withVip = cluster.with(c -> c.images(
-            i -> i.archives(Stream.concat(i.archives().stream(), Stream.of(Path.of(lab.get("LAB_IMAGES"), "nginx.tar")))
+    private final Cluster withVip = cluster.with(c -> c.images(i ->
+            i.archives(Stream.concat(i.archives().stream(), Stream.of(Path.of(lab.get("LAB_IMAGES"), "nginx.tar")))
                     .toArray(Path[]::new))));
     private final Cluster withProxies = withVip.with(c -> c.endpoint(Endpoint.nodeProxy()));
 

@@ -21,12 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a recorder writes down of a simulated fleet. */
 @Tag("slow")
 class RecorderTest {
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-            .workers("10.0.0.11")
-            .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                    .workers("10.0.0.11")
+                    .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     @Test
     void everythingIsThereOnceAndNoSecret(@TempDir Path folder) throws Exception {

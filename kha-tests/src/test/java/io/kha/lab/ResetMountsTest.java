@@ -121,8 +121,9 @@ class ResetMountsTest extends OnTheLab {
         try (var ssh = lab.ssh();
                 var late = Kha.over(host ->
                         new Interposed(ssh.connect(host), () -> run("mount --bind /srv/share /etc/kubernetes/late")))) {
-            var failure = assertThrows(KhaException.class, () -> late.apply(late.resetCluster(single))
-                    .orThrow());
+            var failure = assertThrows(
+                    KhaException.class,
+                    () -> late.apply(late.resetCluster(single)).orThrow());
             assertTrue(String.valueOf(failure.getMessage()).contains("nothing was deleted"), failure::getMessage);
         }
         assertEquals(

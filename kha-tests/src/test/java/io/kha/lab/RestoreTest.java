@@ -107,10 +107,13 @@ class RestoreTest extends OnTheLab {
         assertEquals(before, objects(master));
         // New DNS pods answer only if controllers, scheduler, kubelets and every kube-proxy see changes.
         script.ssh(master, KUBECTL + "-n kube-system delete pods -l k8s-app=kube-dns --timeout=200s");
-        eventually("healthy", Duration.ofMinutes(4), () -> kha.verify(defined).findings().stream()
-                .map(Finding::toString)
-                .filter(finding -> !finding.contains("all DNS pods are on this node")) // the scheduler's choice
-                .collect(Collectors.joining("\n")));
+        eventually(
+                "healthy",
+                Duration.ofMinutes(4),
+                () -> kha.verify(defined).findings().stream()
+                        .map(Finding::toString)
+                        .filter(finding -> !finding.contains("all DNS pods are on this node")) // the scheduler's choice
+                        .collect(Collectors.joining("\n")));
         var again = kha.plan(defined);
         assertTrue(
                 again.steps().stream().allMatch(step -> step.id().equals("dns/spread"))

@@ -127,10 +127,13 @@ class RotationTest extends OnTheLab {
         System.out.print(plan.diff());
         Dying.in(defined, stage.name(), host, operation, stage == Rotation.DISTRUST_OLD ? 0 : 3);
         kha.apply(Plan.read(defined, plan.toJson()), Progress.console()).orThrow();
-        eventually("no errors after " + stage, Duration.ofMinutes(3), () -> kha.verify(defined).findings().stream()
-                .filter(finding -> finding.severity() == Finding.Severity.ERROR)
-                .map(Object::toString)
-                .collect(Collectors.joining()));
+        eventually(
+                "no errors after " + stage,
+                Duration.ofMinutes(3),
+                () -> kha.verify(defined).findings().stream()
+                        .filter(finding -> finding.severity() == Finding.Severity.ERROR)
+                        .map(Object::toString)
+                        .collect(Collectors.joining()));
         var ordinary = kha.plan(defined);
         assertTrue(
                 ordinary.errors().isEmpty()

@@ -62,11 +62,12 @@ class SecondFailureTest extends OnTheLab {
     @Order(1)
     void isBuiltAndBackedUp() throws IOException {
         var site = new LabSite(older, newer);
-        var first = define(ClusterLife.ofInit(site.lines()).with(c -> c.kubernetes(older)
-                .masters(hosts("master-1", "master-2", "master-3"))
-                .workers(hosts("worker-1"))
-                .network(cluster.network())
-                .images(i -> i.mirror("kha.lab", site.get("LAB_REGISTRY")))));
+        var first = define(ClusterLife.ofInit(site.lines())
+                .with(c -> c.kubernetes(older)
+                        .masters(hosts("master-1", "master-2", "master-3"))
+                        .workers(hosts("worker-1"))
+                        .network(cluster.network())
+                        .images(i -> i.mirror("kha.lab", site.get("LAB_REGISTRY")))));
         become(first);
         ask("apply -f - <<'END'\n" + APPLICATION + "END");
         ask("rollout status deployment/web --timeout=2m");

@@ -27,12 +27,14 @@ class SignedTest {
             Files.writeString(folder.resolve(name), "#!/bin/sh\n");
         }
         var outside = OutsideAuthority.in(folder);
-        var cluster = outside.of(Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .workers("10.0.0.2")
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.folder(folder))
-                .binaries(Binaries.units())));
+        var cluster = outside.of(Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .workers("10.0.0.2")
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.folder(folder))
+                        .binaries(Binaries.units())));
         var fleet = SimulatedFleet.of(cluster);
         fleet.advance(Duration.between(fleet.clock().instant(), Instant.now().plus(Duration.ofHours(1))));
         try (var kha = Kha.over(fleet)) {

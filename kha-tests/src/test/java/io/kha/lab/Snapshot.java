@@ -41,13 +41,14 @@ record Snapshot(Map<String, String> values) {
 
     static Snapshot of(OnTheLab test) {
         var values = new ConcurrentSkipListMap<String, String>();
-        test.cluster.hosts().parallelStream().forEach(host -> test.script
-                .ssh(host.name(), String.join("; ", FILES, UNITS, KERNEL, CONTAINERS))
-                .lines()
-                .forEach(line -> {
-                    var words = line.split(" ", 3);
-                    values.put(host.name() + " " + words[0] + " " + words[1], words.length > 2 ? words[2] : "");
-                }));
+        test.cluster.hosts().parallelStream()
+                .forEach(host -> test.script
+                        .ssh(host.name(), String.join("; ", FILES, UNITS, KERNEL, CONTAINERS))
+                        .lines()
+                        .forEach(line -> {
+                            var words = line.split(" ", 3);
+                            values.put(host.name() + " " + words[0] + " " + words[1], words.length > 2 ? words[2] : "");
+                        }));
         var argv = new ArrayList<>(List.of("get", KINDS, "--all-namespaces", "-o", "json"));
         if (test.lab.version().atLeast(1, 21)) {
             argv.add("--show-managed-fields"); // before, it always does

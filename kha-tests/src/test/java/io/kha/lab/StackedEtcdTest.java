@@ -71,10 +71,13 @@ class StackedEtcdTest extends OnTheLab {
     @Order(4)
     void aDeadMasterIsReplacedAtItsAddress() {
         script.wipe("master-1");
-        eventually("the node is not Ready", Duration.ofMinutes(3), () -> script.ssh(
-                        "master-2",
-                        "kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout 5s get node master-1 | grep -q NotReady || echo Ready")
-                .strip());
+        eventually(
+                "the node is not Ready",
+                Duration.ofMinutes(3),
+                () -> script.ssh(
+                                "master-2",
+                                "kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout 5s get node master-1 | grep -q NotReady || echo Ready")
+                        .strip());
         kha.close();
         kha = Kha.over(lab.ssh()); // with the new host key
         become(stacked);

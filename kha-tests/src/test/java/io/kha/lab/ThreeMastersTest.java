@@ -100,10 +100,12 @@ class ThreeMastersTest extends LongLivedStages {
         var served = cluster.masters().stream()
                 .map(master -> "openssl s_client -connect " + master.address() + ":6443" + lasts)
                 .toList();
-        eventually("the short certificates are served", Duration.ofMinutes(2), () -> script.ssh(
-                        MASTER, String.join("; ", served))
-                .replace("short", "")
-                .strip());
+        eventually(
+                "the short certificates are served",
+                Duration.ofMinutes(2),
+                () -> script.ssh(MASTER, String.join("; ", served))
+                        .replace("short", "")
+                        .strip());
         applied(kha.renew(defined));
         assertEquals("long\nlong\nlong", script.ssh(MASTER, String.join("; ", served)));
         isWell();

@@ -91,9 +91,12 @@ class UndoneRestoreTest extends OnTheLab {
         // New DNS pods answer only if controllers, scheduler, kubelets and every kube-proxy see changes, though the
         // revision went back.
         persistently("-n", "kube-system", "delete", "pods", "-l", "k8s-app=kube-dns", "--timeout=200s");
-        eventually("healthy", Duration.ofMinutes(4), () -> kha.verify(small).findings().stream()
-                .map(Finding::toString)
-                .filter(finding -> !finding.contains("all DNS pods are on this node")) // the scheduler's choice
-                .collect(Collectors.joining("\n")));
+        eventually(
+                "healthy",
+                Duration.ofMinutes(4),
+                () -> kha.verify(small).findings().stream()
+                        .map(Finding::toString)
+                        .filter(finding -> !finding.contains("all DNS pods are on this node")) // the scheduler's choice
+                        .collect(Collectors.joining("\n")));
     }
 }

@@ -81,8 +81,9 @@ public class UpgradeTest extends OnTheLab {
                         lab.cluster().images().archives().stream(),
                         Stream.of(Path.of(lab.get("LAB_IMAGES"), "nginx.tar")))
                 .toArray(Path[]::new);
-        return lab.packages(lab.cluster()).with(c -> c.images(i -> i.archives(archives))
-                .kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("event-ttl", "2h"))));
+        return lab.packages(lab.cluster())
+                .with(c -> c.images(i -> i.archives(archives))
+                        .kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("event-ttl", "2h"))));
     }
 
     @Test
@@ -99,9 +100,10 @@ public class UpgradeTest extends OnTheLab {
                 Duration.ofMinutes(1),
                 () -> kha.plan(after(1)).errors().toString().contains("default/web") ? "" : "not named");
         budget(2);
-        eventually("the plan has no errors", Duration.ofMinutes(1), () -> kha.plan(after(1)).errors().stream()
-                .map(Object::toString)
-                .collect(Collectors.joining()));
+        eventually(
+                "the plan has no errors",
+                Duration.ofMinutes(1),
+                () -> kha.plan(after(1)).errors().stream().map(Object::toString).collect(Collectors.joining()));
         Files.writeString(Path.of("target", "upgrade.diff"), kha.plan(after(1)).diff());
         try (var api = Load.onApi(cluster, script.ssh("master-1", "cat /etc/kubernetes/pki/ca.crt"));
                 var web = new Load(

@@ -17,14 +17,16 @@ final class WipedMasters {
     static List<String> underWrites(LabScript script, Predicate<String> create) {
         var confirmed = new CopyOnWriteArrayList<String>();
         var over = new AtomicBoolean();
-        var writer = CompletableFuture.runAsync(() -> {
-            while (!over.get()) {
-                var name = "write-" + System.nanoTime();
-                if (create.test(name)) {
-                    confirmed.add(name);
-                }
-            }
-        }, Thread.ofPlatform()::start);
+        var writer = CompletableFuture.runAsync(
+                () -> {
+                    while (!over.get()) {
+                        var name = "write-" + System.nanoTime();
+                        if (create.test(name)) {
+                            confirmed.add(name);
+                        }
+                    }
+                },
+                Thread.ofPlatform()::start);
         try {
             for (var master : List.of("master-1", "master-2")) {
                 int wanted = confirmed.size() + 10;

@@ -67,8 +67,8 @@ class WorkloadHostsTest extends OnTheLab {
 
     @Test
     void containerdTakesARuntime_andGoesBackFromADropInThatItRefuses() {
-        var runtime = cluster.with(
-                c -> c.system(s -> s.containerd(d -> d.runtimes(Map.of("second", on("command -v runc"))))));
+        var runtime = cluster.with(c ->
+                c.system(s -> s.containerd(d -> d.runtimes(Map.of("second", on("command -v runc"))))));
         become(runtime);
         assertTrue(on("containerd config dump").contains("runtimes.second"));
 

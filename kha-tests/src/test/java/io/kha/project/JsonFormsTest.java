@@ -288,12 +288,20 @@ class JsonFormsTest {
     void aDrillHasMillisecondsAndCodes() {
         var at = Instant.EPOCH;
         var took = Duration.ofNanos(1_234_567_891);
-        var json = JSON.valueToTree(DrillReport.of("prod", at, at.plusSeconds(9), it -> it.request(at, took, true)
-                .request(at.plus(took), took, true)
-                .writes(2, 1)
-                .act("etcd", at, at.plusSeconds(9), act -> act.failover("m1", at, "m2", took)
-                        .stopped("m2", at)
-                        .problem("nobody took over"))));
+        var json = JSON.valueToTree(DrillReport.of(
+                "prod",
+                at,
+                at.plusSeconds(9),
+                it -> it.request(at, took, true)
+                        .request(at.plus(took), took, true)
+                        .writes(2, 1)
+                        .act(
+                                "etcd",
+                                at,
+                                at.plusSeconds(9),
+                                act -> act.failover("m1", at, "m2", took)
+                                        .stopped("m2", at)
+                                        .problem("nobody took over"))));
         Stream.of("/p99", "/longestOutage", "/acts/0/longestOutage", "/acts/0/slowest", "/acts/0/failovers/0/after")
                 .forEach(key -> assertEquals("1.234", json.at(key).asText(), key));
         assertTrue(json.at("/acts/0/failovers/1/after").isNull());

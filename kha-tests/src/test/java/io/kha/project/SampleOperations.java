@@ -78,14 +78,16 @@ final class SampleOperations {
             Files.writeString(folder.resolve(program), "#!/bin/sh\n# " + program + "\n");
         }
         var key = Files.writeString(folder.resolve("kubernetes.asc"), KEY);
-        packaged = Cluster.of("sample", c -> c.kubernetes("1.36.2")
-                .masters(MASTER)
-                .workers(WORKER)
-                .etcd(Etcd.external().programs(folder))
-                .endpoint(Endpoint.vip("10.0.0.10"))
-                .network(Cni.bridge("10.244.0.0/16").mtu(1400))
-                .programs(Programs.apt(
-                        a -> a.uri("https://packages.example.org/k8s").key(key))));
+        packaged = Cluster.of(
+                "sample",
+                c -> c.kubernetes("1.36.2")
+                        .masters(MASTER)
+                        .workers(WORKER)
+                        .etcd(Etcd.external().programs(folder))
+                        .endpoint(Endpoint.vip("10.0.0.10"))
+                        .network(Cni.bridge("10.244.0.0/16").mtu(1400))
+                        .programs(Programs.apt(
+                                a -> a.uri("https://packages.example.org/k8s").key(key))));
     }
 
     /** Plans all operations. Programs and a backup are written into the folder. */
@@ -201,8 +203,8 @@ final class SampleOperations {
             add(kha.plan(packaged.with(
                     c -> c.kubeadm(k -> k.kubelet(Map.of("cpuManagerPolicy", "static", "reservedSystemCPUs", "0"))))));
             add(kha.plan(packaged.with(c -> c.pki(p -> p.kubeletServingCertificates(true)))));
-            add(kha.plan(
-                    packaged.with(c -> c.system(s -> s.containerd(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")))))));
+            add(kha.plan(packaged.with(c ->
+                    c.system(s -> s.containerd(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")))))));
             add(kha.plan(packaged.with(c -> c.hardening(Hardening.cis()))));
             add(kha.resetHosts(packaged, WORKER.name()));
             add(kha.plan(packaged.with(c -> c.addons(Addons.of(

@@ -45,15 +45,17 @@ class AdoptedClusterTest {
     private static final String APISERVER = "/etc/kubernetes/manifests/kube-apiserver.yaml";
 
     private final List<Host> hosts = Hosts.range("10.0.0.1", 5);
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(hosts.subList(0, 3))
-            .workers(hosts.get(4))
-            .etcd(Etcd.stacked().extraArgs(Map.of("election-timeout", "2500")))
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .kubeadm(k -> k.kubelet(Map.of("maxPods", 50))
-                    .extraArgs(Kubeadm.Component.APISERVER, Map.of("shutdown-delay-duration", "9s")))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(hosts.subList(0, 3))
+                    .workers(hosts.get(4))
+                    .etcd(Etcd.stacked().extraArgs(Map.of("election-timeout", "2500")))
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .kubeadm(k -> k.kubelet(Map.of("maxPods", 50))
+                            .extraArgs(Kubeadm.Component.APISERVER, Map.of("shutdown-delay-duration", "9s")))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private final SimulatedFleet fleet = SimulatedFleet.of(cluster.with(c -> c.workers(hosts.subList(3, 5))));
     private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
 
@@ -69,9 +71,10 @@ class AdoptedClusterTest {
     /** Builds a cluster, and takes away what shows that kha did. */
     private void byHand(Cluster made) {
         kha.apply(kha.plan(made)).orThrow();
-        fleet.hosts().forEach(host -> List.of(
-                        "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
-                .forEach(host::delete));
+        fleet.hosts()
+                .forEach(host -> List.of(
+                                "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
+                        .forEach(host::delete));
         patch(
                 "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy",
                 "{spec: {template: {metadata: {annotations: null}}}}");

@@ -26,12 +26,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** After a cluster's life and a reset, the hosts have of kha's files only those that are meant to stay. */
 class AfterResetTest {
-    private final Cluster packaged = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters("10.0.0.1")
-            .workers("10.0.0.11")
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final Cluster packaged = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters("10.0.0.1")
+                    .workers("10.0.0.11")
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     @TempDir
     Path folder;
@@ -51,8 +53,9 @@ class AfterResetTest {
         for (var program : programs.split(" ", -1)) {
             Files.writeString(folder.resolve(program), "#!/bin/sh\n# " + program + " 1.35.6\n");
         }
-        assertEquals(Set.of("/etc/containerd/config.toml"), left(packaged.with(c -> c.programs(Programs.folder(folder))
-                .binaries(Binaries.units()))));
+        assertEquals(
+                Set.of("/etc/containerd/config.toml"),
+                left(packaged.with(c -> c.programs(Programs.folder(folder)).binaries(Binaries.units()))));
     }
 
     private Set<String> left(Cluster built) {
@@ -76,11 +79,12 @@ class AfterResetTest {
     /** Files that have kha's name in their path or text, or lie in a folder of the cluster. */
     private static Set<String> files(SimulatedFleet fleet) {
         var files = new TreeSet<String>();
-        fleet.hosts().forEach(host -> host.below("/").stream()
-                .filter(path -> host.file(path).kind() != FileState.Kind.DIRECTORY && !path.startsWith("/run/"))
-                .filter(path -> path.matches(".*kha.*|/etc/kubernetes/.*|/var/lib/(etcd|kubelet)/.*")
-                        || host.text(path).contains("kha"))
-                .forEach(files::add));
+        fleet.hosts()
+                .forEach(host -> host.below("/").stream()
+                        .filter(path -> host.file(path).kind() != FileState.Kind.DIRECTORY && !path.startsWith("/run/"))
+                        .filter(path -> path.matches(".*kha.*|/etc/kubernetes/.*|/var/lib/(etcd|kubelet)/.*")
+                                || host.text(path).contains("kha"))
+                        .forEach(files::add));
         return files;
     }
 }

@@ -40,8 +40,8 @@ final class AlteredAnswers {
     }
 
     private static <T> T around(Class<T> type, T target, String host, Alter alter) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
                     try {
                         var name = arguments != null && arguments[0] instanceof Host given ? given.name() : host;
                         return altered(method.invoke(target, arguments), name, alter);

@@ -343,9 +343,10 @@ class AnyBackupTest {
         var snapshot = kha.snapshots(cluster).get(0);
         backUp();
         var ca = fleet.host("w1").text("/etc/kubernetes/pki/ca.crt");
-        Stream.of(Rotation.values()).limit(stages).forEach(stage -> kha.apply(
-                        kha.rotate(cluster, stage, Rotation.Key.values()))
-                .orThrow());
+        Stream.of(Rotation.values())
+                .limit(stages)
+                .forEach(stage -> kha.apply(kha.rotate(cluster, stage, Rotation.Key.values()))
+                        .orThrow());
         stopAt("m1", "pki/ca.crt", kha.restore(cluster, snapshot));
         stopAt("m1", "restore-prepare", kha.restore(cluster, snapshot));
         restores(kha.restore(cluster, snapshot), "");

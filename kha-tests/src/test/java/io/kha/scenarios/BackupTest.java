@@ -49,14 +49,15 @@ class BackupTest {
 
     private static final String KEYS = "/etc/kubernetes/pki/encryption.yaml";
 
-    private Cluster cluster = Cluster.of("prod", c -> c.kubeadm(
-                    k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", KEYS)))
-            .kubernetes("1.36.2")
-            .masters(Hosts.range("10.0.0.1", 3))
-            .workers("10.0.0.11")
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", KEYS)))
+                    .kubernetes("1.36.2")
+                    .masters(Hosts.range("10.0.0.1", 3))
+                    .workers("10.0.0.11")
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private SimulatedFleet fleet;
     private Kha kha;
 
@@ -64,8 +65,8 @@ class BackupTest {
     Path folder;
 
     private void bareHosts() {
-        fleet = SimulatedFleet.of(
-                cluster.with(c -> c.workers(Stream.concat(cluster.workers().stream(), Stream.of(Host.of("10.0.0.4")))
+        fleet = SimulatedFleet.of(cluster.with(
+                c -> c.workers(Stream.concat(cluster.workers().stream(), Stream.of(Host.of("10.0.0.4")))
                         .toList())));
         kha = Kha.over(fleet, o -> o.executor(Runnable::run));
     }

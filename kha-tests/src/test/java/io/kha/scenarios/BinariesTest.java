@@ -61,13 +61,15 @@ class BinariesTest {
                 .split(" ")) {
             Files.writeString(folder.resolve(name), "#!/bin/sh\n");
         }
-        cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-                .masters(hosts.subList(0, 3))
-                .workers(hosts.get(5))
-                .endpoint(Endpoint.vip("10.0.0.80"))
-                .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.folder(folder))
-                .binaries(Binaries.units()));
+        cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.35.6")
+                        .masters(hosts.subList(0, 3))
+                        .workers(hosts.get(5))
+                        .endpoint(Endpoint.vip("10.0.0.80"))
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .programs(Programs.folder(folder))
+                        .binaries(Binaries.units()));
         bareHosts();
     }
 
@@ -240,11 +242,13 @@ class BinariesTest {
     void lastingSettingsAndTheWayOfBuildingStay() {
         builtHosts();
         refuses(cluster.with(c -> c.serviceSubnet("10.112.0.0/16")), "serviceSubnet (10.96.0.0/12 -> 10.112.0.0/16)");
-        var kubeadm = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-                .masters(cluster.masters())
-                .endpoint(cluster.endpoint())
-                .network(cluster.network())
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        var kubeadm = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.35.6")
+                        .masters(cluster.masters())
+                        .endpoint(cluster.endpoint())
+                        .network(cluster.network())
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         refuses(kubeadm, "set up without kubeadm");
         kha.apply(kha.resetCluster(cluster)).orThrow();
         become(kubeadm);

@@ -48,12 +48,14 @@ public final class BringUp {
             "/apis/rbac.authorization.k8s.io/v1/clusterroles",
             "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings");
 
-    public static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
-            .workers(Host.of("w1", "10.0.0.11"))
-            .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    public static final Cluster CLUSTER = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
+                    .workers(Host.of("w1", "10.0.0.11"))
+                    .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     private static final KeyPair KEYS = pair();
 
@@ -73,22 +75,24 @@ public final class BringUp {
     /** A controller that starts anew: what the first, the second makes is the same on every fleet. */
     public Kha kha(Transport transport) {
         var random = random(++controllers);
-        return Kha.over(transport, o -> o.executor(Runnable::run).source(new Source() {
-            @Override
-            public Instant now() {
-                return fleet.clock().instant();
-            }
+        return Kha.over(
+                transport,
+                o -> o.executor(Runnable::run).source(new Source() {
+                    @Override
+                    public Instant now() {
+                        return fleet.clock().instant();
+                    }
 
-            @Override
-            public SecureRandom random() {
-                return random;
-            }
+                    @Override
+                    public SecureRandom random() {
+                        return random;
+                    }
 
-            @Override
-            public KeyPair rsa() {
-                return KEYS;
-            }
-        }));
+                    @Override
+                    public KeyPair rsa() {
+                        return KEYS;
+                    }
+                }));
     }
 
     private static SecureRandom random(int seed) {

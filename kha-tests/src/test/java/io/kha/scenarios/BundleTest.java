@@ -115,12 +115,14 @@ class BundleTest {
     }
 
     private Cluster cluster(String version) {
-        return Cluster.of("prod", c -> c.kubernetes(version)
-                .masters(Host.of("m", "10.0.0.11"))
-                .workers(Host.of("w", "10.0.0.21"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .images(i -> i.repository(image("k8s")).mirror(registry.name(), "http://" + registry.name()))
-                .downloads(d -> site.serving(d).bundle(folder.resolve(version + ".bundle"))));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes(version)
+                        .masters(Host.of("m", "10.0.0.11"))
+                        .workers(Host.of("w", "10.0.0.21"))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .images(i -> i.repository(image("k8s")).mirror(registry.name(), "http://" + registry.name()))
+                        .downloads(d -> site.serving(d).bundle(folder.resolve(version + ".bundle"))));
     }
 
     private Chart chart(String name) {
@@ -176,10 +178,13 @@ class BundleTest {
         Needs.program("skopeo");
         for (var version : List.of("1.33.90", "1.34.90")) {
             var cluster = withAddons(version);
-            var bundle = Bundle.write(cluster, file(cluster), o -> o.architectures("arm64", "amd64")
-                    .withoutImage(image("k8s/kube-controller*"), image("k8s/kube-scheduler*"))
-                    .helm(helm)
-                    .downloadCache(folder.resolve("online")));
+            var bundle = Bundle.write(
+                    cluster,
+                    file(cluster),
+                    o -> o.architectures("arm64", "amd64")
+                            .withoutImage(image("k8s/kube-controller*"), image("k8s/kube-scheduler*"))
+                            .helm(helm)
+                            .downloadCache(folder.resolve("online")));
             assertEquals(List.of(), bundle.warnings());
             assertEquals(bundle.toString(), Bundle.read(file(cluster)).toString());
             assertFalse(bundle.toString().contains("/etcd:"), bundle::toString);
@@ -278,20 +283,24 @@ class BundleTest {
     @Test
     void whatCannotBeHad_isNamedAtOnce_andLeavesNoFile() throws IOException {
         Needs.program("skopeo");
-        var cluster = cluster("1.33.90").with(c -> c.addons(Addons.of(chart("gone")))
-                .downloads(d -> d.digest("dl.k8s.io/release/v1.33.90/bin/linux/amd64/kubelet", "0".repeat(64))));
+        var cluster = cluster("1.33.90")
+                .with(c -> c.addons(Addons.of(chart("gone")))
+                        .downloads(
+                                d -> d.digest("dl.k8s.io/release/v1.33.90/bin/linux/amd64/kubelet", "0".repeat(64))));
         var before = times();
         fails(
-                () -> Bundle.write(cluster, file(cluster), o -> o.helm(helm)
-                        .withoutImage(image("k8s/*"))
-                        .image(image("missing:1"))),
+                () -> Bundle.write(
+                        cluster,
+                        file(cluster),
+                        o -> o.helm(helm).withoutImage(image("k8s/*")).image(image("missing:1"))),
                 "amd64/kubelet has the SHA-256",
                 "chart \"gone\" not found",
                 "cannot pull " + image("missing:1"));
         fails(
-                () -> Bundle.write(cluster, file(cluster), o -> o.architectures("x86")
-                        .image("Not an image")
-                        .helm(folder)),
+                () -> Bundle.write(
+                        cluster,
+                        file(cluster),
+                        o -> o.architectures("x86").image("Not an image").helm(folder)),
                 "\"x86\" is not an architecture",
                 "is not the name of an image",
                 "is not a file");
@@ -372,8 +381,10 @@ class BundleTest {
         var calico = Cni.calico("10.244.0.0/16", "3.32.1")
                 .chart(c -> c.values(Map.of("installation", Map.of("registry", registry.name()))));
         var cluster = cluster("1.33.90").with(c -> c.network(calico));
-        var bundle = Bundle.write(cluster, file(cluster), o -> o.helm(helm)
-                .withoutImage(image("k8s/*"), image("calico/w*"), image("calico/c*")));
+        var bundle = Bundle.write(
+                cluster,
+                file(cluster),
+                o -> o.helm(helm).withoutImage(image("k8s/*"), image("calico/w*"), image("calico/c*")));
         assertTrue(bundle.toString().contains(image("calico/node:v3.32.1")), bundle::toString);
         close();
 
@@ -417,9 +428,10 @@ class BundleTest {
     void aProbeAsksForAllEachTime_andShowsNoSecret() {
         Needs.program("skopeo");
         var url = URI.create(manifest("probe").source() + "?token=swordfish");
-        var cluster = cluster("1.33.90").with(c -> c.addons(
-                        Addons.of(chart("shop").secretValue("key", Secret.of("swordfish")), Manifests.of("probe", url)))
-                .downloads(d -> d.user("kha").password(Secret.of("swordfish"))));
+        var cluster = cluster("1.33.90")
+                .with(c -> c.addons(Addons.of(
+                                chart("shop").secretValue("key", Secret.of("swordfish")), Manifests.of("probe", url)))
+                        .downloads(d -> d.user("kha").password(Secret.of("swordfish"))));
         Consumer<Bundle.Options> options = o -> o.architectures("amd64", "arm64")
                 .withoutImage(image("k8s/kube-*"))
                 .helm(helm)

@@ -44,11 +44,13 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(90)
 @OpensTunnels
 class CallersClientTest {
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
-            .endpoint(Endpoint.existing("10.0.0.99", 6443))
-            .network(Cni.none("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
+                    .endpoint(Endpoint.existing("10.0.0.99", 6443))
+                    .network(Cni.none("10.244.0.0/16"))
+                    .programs(Programs.present()));
     private final SimulatedFleet fleet = SimulatedFleet.of(cluster);
     private final AtomicInteger patches = new AtomicInteger();
     private final CountDownLatch patched = new CountDownLatch(1);
@@ -86,8 +88,9 @@ class CallersClientTest {
     }
 
     private Kha kha() {
-        return Kha.over(fleet::connect, o -> o.api(KubernetesApi.over(client))
-                .recipe(Recipe.of(List.of(Placement.onApi(new Patched())))));
+        return Kha.over(
+                fleet::connect,
+                o -> o.api(KubernetesApi.over(client)).recipe(Recipe.of(List.of(Placement.onApi(new Patched())))));
     }
 
     /** One object, by one server-side apply. */

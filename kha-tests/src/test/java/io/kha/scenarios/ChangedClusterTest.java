@@ -38,12 +38,14 @@ class ChangedClusterTest {
     private static final String POLICY = "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata}]}";
 
     private final List<Host> masters = Hosts.range("10.0.0.1", 5);
-    private Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(masters.subList(0, 3))
-            .workers("10.0.0.11")
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(masters.subList(0, 3))
+                    .workers("10.0.0.11")
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private SimulatedFleet fleet =
             Built.fleet(cluster, cluster.with(c -> c.masters(masters)).hosts());
     private Kha kha = Built.kha(fleet);

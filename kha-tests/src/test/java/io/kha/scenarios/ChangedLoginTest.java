@@ -25,8 +25,9 @@ class ChangedLoginTest {
             "name: prod\nkubernetes: 1.36.2\nnetwork: {bridge: 10.244.0.0/16}\nmasters: [10.0.0.11]\n";
 
     private static Cluster as(String user) {
-        return Definition.parse(BASE).with(c -> c.pools(Pool.masters().ssh(s -> s.jump(user)))
-                .ssh(s -> s.user(user).key(Path.of(user)).forHost("10.0.0.11", h -> h.address(user))));
+        return Definition.parse(BASE)
+                .with(c -> c.pools(Pool.masters().ssh(s -> s.jump(user)))
+                        .ssh(s -> s.user(user).key(Path.of(user)).forHost("10.0.0.11", h -> h.address(user))));
     }
 
     @Test

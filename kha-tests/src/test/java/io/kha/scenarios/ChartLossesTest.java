@@ -336,8 +336,9 @@ class ChartLossesTest extends WithSnapshots {
         apply(kha.plan(with(chart("1.0.0", SECRET))));
         var tree = (ObjectNode) new ObjectMapper().readTree(kha.plan(with()).toJson());
         tree.withArray("destroys").removeIf(loss -> loss.path("kind").asText().equals(Loss.OBJECT));
-        tree.path("steps").forEach(step -> step.withArrayProperty("ops")
-                .removeIf(op -> op.at("/with/kind").asText().equals(Loss.OBJECT)));
+        tree.path("steps")
+                .forEach(step -> step.withArrayProperty("ops")
+                        .removeIf(op -> op.at("/with/kind").asText().equals(Loss.OBJECT)));
         says("does not name: shop/Secret/key", kha.apply(Plan.read(with(), tree.toString())));
 
         tree.put("format", 2).remove(List.of("revision", "updatesHistory", "highlights", "origin"));

@@ -521,9 +521,10 @@ class ChartsTest extends WithSnapshots {
                 "10.0.0.80:8443 10.244.0.0/16",
                 fleet.ask("GET", "/apis/apps/v1/namespaces/kube-system/daemonsets/cilium", "", "")
                         .body());
-        var resized = with(shop).with(c -> c.network(Cni.chart("10.244.0.0/16", agent.values("size: 2Gi")))
-                .cloudProvider(
-                        cloud.controller(agent.name("cloud-controller-manager").values("size: 3Gi"))));
+        var resized = with(shop)
+                .with(c -> c.network(Cni.chart("10.244.0.0/16", agent.values("size: 2Gi")))
+                        .cloudProvider(cloud.controller(
+                                agent.name("cloud-controller-manager").values("size: 3Gi"))));
         var summary = kha.plan(resized).summary();
         says("chart cilium values size: (not set) -> 2Gi", summary);
         says("chart cloud-controller-manager values size: (not set) -> 3Gi", summary);

@@ -264,9 +264,10 @@ class CloudAndServiceProxyTest extends WithSnapshots {
     void adoptionReadsBoth() {
         defineBoth();
         build("stacked");
-        fleet.hosts().forEach(host -> List.of(
-                        "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
-                .forEach(host::delete));
+        fleet.hosts()
+                .forEach(host -> List.of(
+                                "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
+                        .forEach(host::delete));
         var found = kha.adopt(hosts.get(0));
         assertEquals(ServiceProxy.none(), found.serviceProxy());
         assertEquals(cloud(), found.cloudProvider().orElseThrow());

@@ -84,7 +84,8 @@ class ClusterClientTest {
             var client = ClusterClient.through(ssh, Examples.ha(), new Access(server.kubeconfig()));
             client.api().setReadTimeout(0);
             var request = CompletableFuture.supplyAsync(
-                    () -> assertThrows(IOException.class, () -> get(client, "/api/v1/nodes?watch=true")), Thread.ofPlatform()::start);
+                    () -> assertThrows(IOException.class, () -> get(client, "/api/v1/nodes?watch=true")),
+                    Thread.ofPlatform()::start);
             assertTrue(server.asked.await(20, TimeUnit.SECONDS));
             client.close();
             request.get(5, TimeUnit.SECONDS);

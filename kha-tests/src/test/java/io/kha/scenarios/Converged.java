@@ -112,9 +112,10 @@ final class Converged {
 
     private static Map<String, String> keys(SimulatedFleet fleet) {
         var files = new TreeMap<String, String>();
-        fleet.hosts().forEach(host -> host.below("/etc/kubernetes/pki").stream()
-                .filter(path -> path.matches(".*([cs]a\\.key|\\.crt|\\.pub|/rotation/.+)"))
-                .forEach(path -> files.put(host.name() + path, host.text(path))));
+        fleet.hosts()
+                .forEach(host -> host.below("/etc/kubernetes/pki").stream()
+                        .filter(path -> path.matches(".*([cs]a\\.key|\\.crt|\\.pub|/rotation/.+)"))
+                        .forEach(path -> files.put(host.name() + path, host.text(path))));
         return files;
     }
 }

@@ -26,11 +26,13 @@ import org.junit.jupiter.api.Test;
 /** A user's step wraps one of kha's, and builds each operation anew. */
 @Tag("slow")
 class CopiedOperationsTest {
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(Host.of("m1", "10.0.0.1"))
-            .workers(Host.of("w1", "10.0.0.11"))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(Host.of("m1", "10.0.0.1"))
+                    .workers(Host.of("w1", "10.0.0.11"))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     private static Kha wrapping(String id, SimulatedFleet fleet) {
         var placements = new ArrayList<>(Recipe.standard(new KubernetesApi()).placements());

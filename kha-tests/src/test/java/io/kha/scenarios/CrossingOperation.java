@@ -168,8 +168,9 @@ enum CrossingOperation {
                 site.edit(c -> c.addons(Charts.AFTER).dns(d -> d.replicas(3)));
             }
             case RUNTIME_SETTINGS ->
-                site.edit(c -> c.mastersRunPods(true).system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128"))
-                        .containerd(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")))));
+                site.edit(c -> c.mastersRunPods(true)
+                        .system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128"))
+                                .containerd(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")))));
             case ADOPTION -> site.adopt();
             case THREE_MASTERS -> {
                 ADOPTION.finish(site);

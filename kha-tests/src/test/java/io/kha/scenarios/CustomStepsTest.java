@@ -43,10 +43,12 @@ import org.junit.jupiter.api.io.TempDir;
 class CustomStepsTest {
     private static final String TEAM = "/api/v1/namespaces/team";
     private static final String CA = "/etc/kubernetes/pki/ca.crt";
-    private static final Cluster SMALL = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(Host.of("m1", "10.0.0.11"))
-            .workers(Host.of("w1", "10.0.0.21"), Host.of("w2", "10.0.0.22"))
-            .network(Cni.flannel("10.244.0.0/16")));
+    private static final Cluster SMALL = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Host.of("m1", "10.0.0.11"))
+                    .workers(Host.of("w1", "10.0.0.21"), Host.of("w2", "10.0.0.22"))
+                    .network(Cni.flannel("10.244.0.0/16")));
     private static final Cluster HA = SMALL.with(
             c -> c.masters(Host.of("m1", "10.0.0.11"), Host.of("m2", "10.0.0.12"), Host.of("m3", "10.0.0.13"))
                     .endpoint(Endpoint.vip("10.0.0.10").port(8443).keepalived().nginx()));

@@ -318,12 +318,14 @@ class DamagedHostsTest {
 
     private Cluster withLearner() {
         var grown = CLUSTER.with(c -> c.masters(hosts(1, 2, 3, 5)));
-        var cut = new Effects(fleet, at -> EtcdClusters.in(fleet).running().stream()
-                .filter(it -> it.host().name().equals("h5"))
-                .forEach(it -> {
-                    it.member().learner = true;
-                    fleet.crash(it.host());
-                }));
+        var cut = new Effects(
+                fleet,
+                at -> EtcdClusters.in(fleet).running().stream()
+                        .filter(it -> it.host().name().equals("h5"))
+                        .forEach(it -> {
+                            it.member().learner = true;
+                            fleet.crash(it.host());
+                        }));
         try (var first = Kha.over(cut, o -> o.executor(Runnable::run))) {
             assertInstanceOf(Outcome.Failed.class, first.apply(first.plan(grown)));
         }

@@ -41,13 +41,16 @@ class DamagedNodesTest {
     private static final List<Host> HOSTS = Stream.of("m1", "m2", "m3", "w1", "w2")
             .map(name -> Host.of(name, name.replace("m", "10.0.0.1").replace("w", "10.0.0.2")))
             .toList();
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.34.3")
-            .masters(HOSTS.subList(0, 3))
-            .workers(HOSTS.subList(3, 5))
-            .endpoint(Endpoint.nodeProxy())
-            .etcd(Etcd.stacked())
-            .network(Cni.bridge("10.244.0.0/16"))
-            .kubeadm(k -> k.kubelet(Map.of("maxPods", 90, "allowedUnsafeSysctls", List.of("net.core.somaxconn")))));
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.34.3")
+                    .masters(HOSTS.subList(0, 3))
+                    .workers(HOSTS.subList(3, 5))
+                    .endpoint(Endpoint.nodeProxy())
+                    .etcd(Etcd.stacked())
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .kubeadm(k ->
+                            k.kubelet(Map.of("maxPods", 90, "allowedUnsafeSysctls", List.of("net.core.somaxconn")))));
 
     private final SimulatedFleet fleet = Built.fleet(CLUSTER);
     private final Kha kha = Built.kha(fleet);
@@ -136,8 +139,10 @@ class DamagedNodesTest {
     @ParameterizedTest
     @ValueSource(strings = {"w1", "m2", "m1 m2 m3"})
     void aMissingDiskIsNoReasonForAReset(String hosts) {
-        Stream.of(hosts.split(" ")).map(fleet::host).forEach(host -> Stream.of("kha", "kubelet", "etcd")
-                .forEach(directory -> host.delete("/var/lib/" + directory)));
+        Stream.of(hosts.split(" "))
+                .map(fleet::host)
+                .forEach(host ->
+                        Stream.of("kha", "kubelet", "etcd").forEach(directory -> host.delete("/var/lib/" + directory)));
         var errors = kha.plan(CLUSTER).errors();
         says(errors, "findmnt");
         lacks(errors, "reset|restore|adopt|did not build");

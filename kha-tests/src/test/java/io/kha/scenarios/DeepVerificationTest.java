@@ -34,11 +34,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A deep verification names what only pods can show, and leaves nothing behind. On simulated hosts. */
 class DeepVerificationTest {
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(Host.of("m1", "10.0.0.1"))
-            .workers(Host.of("w1", "10.0.0.11"), Host.of("w2", "10.0.0.12"))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(Host.of("m1", "10.0.0.1"))
+                    .workers(Host.of("w1", "10.0.0.11"), Host.of("w2", "10.0.0.12"))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private final SimulatedFleet fleet = Built.fleet(cluster);
     private final Kha kha = Built.kha(fleet);
 

@@ -57,12 +57,14 @@ class DefinedFilesTest {
     private static final String PATCH = "{metadata: {annotations: {team: first}}}";
     private static final List<Host> MASTERS = Hosts.range("10.0.0.1", 2);
 
-    private static final Cluster PLAIN = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(MASTERS.subList(0, 1))
-            .etcd(Etcd.stacked())
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private static final Cluster PLAIN = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(MASTERS.subList(0, 1))
+                    .etcd(Etcd.stacked())
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     private static final Cluster FULL = withFiles(PLAIN)
             .with(c -> c.kubeadm(k -> k.patches(Map.of("kube-apiserver.yaml", PATCH, "etcd.yaml", PATCH))));
@@ -278,8 +280,9 @@ class DefinedFilesTest {
             assertFalse(saved.contains(Content.of(secret).sha256().substring(0, 12)), secret);
         }
 
-        assertThrows(KhaException.class, () -> kha.apply(Plan.read(with.apply("hidden-4"), saved))
-                .orThrow());
+        assertThrows(
+                KhaException.class,
+                () -> kha.apply(Plan.read(with.apply("hidden-4"), saved)).orThrow());
         assertFalse(master.file("/etc/own/login").exists());
         kha.apply(Plan.read(with.apply("hidden-3"), saved)).orThrow();
         assertEquals("hidden-3", master.text("/etc/own/login"));

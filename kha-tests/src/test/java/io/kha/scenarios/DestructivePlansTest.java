@@ -44,12 +44,14 @@ class DestructivePlansTest {
     private final List<Host> masters =
             List.of(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"));
     private final List<Host> workers = List.of(Host.of("w1", "10.0.0.11"), Host.of("w2", "10.0.0.12"));
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(masters.get(0))
-            .workers(workers)
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(masters.get(0))
+                    .workers(workers)
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private final Cluster updated = cluster.with(c -> c.maintenance(m -> m.hostUpdate("may")));
     private final Cluster smaller = cluster.with(c -> c.workers(workers.get(1)).leaving(workers.subList(0, 1)));
     private final SimulatedFleet fleet = SimulatedFleet.of(cluster.with(c -> c.masters(masters)));

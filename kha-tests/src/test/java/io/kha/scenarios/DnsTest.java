@@ -35,12 +35,14 @@ class DnsTest {
     private Kha kha;
 
     static Cluster at(String version) {
-        return Cluster.of("prod", c -> c.kubernetes(version)
-                .masters("10.0.0.1")
-                .workers("10.0.0.11")
-                .endpoint(Endpoint.vip("10.0.0.80"))
-                .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes(version)
+                        .masters("10.0.0.1")
+                        .workers("10.0.0.11")
+                        .endpoint(Endpoint.vip("10.0.0.80"))
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     }
 
     private static Cluster with(Cluster cluster, Dns dns) {

@@ -53,11 +53,13 @@ class DownloadsTest {
     @BeforeEach
     void define() throws IOException {
         site = new ReleaseSite();
-        cluster = Cluster.of("prod", c -> c.kubernetes("1.33.90") // of which kha knows no digest
-                .masters(Host.of("m", "10.0.0.11"))
-                .workers(Host.of("w", "10.0.0.21"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .downloads(site::serving));
+        cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.33.90") // of which kha knows no digest
+                        .masters(Host.of("m", "10.0.0.11"))
+                        .workers(Host.of("w", "10.0.0.21"))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .downloads(site::serving));
         fleet = SimulatedFleet.of(cluster);
         fleet.realDownloads();
         fleet.host("m").machine("aarch64");

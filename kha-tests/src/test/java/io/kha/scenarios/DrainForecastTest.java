@@ -48,10 +48,12 @@ class DrainForecastTest {
 
     private final Host w1 = Host.of("w1", "10.0.0.11");
     private final Host w2 = Host.of("w2", "10.0.0.12");
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(Host.of("m1", "10.0.0.1"))
-            .workers(w1)
-            .network(Cni.bridge("10.244.0.0/16")));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(Host.of("m1", "10.0.0.1"))
+                    .workers(w1)
+                    .network(Cni.bridge("10.244.0.0/16")));
     private final Cluster newer = cluster.with(c -> c.kubernetes("1.36.3"));
     private SimulatedFleet fleet;
     private Kha kha;
@@ -83,13 +85,12 @@ class DrainForecastTest {
     @ParameterizedTest
     @ValueSource(strings = {"init", "external", "stacked", "binaries"})
     void everyKindOfDrainIsRefused_butNotTheReplacementOfTheNode(String layout) {
-        var built =
-                switch (layout) {
-                    case "init" -> InitLayout.of(cluster);
-                    case "stacked" -> cluster.with(c -> c.etcd(Etcd.stacked()));
-                    case "binaries" -> cluster.with(c -> c.binaries(Binaries.units()));
-                    default -> cluster;
-                };
+        var built = switch (layout) {
+            case "init" -> InitLayout.of(cluster);
+            case "stacked" -> cluster.with(c -> c.etcd(Etcd.stacked()));
+            case "binaries" -> cluster.with(c -> c.binaries(Binaries.units()));
+            default -> cluster;
+        };
         given(built);
         post(DEPLOYMENTS, SHOP);
         post(BUDGETS, BUDGET.formatted(1));

@@ -56,11 +56,13 @@ class DrainGatesTest {
     private static final String JOB =
             "{apiVersion: batch/v1, kind: Job, metadata: {name: storage}, spec: {template: {spec: {containers: [{name: c, image: check}], nodeSelector: {%s}}}}}";
 
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(Host.of("m1", "10.0.0.1"))
-            .workers(Host.of("w1", "10.0.0.11"), Host.of("w2", "10.0.0.12"), Host.of("w3", "10.0.0.13"))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(Host.of("m1", "10.0.0.1"))
+                    .workers(Host.of("w1", "10.0.0.11"), Host.of("w2", "10.0.0.12"), Host.of("w3", "10.0.0.13"))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private final SimulatedFleet fleet = Built.fleet(cluster);
     private final Kha kha = Built.kha(fleet);
     private String rebuilding = "w1";
@@ -226,22 +228,23 @@ class DrainGatesTest {
     @SlowAfterFirstCase
     @ValueSource(strings = {"init", "external", "stacked", "binaries"})
     void aSavedPlanGoesOnAfterEachFailureInEachLayout(String layout) {
-        var built =
-                switch (layout) {
-                    case "init" -> InitLayout.of(cluster);
-                    case "stacked" -> cluster.with(c -> c.etcd(Etcd.stacked()));
-                    case "binaries" ->
-                        cluster.with(c -> c.binaries(Binaries.units()).programs(Built.PROGRAMS));
-                    default -> cluster;
-                };
+        var built = switch (layout) {
+            case "init" -> InitLayout.of(cluster);
+            case "stacked" -> cluster.with(c -> c.etcd(Etcd.stacked()));
+            case "binaries" -> cluster.with(c -> c.binaries(Binaries.units()).programs(Built.PROGRAMS));
+            default -> cluster;
+        };
         var passed = new HashSet<Host>();
         var wanted = built.with(c -> c.maintenance(m -> m.hostUpdate("first")
                 .beforeDrain(Gate.job(JOB.formatted("")))
                 .afterReturn(SYNCED, Gate.code("seen", passed::add))));
         var hosts = Built.fleet(built);
         try (var own = Built.kha(hosts)) {
-            Converged.stumblingEverywhere(own, hosts, own.plan(wanted), op -> op.describe()
-                    .matches(".*(unfinished|kha-gate|/jobs|on w2 how).*"));
+            Converged.stumblingEverywhere(
+                    own,
+                    hosts,
+                    own.plan(wanted),
+                    op -> op.describe().matches(".*(unfinished|kha-gate|/jobs|on w2 how).*"));
             Converged.check(own, wanted);
         }
         assertEquals(Set.copyOf(built.hosts()), passed);

@@ -32,12 +32,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A drill on simulated hosts: others take over, and everything is as before. */
 class DrillTest {
-    private Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-            .workers("10.0.0.11")
-            .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                    .workers("10.0.0.11")
+                    .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private SimulatedFleet fleet = SimulatedFleet.of(cluster);
     private Kha kha = Kha.over(fleet);
 
@@ -110,20 +112,22 @@ class DrillTest {
     @Test
     void aHostIsSwitchedOnAlsoWhereThatFailsAtFirst() {
         var failures = new AtomicInteger(2);
-        var drill = kha.drill(cluster, d -> d.parts(Drill.HOST, Drill.ETCD).power(new Drill.Power() {
-            @Override
-            public void off(Host host) {
-                fleet.crash(fleet.host(host.name()));
-            }
+        var drill = kha.drill(
+                cluster,
+                d -> d.parts(Drill.HOST, Drill.ETCD).power(new Drill.Power() {
+                    @Override
+                    public void off(Host host) {
+                        fleet.crash(fleet.host(host.name()));
+                    }
 
-            @Override
-            public void on(Host host) {
-                if (failures.getAndDecrement() > 0) {
-                    throw new IllegalStateException("the board does not answer");
-                }
-                fleet.boot(fleet.host(host.name()));
-            }
-        }));
+                    @Override
+                    public void on(Host host) {
+                        if (failures.getAndDecrement() > 0) {
+                            throw new IllegalStateException("the board does not answer");
+                        }
+                        fleet.boot(fleet.host(host.name()));
+                    }
+                }));
         var report = kha.run(drill);
         assertTrue(report.passed(), report::toString);
         assertEquals(2, report.acts().size());
@@ -131,11 +135,13 @@ class DrillTest {
 
     @Test
     void aClusterWithoutAVipHasADrillToo() {
-        var behind = Cluster.of("behind", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-                .endpoint(Endpoint.existing("10.0.0.80", 6443))
-                .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        var behind = Cluster.of(
+                "behind",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                        .endpoint(Endpoint.existing("10.0.0.80", 6443))
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         try (var other = Kha.over(SimulatedFleet.of(behind))) {
             other.apply(other.plan(behind)).orThrow();
             var drill = other.drill(behind);
@@ -155,9 +161,16 @@ class DrillTest {
     @Test
     void textOfUsersStaysTextOnThePage() {
         var now = fleet.clock().instant();
-        var report = DrillReport.of("<b>", now, now.plusSeconds(60), r -> r.problem("<script>")
-                .act(Drill.ETCD, now, now.plusSeconds(9), act -> act.stopped("<i>", now)
-                        .problem("<u>")));
+        var report = DrillReport.of(
+                "<b>",
+                now,
+                now.plusSeconds(60),
+                r -> r.problem("<script>")
+                        .act(
+                                Drill.ETCD,
+                                now,
+                                now.plusSeconds(9),
+                                act -> act.stopped("<i>", now).problem("<u>")));
         for (var given : List.of("<b>passed", "<script>", "<i>", "<u>")) {
             assertFalse(report.toHtml().contains(given), given);
         }

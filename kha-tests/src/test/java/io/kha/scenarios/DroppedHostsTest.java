@@ -40,11 +40,13 @@ class DroppedHostsTest {
             var plan = kha.plan(cluster);
             assertEquals(plan.changes(), kha.apply(plan).orThrow().changes(), "all that the plan shows is counted");
             assertEquals(List.of(), kha.plan(cluster).problems());
-            var fewer = Cluster.of("simulated", c -> c.kubernetes("1.36.2")
-                    .masters(cluster.masters().subList(0, 1).toArray(Host[]::new))
-                    .endpoint(cluster.endpoint())
-                    .network(cluster.network())
-                    .programs(cluster.programs()));
+            var fewer = Cluster.of(
+                    "simulated",
+                    c -> c.kubernetes("1.36.2")
+                            .masters(cluster.masters().subList(0, 1).toArray(Host[]::new))
+                            .endpoint(cluster.endpoint())
+                            .network(cluster.network())
+                            .programs(cluster.programs()));
             assertTrue(kha.plan(fewer).errors().toString().contains("still part of the cluster"));
             forgetAllBut(fewer, fleet);
             var warnings = kha.plan(fewer).problems().stream()

@@ -53,12 +53,14 @@ class EditsImportedTest {
     private static final String SAN = "public.example.org";
     private static final List<Host> HOSTS = Hosts.range("10.0.0.11", 5);
     private static final List<Host> MASTERS = HOSTS.subList(0, 3);
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.34.3")
-            .masters(MASTERS)
-            .workers(HOSTS.get(4))
-            .etcd(Etcd.stacked())
-            .endpoint(Endpoint.nodeProxy())
-            .network(Cni.flannel("10.244.0.0/16")));
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.34.3")
+                    .masters(MASTERS)
+                    .workers(HOSTS.get(4))
+                    .etcd(Etcd.stacked())
+                    .endpoint(Endpoint.nodeProxy())
+                    .network(Cni.flannel("10.244.0.0/16")));
 
     private final SimulatedFleet fleet = SimulatedFleet.of(HOSTS);
     private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
@@ -205,8 +207,9 @@ class EditsImportedTest {
     @Test
     void anAdoptionImportsWhatAllMastersHave() throws IOException {
         build();
-        fleet.hosts().forEach(host -> List.of("/var/lib/kha", Names.INIT_DOCUMENT, Names.JOIN_DOCUMENT)
-                .forEach(host::delete));
+        fleet.hosts()
+                .forEach(host -> List.of("/var/lib/kha", Names.INIT_DOCUMENT, Names.JOIN_DOCUMENT)
+                        .forEach(host::delete));
         editMasters();
         editStored(text -> {
             var stored = (ObjectNode) Documents.first(text);
@@ -292,9 +295,9 @@ class EditsImportedTest {
         says(kha.verify(cluster.with(c -> c.masters(HOSTS.subList(0, 4)))), "--bind-address was set by hand");
 
         // kubeadm's configuration is the same for both values.
-        var four = cluster.with(
-                c -> c.masters(HOSTS.subList(0, 4)).etcd(Etcd.stacked()).kubeadm(k -> k.extraArgs(
-                                Component.CONTROLLER_MANAGER, Map.of("bind-address", "0.0.0.0"))
+        var four = cluster.with(c -> c.masters(HOSTS.subList(0, 4))
+                .etcd(Etcd.stacked())
+                .kubeadm(k -> k.extraArgs(Component.CONTROLLER_MANAGER, Map.of("bind-address", "0.0.0.0"))
                         .extraArgs(Component.SCHEDULER, Map.of("bind-address", "{address}"))));
         Converged.to(kha, four);
         for (int i : List.of(0, 3)) {

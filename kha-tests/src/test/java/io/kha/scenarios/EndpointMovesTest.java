@@ -33,13 +33,15 @@ class EndpointMovesTest {
     private static final Endpoint PROXIES = Endpoint.nodeProxy();
     private static final Endpoint VIP = Endpoint.vip("10.0.0.80");
     private static final Endpoint BALANCER = Endpoint.existing("10.0.0.90", 6443);
-    private static final Cluster THREE = Cluster.of("prod", c -> c.kubernetes("1.34.2")
-            .masters(HOSTS.subList(0, 3))
-            .workers(List.of(WORKER))
-            .etcd(Etcd.stacked())
-            .endpoint(PROXIES)
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private static final Cluster THREE = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.34.2")
+                    .masters(HOSTS.subList(0, 3))
+                    .workers(List.of(WORKER))
+                    .etcd(Etcd.stacked())
+                    .endpoint(PROXIES)
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     private static Cluster at(Endpoint endpoint) {
         return THREE.with(c -> c.endpoint(endpoint));
@@ -295,9 +297,10 @@ class EndpointMovesTest {
     void theOnlyMastersAddressBecomesTheEndpointOfKubeadmBeforeOthersJoin() {
         var fleet = SimulatedFleet.of(HOSTS);
         try (var kha = Built.kha(fleet)) {
-            var three = adopted(kha, fleet).with(c -> c.masters(HOSTS.subList(0, 3))
-                    .endpoint(Endpoint.existing(FIRST.address(), 6443))
-                    .programs(THREE.programs()));
+            var three = adopted(kha, fleet)
+                    .with(c -> c.masters(HOSTS.subList(0, 3))
+                            .endpoint(Endpoint.existing(FIRST.address(), 6443))
+                            .programs(THREE.programs()));
             kha.apply(kha.plan(three)).orThrow();
             says(object(fleet, "kube-system", "kubeadm-config"), "controlPlaneEndpoint");
             assertTrue(kha.plan(three).isUpToDate());

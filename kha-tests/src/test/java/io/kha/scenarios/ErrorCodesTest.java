@@ -198,8 +198,9 @@ class ErrorCodesTest extends WithSeededHosts {
         var namesake = Definition.parse(Definition.toYaml(cluster).replaceFirst("prod", "test"));
         thrown(ErrorCode.OTHER_CLUSTER, () -> kha.plan(namesake).orThrow());
         var old = sysctl("262144");
-        thrown(ErrorCode.OTHER_DEFINITION, () -> kha.apply(Plan.read(cluster, old.toJson()))
-                .orThrow());
+        thrown(
+                ErrorCode.OTHER_DEFINITION,
+                () -> kha.apply(Plan.read(cluster, old.toJson())).orThrow());
         thrown(ErrorCode.INVALID_FILE, () -> Plan.read(cluster, "{"));
         kha.apply(sysctl("524288")).orThrow();
         thrown(ErrorCode.STALE_PLAN, kha.apply(old)::orThrow);

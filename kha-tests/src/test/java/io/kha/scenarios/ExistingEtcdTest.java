@@ -53,13 +53,15 @@ class ExistingEtcdTest {
     private static final List<Host> HOSTS = Hosts.range("10.0.0.1", 8);
     private static final List<Host> MEMBERS = HOSTS.subList(4, 7);
     private static final List<Host> OTHER_ETCD = HOSTS.subList(7, 8);
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(HOSTS.subList(0, 2))
-            .workers(HOSTS.get(2))
-            .etcd(OutsideEtcd.at(MEMBERS))
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(HOSTS.subList(0, 2))
+                    .workers(HOSTS.get(2))
+                    .etcd(OutsideEtcd.at(MEMBERS))
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private static final ExistingEtcd ETCD = CLUSTER.etcd().existing().orElseThrow();
 
     private SimulatedFleet fleet = Fleets.builtOnce(() -> {

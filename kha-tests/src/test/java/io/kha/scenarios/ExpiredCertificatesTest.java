@@ -110,8 +110,9 @@ class ExpiredCertificatesTest {
 
         var plan = Converged.to(kha, cluster);
         assertTrue(
-                plan.steps().stream().allMatch(step -> List.of(worker.name(), Fleet.API.name())
-                        .contains(step.host())),
+                plan.steps().stream()
+                        .allMatch(
+                                step -> List.of(worker.name(), Fleet.API.name()).contains(step.host())),
                 plan::diff);
     }
 

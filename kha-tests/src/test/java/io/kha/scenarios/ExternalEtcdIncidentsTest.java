@@ -38,11 +38,13 @@ class ExternalEtcdIncidentsTest {
     private static final List<Host> HOSTS = IntStream.rangeClosed(1, 5)
             .mapToObj(i -> Host.of("h" + i, "10.0.0." + i))
             .toList();
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.35.2")
-            .masters(HOSTS.subList(0, 3))
-            .workers(HOSTS.subList(4, 5))
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel("10.244.0.0/16")));
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.2")
+                    .masters(HOSTS.subList(0, 3))
+                    .workers(HOSTS.subList(4, 5))
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel("10.244.0.0/16")));
 
     private final SimulatedFleet fleet = Built.fleet(CLUSTER, HOSTS);
     private final Kha kha = Built.kha(fleet);
@@ -163,8 +165,8 @@ class ExternalEtcdIncidentsTest {
 
     @Test
     void aSurvivingDedicatedMemberIsNotReset() {
-        var dedicated = CLUSTER.with(
-                c -> c.masters(HOSTS.subList(0, 1)).etcd(Etcd.external(e -> e.members(HOSTS.subList(0, 3)))));
+        var dedicated = CLUSTER.with(c ->
+                c.masters(HOSTS.subList(0, 1)).etcd(Etcd.external(e -> e.members(HOSTS.subList(0, 3)))));
         var hosts = Built.fleet(dedicated);
         Stream.of("h1", "h2").forEach(it -> hosts.crash(hosts.host(it)));
         try (var other = Built.kha(hosts)) {

@@ -51,11 +51,13 @@ class GivenNetworksTest {
     private Kha kha;
 
     private static Cluster with(Cni network) {
-        return Cluster.of("prod", c -> c.kubernetes("1.34.3")
-                .masters("10.0.0.11")
-                .workers("10.0.0.21")
-                .endpoint(Endpoint.vip("10.0.0.10"))
-                .network(network));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.34.3")
+                        .masters("10.0.0.11")
+                        .workers("10.0.0.21")
+                        .endpoint(Endpoint.vip("10.0.0.10"))
+                        .network(network));
     }
 
     private Cluster built(Cni network) {

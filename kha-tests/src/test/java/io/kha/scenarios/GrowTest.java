@@ -14,10 +14,12 @@ import io.kha.transport.Op;
 import org.junit.jupiter.api.Test;
 
 class GrowTest {
-    private final Cluster small = Cluster.of("test", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.11")
-            .workers("10.0.0.21")
-            .network(Cni.flannel("10.244.0.0/16")));
+    private final Cluster small = Cluster.of(
+            "test",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.11")
+                    .workers("10.0.0.21")
+                    .network(Cni.flannel("10.244.0.0/16")));
     private final Cluster grown = small.with(c -> c.workers("10.0.0.21", "10.0.0.22"));
     private final SimulatedFleet fleet = SimulatedFleet.of(grown); // every host that will be needed
 

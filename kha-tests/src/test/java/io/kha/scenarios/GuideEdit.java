@@ -110,8 +110,12 @@ record GuideEdit(
                             "",
                             "{env: [{name: HTTPS_PROXY, value: 'http://proxy:3128'}]}",
                             "/env/0/value")),
-            new GuideEdit("no-pod-subnet", Scope.MASTERS, "", GuideEdit::dropPodSubnet, host -> words(host, MANAGER)
-                    .noneMatch(word -> word.equals("--allocate-node-cidrs=true"))),
+            new GuideEdit(
+                    "no-pod-subnet",
+                    Scope.MASTERS,
+                    "",
+                    GuideEdit::dropPodSubnet,
+                    host -> words(host, MANAGER).noneMatch(word -> word.equals("--allocate-node-cidrs=true"))),
             extraArg("max-pods", Scope.NODES, "--max-pods=200"),
             extraArg("log-level", Scope.ONE_WORKER, "--v=4"),
             extraArg("node-ip", Scope.NODES, "--node-ip=OWN"),
@@ -216,8 +220,10 @@ record GuideEdit(
                 name,
                 Scope.MASTERS,
                 "",
-                host -> manifest(host, program, pod -> pod.withArray("/spec/containers/0/command")
-                        .add(own(flag, host))),
+                host -> manifest(
+                        host,
+                        program,
+                        pod -> pod.withArray("/spec/containers/0/command").add(own(flag, host))),
                 host -> words(host, program).anyMatch(own(flag, host)::equals));
     }
 
@@ -252,8 +258,12 @@ record GuideEdit(
     private static GuideEdit file(String name, String program, String flag, String path, String text) {
         return flag(name, program, flag + "=" + path)
                 .and(volume(program, path, true))
-                .and(new GuideEdit("", Scope.MASTERS, "", host -> host.write(path, text), host -> host.text(path)
-                        .equals(text)));
+                .and(new GuideEdit(
+                        "",
+                        Scope.MASTERS,
+                        "",
+                        host -> host.write(path, text),
+                        host -> host.text(path).equals(text)));
     }
 
     private static GuideEdit container(String name, String program, String excuse, String yaml, String pointer) {
@@ -261,8 +271,10 @@ record GuideEdit(
                 name,
                 Scope.MASTERS,
                 excuse,
-                host -> manifest(host, program, pod -> pod.withObject("/spec/containers/0")
-                        .setAll(Json.read(yaml))),
+                host -> manifest(
+                        host,
+                        program,
+                        pod -> pod.withObject("/spec/containers/0").setAll(Json.read(yaml))),
                 host -> Json.read(host.text(HandEdit.manifest(program)))
                         .at("/spec/containers/0" + pointer)
                         .equals(Json.read(yaml).at(pointer)));
@@ -325,8 +337,11 @@ record GuideEdit(
     }
 
     private static void dropPodSubnet(SimulatedHost host) {
-        change(host, "kubeadm-config", "ClusterConfiguration", it -> it.withObject("/networking")
-                .remove("podSubnet"));
+        change(
+                host,
+                "kubeadm-config",
+                "ClusterConfiguration",
+                it -> it.withObject("/networking").remove("podSubnet"));
         replace(host, HandEdit.manifest(MANAGER), ".*--cluster-cidr=.*\n", "");
     }
 

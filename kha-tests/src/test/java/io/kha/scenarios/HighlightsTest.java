@@ -457,12 +457,14 @@ class HighlightsTest {
 
     @Test
     void theOnlyMaster_fromBinaries_withEtcdApart() {
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-                .masters("10.0.0.1")
-                .etcd(Etcd.external("10.0.0.5"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Built.PROGRAMS)
-                .binaries(Binaries.units()));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.35.6")
+                        .masters("10.0.0.1")
+                        .etcd(Etcd.external("10.0.0.5"))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Built.PROGRAMS)
+                        .binaries(Binaries.units()));
         try (var own = Built.kha(SimulatedFleet.of(cluster))) {
             var build = own.plan(cluster);
             assertEquals("build", build.highlights().get(0).subject(), build::summary);

@@ -269,8 +269,8 @@ class HostsForWorkloadsTest {
     @Test
     void anUpdateBringsNoSettingBecauseTheSameKernelRunsOn() {
         given(Layout.STACKED);
-        var wrong = cluster.with(
-                c -> c.workers(FIRST, SECOND, SPARE).system(s -> s.update().sysctl(Map.of("vm.max_map_cont", "1"))));
+        var wrong = cluster.with(c ->
+                c.workers(FIRST, SECOND, SPARE).system(s -> s.update().sysctl(Map.of("vm.max_map_cont", "1"))));
         says(kha.plan(wrong).errors(), SPARE.name() + ": the kernel has no setting vm.max_map_cont");
     }
 
@@ -349,9 +349,10 @@ class HostsForWorkloadsTest {
         says(on(FIRST).text("/var/lib/kubelet/cpu_manager_state"), "static");
         assertFalse(on(FIRST).file(KubeletState.DROP_IN).exists());
         assertEquals(List.of(), drained(pinned.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 50))))));
-        assertEquals(List.of(FIRST), drained(pinned.with(c -> c.pools(
-                        POOL.kubelet(PINNED).kubeletArgs(Map.of("reserved-cpus", "1")))
-                .kubeadm(k -> k.kubelet(Map.of("maxPods", 50))))));
+        assertEquals(
+                List.of(FIRST),
+                drained(pinned.with(c -> c.pools(POOL.kubelet(PINNED).kubeletArgs(Map.of("reserved-cpus", "1")))
+                        .kubeadm(k -> k.kubelet(Map.of("maxPods", 50))))));
         // With kubeadm, the worker takes the cluster's changed fields from the master.
         assertEquals(layout == Layout.BINARIES ? List.of(FIRST) : List.of(MASTER, FIRST), drained(cluster));
 

@@ -46,12 +46,14 @@ class HostsOwnFilesTest {
     private static final String SSHD = "/etc/ssh/sshd_config";
     private static final String KEYS = "/etc/pki/own/keys.yaml";
     private static final String FLAG = "encryption-provider-config";
-    private static final Cluster PLAIN = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(Hosts.range("10.0.0.1", 1))
-            .etcd(Etcd.stacked())
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private static final Cluster PLAIN = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(Hosts.range("10.0.0.1", 1))
+                    .etcd(Etcd.stacked())
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private static final Cluster TWO = PLAIN.with(c -> c.masters(Hosts.range("10.0.0.1", 2)));
 
     private SimulatedFleet fleet;
@@ -317,8 +319,8 @@ class HostsOwnFilesTest {
 
         refuses(flag(PLAIN, KUBELET, "resolv-conf", path), path + ", which kubelet's flag resolv-conf names");
         refuses(
-                PLAIN.with(c -> c.kubeadm(
-                        k -> k.kubelet(Map.of("authentication", Map.of("x509", Map.of("clientCAFile", path)))))),
+                PLAIN.with(c -> c.kubeadm(k ->
+                        k.kubelet(Map.of("authentication", Map.of("x509", Map.of("clientCAFile", path)))))),
                 "kubelet's field authentication");
         Function<Kubeadm.Volume, Cluster> mounted =
                 volume -> PLAIN.with(c -> c.kubeadm(k -> k.extraVolumes(APISERVER, List.of(volume))));

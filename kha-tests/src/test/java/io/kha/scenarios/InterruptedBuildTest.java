@@ -36,9 +36,13 @@ class InterruptedBuildTest {
         var site = CrossingSite.bare(Layout.INIT);
         var points = List.of(FIRST_CA, INITIALIZED, MARKED, JOINED);
         try (var kha = Built.kha(site.fleet)) {
-            CrossingWitness.apply(kha, kha.plan(site.definition), site, (host, op) -> points.stream()
-                    .filter((host + ": " + op.describe())::startsWith)
-                    .forEach(point -> STOPS.put(point, CrossingTest.killed(site))));
+            CrossingWitness.apply(
+                    kha,
+                    kha.plan(site.definition),
+                    site,
+                    (host, op) -> points.stream()
+                            .filter((host + ": " + op.describe())::startsWith)
+                            .forEach(point -> STOPS.put(point, CrossingTest.killed(site))));
         }
     }
 

@@ -38,11 +38,13 @@ class IpFamiliesLifeTest {
             .address("w2", "fd00::12");
     private static final Host W1 = Host.of("w1", "10.0.0.11");
     private static final Host W2 = Host.of("w2", "10.0.0.12");
-    private static final Cluster ONLY_FOUR = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(Host.of("m1", "10.0.0.1"))
-            .workers(W1)
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private static final Cluster ONLY_FOUR = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(Host.of("m1", "10.0.0.1"))
+                    .workers(W1)
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private static final Cluster ONLY_SIX = ONLY_FOUR.with(c -> c.masters(Host.of("m1", "fd00::1"))
             .workers(Host.of("w1", "fd00::11"), Host.of("w2", "fd00::12"))
             .endpoint(Endpoint.vip("fd00::80"))
@@ -149,9 +151,10 @@ class IpFamiliesLifeTest {
     private static Cluster adopted(Kha kha, SimulatedFleet fleet, Cluster made) {
         Converged.to(kha, made);
 
-        fleet.hosts().forEach(host -> List.of(
-                        "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
-                .forEach(host::delete));
+        fleet.hosts()
+                .forEach(host -> List.of(
+                                "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
+                        .forEach(host::delete));
         var found = kha.adopt(made.masters().get(0));
         assertEquals(made.hosts(), found.hosts());
         assertEquals(made.dualStack(), found.dualStack());

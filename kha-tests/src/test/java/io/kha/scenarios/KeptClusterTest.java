@@ -47,12 +47,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class KeptClusterTest {
     private final List<Host> masters = Hosts.range("10.0.0.1", 5);
     private final List<Host> workers = Hosts.range("10.0.0.11", 5);
-    private Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(masters.subList(0, 3))
-            .workers(workers.subList(0, 2))
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(masters.subList(0, 3))
+                    .workers(workers.subList(0, 2))
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private Cluster newer = cluster.with(c -> c.kubernetes("1.36.3"));
     private final List<Host> hosts =
             cluster.with(c -> c.masters(masters).workers(workers)).hosts();
@@ -372,11 +374,13 @@ class KeptClusterTest {
 
     @Test
     void aSingleMasterGetsItsEndpointAndFurtherMastersByOneApply() {
-        given(Cluster.of("prod", c -> c.kubernetes("1.35.6")
-                .masters(masters.get(0))
-                .workers(workers.subList(0, 2))
-                .network(cluster.network())
-                .programs(cluster.programs())));
+        given(Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.35.6")
+                        .masters(masters.get(0))
+                        .workers(workers.subList(0, 2))
+                        .network(cluster.network())
+                        .programs(cluster.programs())));
         assertTrue(become(cluster)
                 .problems()
                 .toString()

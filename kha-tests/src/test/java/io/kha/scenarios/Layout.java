@@ -23,12 +23,14 @@ enum Layout {
     /** The cluster; its programs may be put into the folder. */
     Cluster cluster(Path folder) {
         var hosts = Hosts.range("10.0.0.1", 5);
-        var cluster = Cluster.of("prod", c -> c.kubernetes(version(0))
-                .masters(hosts.subList(0, 3))
-                .workers(hosts.subList(3, 5))
-                .endpoint(Endpoint.vip("10.0.0.80"))
-                .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes(version(0))
+                        .masters(hosts.subList(0, 3))
+                        .workers(hosts.subList(3, 5))
+                        .endpoint(Endpoint.vip("10.0.0.80"))
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         return switch (this) {
             case INIT -> InitLayout.of(cluster);
             case EXTERNAL, DOCKER -> cluster;

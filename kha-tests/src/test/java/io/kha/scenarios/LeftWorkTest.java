@@ -375,8 +375,9 @@ class LeftWorkTest {
                 .programs(Built.PROGRAMS)
                 .binaries(Binaries.units()));
         var flag = Map.of("feature-gates", "Unknown=true");
-        define(c -> c.etcd(units.etcd().extraArgs(flag)).kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, flag)
-                .extraArgs(Kubeadm.Component.KUBELET, flag)));
+        define(c -> c.etcd(units.etcd().extraArgs(flag))
+                .kubeadm(k ->
+                        k.extraArgs(Kubeadm.Component.APISERVER, flag).extraArgs(Kubeadm.Component.KUBELET, flag)));
         try (var other = Built.kha(Built.fleet(units))) {
             var backup = Backup.at(folder.resolve("backup"));
             other.backup(units, backup);

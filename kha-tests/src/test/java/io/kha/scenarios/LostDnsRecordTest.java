@@ -32,13 +32,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hosts whose DNS names no longer resolve. */
 class LostDnsRecordTest {
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.34.2")
-            .masters(named("m1"), named("m2"), named("m3"))
-            .workers(named("w1"), named("w2"))
-            .endpoint(Endpoint.nodeProxy())
-            .etcd(Etcd.stacked())
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.34.2")
+                    .masters(named("m1"), named("m2"), named("m3"))
+                    .workers(named("w1"), named("w2"))
+                    .endpoint(Endpoint.nodeProxy())
+                    .etcd(Etcd.stacked())
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     private final SimulatedFleet fleet = Built.fleet(CLUSTER);
     private final Set<String> lost = new HashSet<>();

@@ -41,9 +41,11 @@ class LostFirstMasterTest {
     /** A cluster that was built with settings, so that no node has notes of them. */
     private static CrossingSite configured() {
         var layout = CrossingOperation.SETTINGS.home();
-        var plain = CrossingSite.bare(layout).definition.with(c -> c.masters(named("m1 m2 m4"))
-                .workers(named("w1"))
-                .kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
+        var plain = CrossingSite.bare(layout)
+                .definition
+                .with(c -> c.masters(named("m1 m2 m4"))
+                        .workers(named("w1"))
+                        .kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
         var built = plain.with(c -> c.hardening(Hardening.cis())
                 .system(s -> s.file(LOGIN_CA, ConfigFile.text("a")))
                 .images(i -> i.mirror("registry.k8s.io", "https://mirror.example"))

@@ -33,12 +33,14 @@ class NamedHostsTest {
     private static final String WORKER = "w1.example.org";
 
     private static Cluster cluster(Layout layout) {
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.34.2")
-                .masters(MASTER)
-                .workers(WORKER)
-                .etcd(layout == Layout.STACKED ? Etcd.stacked() : Etcd.external())
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.34.2")
+                        .masters(MASTER)
+                        .workers(WORKER)
+                        .etcd(layout == Layout.STACKED ? Etcd.stacked() : Etcd.external())
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         return layout == Layout.BINARIES
                 ? cluster.with(c -> c.programs(Built.PROGRAMS).binaries(Binaries.units()))
                 : cluster;

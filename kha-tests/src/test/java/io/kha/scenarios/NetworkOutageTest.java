@@ -40,11 +40,13 @@ import org.junit.jupiter.api.TestFactory;
 /** The machine that runs kha loses its network for almost two minutes during an upgrade. */
 @Tag("slow")
 class NetworkOutageTest {
-    private static final Cluster OLD = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
-            .workers(Host.of("w1", "10.0.0.11"))
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel("10.244.0.0/16")));
+    private static final Cluster OLD = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
+                    .workers(Host.of("w1", "10.0.0.11"))
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel("10.244.0.0/16")));
     private static final Cluster NEW = OLD.with(c -> c.kubernetes("1.36.3")
             .maintenance(m -> m.afterReturn(Gate.command("synced").timeout(Duration.ofSeconds(20)))));
     private static final List<Failure.Kind> BREAKS =
@@ -175,9 +177,11 @@ class NetworkOutageTest {
         var link = new Link(Built.fleet(OLD));
         link.fleet.failAlways(point -> link.isDown(), Fault.lostBefore());
         var named = NEW.with(c -> c.workers(Host.of("w1", "w1.example.org")));
-        try (var kha = Kha.over(link, o -> o.executor(Runnable::run)
-                .resolver(name -> link.isDown() ? List.of() : List.of("10.0.0.11"))
-                .listener(event -> link.events.add(event.event())))) {
+        try (var kha = Kha.over(
+                link,
+                o -> o.executor(Runnable::run)
+                        .resolver(name -> link.isDown() ? List.of() : List.of("10.0.0.11"))
+                        .listener(event -> link.events.add(event.event())))) {
             for (var stage : List.of(NEW, named)) {
                 link.goDown();
                 assertThrows(KhaException.class, () -> kha.plan(stage).orThrow());

@@ -38,13 +38,15 @@ class NodeProxyTest {
     private static final Host WORKER = HOSTS.get(3);
     private static final Host SPARE = HOSTS.get(4);
     private static final String ALL = "/etc/kha/apiservers/all.conf";
-    private static final Cluster THREE = Cluster.of("prod", c -> c.kubernetes("1.34.2")
-            .masters(HOSTS.subList(0, 3))
-            .workers(List.of(WORKER))
-            .etcd(Etcd.stacked())
-            .endpoint(Endpoint.nodeProxy())
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private static final Cluster THREE = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.34.2")
+                    .masters(HOSTS.subList(0, 3))
+                    .workers(List.of(WORKER))
+                    .etcd(Etcd.stacked())
+                    .endpoint(Endpoint.nodeProxy())
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private static final Cluster ONE =
             THREE.with(c -> c.masters(HOSTS.subList(0, 1)).etcd(Etcd.external()));
 
@@ -167,17 +169,19 @@ class NodeProxyTest {
     void theDrillSwitchesAMasterOff() {
         var fleet = Built.fleet(THREE, HOSTS);
         try (var kha = Built.kha(fleet)) {
-            var report = kha.run(kha.drill(THREE, d -> d.parts(Drill.HOST).power(new Drill.Power() {
-                @Override
-                public void off(Host host) {
-                    fleet.crash(fleet.host(host.name()));
-                }
+            var report = kha.run(kha.drill(
+                    THREE,
+                    d -> d.parts(Drill.HOST).power(new Drill.Power() {
+                        @Override
+                        public void off(Host host) {
+                            fleet.crash(fleet.host(host.name()));
+                        }
 
-                @Override
-                public void on(Host host) {
-                    fleet.boot(fleet.host(host.name()));
-                }
-            })));
+                        @Override
+                        public void on(Host host) {
+                            fleet.boot(fleet.host(host.name()));
+                        }
+                    })));
             assertTrue(report.passed() && report.toString().contains("all others"), report::toString);
         }
     }

@@ -42,12 +42,14 @@ class NodeSettingsImportedTest {
     private static final Host W1 = Host.of("w1", "10.0.0.21");
     private static final Host W2 = Host.of("w2", "10.0.0.22");
 
-    private final Cluster built = Cluster.of("prod", c -> c.kubernetes("1.34.3")
-            .masters(M1)
-            .workers(W1)
-            .etcd(Etcd.stacked())
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))
-            .network(Cni.flannel("10.244.0.0/16")));
+    private final Cluster built = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.34.3")
+                    .masters(M1)
+                    .workers(W1)
+                    .etcd(Etcd.stacked())
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))
+                    .network(Cni.flannel("10.244.0.0/16")));
     private final SimulatedFleet fleet = SimulatedFleet.of(List.of(M1, M2, W1, W2));
     private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
     private final SimulatedHost master = fleet.host("m1");
@@ -83,9 +85,10 @@ class NodeSettingsImportedTest {
 
     private void byHand(Cluster cluster) {
         apply(cluster);
-        fleet.hosts().forEach(host -> List.of(
-                        "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
-                .forEach(host::delete));
+        fleet.hosts()
+                .forEach(host -> List.of(
+                                "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
+                        .forEach(host::delete));
     }
 
     @Test

@@ -43,12 +43,14 @@ class NodesKeptTest {
 
     private static final String ROUTES = "/usr/local/sbin/kha-pod-routes";
     private static final Pool DB = Pool.named("db").hosts(W1.address()).labels(Map.of("role", "db", "cores", "8"));
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(M1)
-            .workers(W1, W2)
-            .pools(DB)
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(M1)
+                    .workers(W1, W2)
+                    .pools(DB)
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private static final Cluster WITHOUT_W2 = CLUSTER.with(c -> c.workers(W1));
 
     private SimulatedFleet fleet = Built.fleet(CLUSTER, List.of(M1, W1, W2, W3));

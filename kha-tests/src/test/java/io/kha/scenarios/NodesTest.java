@@ -33,11 +33,13 @@ class NodesTest {
 
     private final Host w1 = Host.of("w1", "10.0.0.11");
     private final Host w2 = Host.of("w2", "10.0.0.12");
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(Host.of("m1", "10.0.0.1"))
-            .workers(w1, w2)
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(Host.of("m1", "10.0.0.1"))
+                    .workers(w1, w2)
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private final Cluster newer = patient(cluster.with(c -> c.kubernetes("1.36.3")));
     private final Cluster updated = patient(cluster.with(c -> c.maintenance(m -> m.hostUpdate("2026-12"))));
     private final SimulatedFleet fleet = Built.fleet(cluster);

@@ -21,13 +21,16 @@ class OlderReleasesTest {
     @ParameterizedTest
     @ValueSource(strings = {"1.7.0", "1.10.13", "1.12.10", "1.14.10"})
     void bareHostsBecomeAHealthyCluster(String version) {
-        var cluster = Cluster.of("prod", c -> c.kubernetes(version)
-                .masters(List.of(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3")))
-                .workers(Host.of("w1", "10.0.0.11"))
-                .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
-                .network(Cni.flannel("10.244.0.0/16"))
-                .kubeadm(k -> k.kubeProxy(Map.of("conntrack", Map.of("maxPerCore", 0))))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes(version)
+                        .masters(List.of(
+                                Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3")))
+                        .workers(Host.of("w1", "10.0.0.11"))
+                        .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .kubeadm(k -> k.kubeProxy(Map.of("conntrack", Map.of("maxPerCore", 0))))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         var fleet = SimulatedFleet.of(cluster);
         try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run))) {
             var plan = kha.plan(cluster);

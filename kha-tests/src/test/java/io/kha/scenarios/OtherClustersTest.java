@@ -58,12 +58,14 @@ class OtherClustersTest {
     private final SimulatedFleet fleet = Built.fleet(prod);
 
     private static Cluster cluster(String name, String network) {
-        return Cluster.of(name, c -> c.kubernetes("1.35.6")
-                .masters(Hosts.range(network + "1", 3))
-                .endpoint(Endpoint.vip(network + "80"))
-                .workers(Host.of(network + "11"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        return Cluster.of(
+                name,
+                c -> c.kubernetes("1.35.6")
+                        .masters(Hosts.range(network + "1", 3))
+                        .endpoint(Endpoint.vip(network + "80"))
+                        .workers(Host.of(network + "11"))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     }
 
     @Test

@@ -54,16 +54,20 @@ class OtherInstallersTest {
     private static final String UNIT = "/etc/systemd/system/" + KUBELET;
     private static final String CONVERSION = ".*(move the Kubernetes binaries|kubelet\\.service|reload).*";
     private static final List<String> PROGRAMS = List.of("kubeadm", "kubectl", "kubelet");
-    private static final Cluster MADE = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(HOSTS.subList(0, 2))
-            .workers(HOSTS.get(2))
-            .etcd(OutsideEtcd.at(HOSTS.subList(4, 5)))
-            .endpoint(Endpoint.existing("10.0.0.1", 6443))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .kubeadm(k -> k.certificatesDir(SSL)
-                    .kubelet(Map.of("clusterDNS", List.of("169.254.25.10")))
-                    .extraArgs(Component.APISERVER, Map.of("authorization-mode", "Node,RBAC", "bind-address", "::")))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private static final Cluster MADE = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(HOSTS.subList(0, 2))
+                    .workers(HOSTS.get(2))
+                    .etcd(OutsideEtcd.at(HOSTS.subList(4, 5)))
+                    .endpoint(Endpoint.existing("10.0.0.1", 6443))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .kubeadm(k -> k.certificatesDir(SSL)
+                            .kubelet(Map.of("clusterDNS", List.of("169.254.25.10")))
+                            .extraArgs(
+                                    Component.APISERVER,
+                                    Map.of("authorization-mode", "Node,RBAC", "bind-address", "::")))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     private SimulatedFleet fleet;
     private Kha kha;
@@ -77,10 +81,11 @@ class OtherInstallersTest {
         try (var kha = Built.kha(fleet)) {
             kha.apply(kha.plan(cluster)).orThrow();
         }
-        fleet.hosts().forEach(host -> Stream.concat(
-                        Stream.of("/var/lib/kha"),
-                        host.below("/etc/kubernetes").stream().filter(path -> path.contains("/kha-")))
-                .forEach(host::delete));
+        fleet.hosts()
+                .forEach(host -> Stream.concat(
+                                Stream.of("/var/lib/kha"),
+                                host.below("/etc/kubernetes").stream().filter(path -> path.contains("/kha-")))
+                        .forEach(host::delete));
     }
 
     private static Programs programs(String version) {

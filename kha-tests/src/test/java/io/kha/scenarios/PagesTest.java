@@ -51,10 +51,12 @@ class PagesTest {
 
     @Test
     void ofADrill() throws Exception {
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.present()));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .programs(Programs.present()));
         var parts = List.of(
                 Drill.CONTROLLER_MANAGER,
                 Drill.SCHEDULER,
@@ -73,8 +75,10 @@ class PagesTest {
             for (int second = 0; second < 300; second++) {
                 var host = second % 100 < 50 ? "a" : "b";
                 r.request(NOW.plusSeconds(second), Duration.ofMillis(second * 5L), second != 150)
-                        .leaders(ClusterStatus.of(cluster, NOW.plusSeconds(second), s -> s.leads(Leader.VIP, host, null)
-                                .leads(Leader.ETCD, host, null)));
+                        .leaders(ClusterStatus.of(
+                                cluster,
+                                NOW.plusSeconds(second),
+                                s -> s.leads(Leader.VIP, host, null).leads(Leader.ETCD, host, null)));
             }
         });
         assertEquals("nothing", wrong(report.toHtml()));

@@ -184,8 +184,9 @@ class PoolsTest {
     @Tag("slow")
     @Test
     void aSavedPlanThatChangesFieldsAndFlagsIsResumedAfterItsScript() {
-        resumedAfterTheScript(given(small(Layout.STACKED)).with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 50)))
-                .pools(GPUS.kubeletArgs(Map.of("v", "4")), MASTERS)));
+        resumedAfterTheScript(given(small(Layout.STACKED))
+                .with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 50)))
+                        .pools(GPUS.kubeletArgs(Map.of("v", "4")), MASTERS)));
         assertEquals(50, maxPods(PLAIN));
     }
 
@@ -311,12 +312,13 @@ class PoolsTest {
 
     @Test
     void poolsTakeTurnsEachWithItsOwnBatches() {
-        var cluster = given(small(Layout.STACKED)).with(c -> c.workers(HOSTS.subList(1, 8))
-                .maintenance(m -> m.maxUnavailable(2))
-                .pools(
-                        GPUS.hosts(List.of(HOSTS.get(1), GPU, HOSTS.get(5), HOSTS.get(7)))
-                                .maxUnavailable("75%"),
-                        MASTERS));
+        var cluster = given(small(Layout.STACKED))
+                .with(c -> c.workers(HOSTS.subList(1, 8))
+                        .maintenance(m -> m.maxUnavailable(2))
+                        .pools(
+                                GPUS.hosts(List.of(HOSTS.get(1), GPU, HOSTS.get(5), HOSTS.get(7)))
+                                        .maxUnavailable("75%"),
+                                MASTERS));
         kha.apply(kha.plan(cluster)).orThrow();
         var out = new HashSet<String>();
         var seen = new ArrayList<String>();
@@ -360,9 +362,10 @@ class PoolsTest {
     void adoptionReadsPoolsAndItsFirstApplyRestartsNothing() {
         var made = given(small(Layout.STACKED));
         Converged.to(kha, made.with(c -> c.pools()));
-        fleet.hosts().forEach(host -> List.of(
-                        "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
-                .forEach(host::delete));
+        fleet.hosts()
+                .forEach(host -> List.of(
+                                "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
+                        .forEach(host::delete));
         patch(MASTER, "{spec: {taints: null}}");
         patch(
                 GPU,

@@ -38,12 +38,14 @@ class ProvidersTest {
             .toList();
     private static final String SUPER_ADMIN = "/etc/kubernetes/super-admin.conf";
     private static final String STAYS = "the API stays available";
-    private static final Cluster THREE = Cluster.of("prod", c -> c.kubernetes("1.34.3")
-            .masters(HOSTS.subList(0, 3))
-            .etcd(Etcd.stacked())
-            .endpoint(Endpoint.existing("api.example.org", 6443))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))
-            .network(Cni.flannel("10.244.0.0/16")));
+    private static final Cluster THREE = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.34.3")
+                    .masters(HOSTS.subList(0, 3))
+                    .etcd(Etcd.stacked())
+                    .endpoint(Endpoint.existing("api.example.org", 6443))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))
+                    .network(Cni.flannel("10.244.0.0/16")));
     private static final Cluster REPLACED =
             THREE.with(c -> c.masters(HOSTS.subList(1, 4)).leaving(HOSTS.subList(0, 1)));
     private static final Cluster UPDATED = THREE.with(c -> c.maintenance(m -> m.hostUpdate("june")));
@@ -75,9 +77,10 @@ class ProvidersTest {
     }
 
     private void withoutKha() {
-        fleet.hosts().forEach(host -> Stream.of(
-                        "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
-                .forEach(host::delete));
+        fleet.hosts()
+                .forEach(host -> Stream.of(
+                                "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
+                        .forEach(host::delete));
         fleet.ask(
                 "PATCH",
                 "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy",
@@ -333,11 +336,13 @@ class ProvidersTest {
 
     @Test
     void theOnlyMasterWithoutAnEndpointIsNotPromisedToStay() {
-        var one = Cluster.of("prod", c -> c.kubernetes("1.34.3")
-                .masters(HOSTS.get(0))
-                .etcd(Etcd.stacked())
-                .programs(THREE.programs())
-                .network(THREE.network()));
+        var one = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.34.3")
+                        .masters(HOSTS.get(0))
+                        .etcd(Etcd.stacked())
+                        .programs(THREE.programs())
+                        .network(THREE.network()));
         given(one, "10.0.0.80");
         withoutKha();
         fleet.advance(Duration.ofDays(350));

@@ -40,8 +40,10 @@ class RecordedAddonPlansTest extends WithRecordedPlans {
         running(c -> {});
         var shop = chart("shop", "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}}\n---\n" + MAP)
                 .namespace("shop");
-        change("installed", c -> c.addons(helm().install(List.of(shop, Manifests.of("web", WEB))))
-                .dns(d -> d.replicas(3)));
+        change(
+                "installed",
+                c -> c.addons(helm().install(List.of(shop, Manifests.of("web", WEB))))
+                        .dns(d -> d.replicas(3)));
         record(
                 "upgraded",
                 planWith(c -> c.addons(helm().install(List.of(shop.values("a: b"), Manifests.of("web", WEB))))));
@@ -77,11 +79,13 @@ class RecordedAddonPlansTest extends WithRecordedPlans {
     @Test
     void cloudWithoutKubeProxy() {
         var cloud = CloudProvider.external().controller(NETWORK.replace("calico-node", "cloud-controller-manager"));
-        record("bring-up", planWith(c -> c.workers(List.of())
-                .cloudProvider(cloud)
-                .serviceProxy(ServiceProxy.none())
-                .addons(helm())
-                .network(Cni.chart(PODS, chart("net", NETWORK)))));
+        record(
+                "bring-up",
+                planWith(c -> c.workers(List.of())
+                        .cloudProvider(cloud)
+                        .serviceProxy(ServiceProxy.none())
+                        .addons(helm())
+                        .network(Cni.chart(PODS, chart("net", NETWORK)))));
         running(c -> c.network(Cni.manifest(PODS, NETWORK)));
         refusal("kube-proxy/absent", planWith(c -> c.serviceProxy(ServiceProxy.none())));
     }

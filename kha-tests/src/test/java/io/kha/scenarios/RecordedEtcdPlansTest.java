@@ -80,17 +80,20 @@ class RecordedEtcdPlansTest extends WithRecordedPlans {
                                 : text));
         refusal("etcd/flags", kha.plan(newer.with(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("enable-v2", "true"))))));
         fleet.crash(fleet.host("m3"));
-        record("an upgrade while a dead master leaves", kha.plan(newer.with(c -> c.masters(m1, m2)
-                .leaving(List.of(m3)))));
+        record(
+                "an upgrade while a dead master leaves",
+                kha.plan(newer.with(c -> c.masters(m1, m2).leaving(List.of(m3)))));
     }
 
     @Test
     void existingEtcd() {
         Stream.of("ca.crt", "client.crt", "client.key")
                 .forEach(file -> fleet.host("m2").write("/etc/kubernetes/pki/existing-etcd/" + file, file));
-        record("bring-up", planWith(c -> c.masters(m1, m2)
-                .workers(List.of())
-                .etcd(Etcd.existing(e -> e.endpoints("https://10.0.0.3:2379")))));
+        record(
+                "bring-up",
+                planWith(c -> c.masters(m1, m2)
+                        .workers(List.of())
+                        .etcd(Etcd.existing(e -> e.endpoints("https://10.0.0.3:2379")))));
         use(bareHosts());
         OutsideEtcd.start(fleet, List.of(m3));
         given(c -> c.etcd(OutsideEtcd.at(List.of(m3))));

@@ -68,14 +68,16 @@ class RecordedHostPlansTest extends WithRecordedPlans {
             write("programs/" + name, "#!/bin/sh\n# " + name + "\n");
         }
         var images = archive("registry.k8s.io/pause:3.10.1");
-        record("bring-up from files", planWith(c -> c.workers(List.of())
-                .etcd(Etcd.stacked())
-                .programs(Programs.folder(folder.resolve("programs")))
-                .kubeadm(k -> k.certificatesDir("/etc/kubernetes/ssl").timeout(Duration.ofMinutes(15)))
-                .images(i -> i.archives(images).login("registry.example.org", "ops", Secret.of("password")))
-                .system(s -> s.selinuxPermissive()
-                        .repository("rocky.repo", "[baseos]\nbaseurl=https://mirror.example.org/rocky\n")
-                        .proxy(HttpProxy.at("http://proxy.example.org:3128")))));
+        record(
+                "bring-up from files",
+                planWith(c -> c.workers(List.of())
+                        .etcd(Etcd.stacked())
+                        .programs(Programs.folder(folder.resolve("programs")))
+                        .kubeadm(k -> k.certificatesDir("/etc/kubernetes/ssl").timeout(Duration.ofMinutes(15)))
+                        .images(i -> i.archives(images).login("registry.example.org", "ops", Secret.of("password")))
+                        .system(s -> s.selinuxPermissive()
+                                .repository("rocky.repo", "[baseos]\nbaseurl=https://mirror.example.org/rocky\n")
+                                .proxy(HttpProxy.at("http://proxy.example.org:3128")))));
     }
 
     @Test
@@ -102,12 +104,14 @@ class RecordedHostPlansTest extends WithRecordedPlans {
                         Kubeadm.Component.APISERVER, Map.of("token-auth-file", "/etc/kubernetes/pki/tokens.csv")))));
         fleet.host("w1").write("/etc/containerd/config.toml", "version = 2\n[plugins.\"io.containerd.grpc.v1.cri\"]\n");
         fleet.program("bash", (host, argv, input) -> Program.ok(host.name().equals("m3") ? "" : "10.0.0.3 2379\n"));
-        problems("several at once", planWith(c -> c.masters(m1, m2, m3)
-                .kubernetes("1.38.0")
-                .programs(Programs.apt(
-                        a -> a.uri("https://packages.example.org/k8s").key(key)))
-                .downloads(d -> d.version("containerd", "2.3.90"))
-                .images(i -> i.repository("registry.example.org/k8s"))));
+        problems(
+                "several at once",
+                planWith(c -> c.masters(m1, m2, m3)
+                        .kubernetes("1.38.0")
+                        .programs(Programs.apt(
+                                a -> a.uri("https://packages.example.org/k8s").key(key)))
+                        .downloads(d -> d.version("containerd", "2.3.90"))
+                        .images(i -> i.repository("registry.example.org/k8s"))));
     }
 
     @Test
@@ -118,8 +122,9 @@ class RecordedHostPlansTest extends WithRecordedPlans {
         record("containerd for a new host", planWith(c -> c.workers(w1, m2).downloads(d -> d)));
         fleet.host("m1").write("/usr/bin/containerd", "containerd 1.5.13");
         fleet.host("w1").write("/etc/default/kubelet", "KUBELET_EXTRA_ARGS=--max-pods=50\n");
-        record("an upgrade with a kubelet's own flags", planWith(c -> c.kubernetes("1.36.3")
-                .downloads(d -> d)));
+        record(
+                "an upgrade with a kubelet's own flags",
+                planWith(c -> c.kubernetes("1.36.3").downloads(d -> d)));
     }
 
     @Test
@@ -169,9 +174,11 @@ class RecordedHostPlansTest extends WithRecordedPlans {
 
     @Test
     void kubeProxyOf2017() {
-        record("bring-up", planWith(c -> c.kubernetes("1.7.0")
-                .workers(List.of())
-                .kubeadm(k -> k.kubeProxy(Map.of("mode", "iptables")))));
+        record(
+                "bring-up",
+                planWith(c -> c.kubernetes("1.7.0")
+                        .workers(List.of())
+                        .kubeadm(k -> k.kubeProxy(Map.of("mode", "iptables")))));
     }
 
     @Test

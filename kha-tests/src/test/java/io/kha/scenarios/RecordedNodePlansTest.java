@@ -35,11 +35,13 @@ class RecordedNodePlansTest extends WithRecordedPlans {
     @Test
     void poolsAndLostNodes() {
         running(c -> {});
-        record("a pool", planWith(c -> c.workers(List.of())
-                .pools(Pool.named("gpu")
-                        .hosts(List.of(w1, m2))
-                        .taints("gpu:NoExecute")
-                        .kubelet(Map.of("maxPods", 30)))));
+        record(
+                "a pool",
+                planWith(c -> c.workers(List.of())
+                        .pools(Pool.named("gpu")
+                                .hosts(List.of(w1, m2))
+                                .taints("gpu:NoExecute")
+                                .kubelet(Map.of("maxPods", 30)))));
         problems("a worker is not defined", planWith(c -> c.workers(m2)));
         patch(NODES + "w1", "{metadata: {labels: {team: shop}}}");
         problems("a node with a label is reset", kha.resetHosts(cluster, "w1"));
@@ -49,8 +51,10 @@ class RecordedNodePlansTest extends WithRecordedPlans {
         delete(NODES + "w1");
         // After a kubelet's restart a plan cannot know the nodes, and does not show the wait for them.
         use(kha.recipe().without("kubelet/registered"));
-        record("labels for a node that is not listed", planWith(c -> c.workers(List.of())
-                .pools(Pool.named("web").hosts(List.of(w1)).labels(Map.of("team", "shop")))));
+        record(
+                "labels for a node that is not listed",
+                planWith(c -> c.workers(List.of())
+                        .pools(Pool.named("web").hosts(List.of(w1)).labels(Map.of("team", "shop")))));
     }
 
     @Test
@@ -64,8 +68,9 @@ class RecordedNodePlansTest extends WithRecordedPlans {
     void notedSettings() {
         running(c -> {});
         given(c -> c.kubeadm(k -> k.encryptionKeys(KEY).kubelet(Map.of("maxPods", 50))));
-        record("a second key and a new worker", planWith(c -> c.workers(w1, m2)
-                .kubeadm(k -> k.encryptionKeys(Secret.of("B".repeat(42) + "A="), KEY))));
+        record(
+                "a second key and a new worker",
+                planWith(c -> c.workers(w1, m2).kubeadm(k -> k.encryptionKeys(Secret.of("B".repeat(42) + "A="), KEY))));
         running(c -> c.kubeadm(Kubeadm.defaults()));
         fleet.host("m1").delete("/etc/kubernetes/kha-init.yaml");
         record(
@@ -196,8 +201,9 @@ class RecordedNodePlansTest extends WithRecordedPlans {
         refusal("distrust-old/allowed", rotation(Rotation.DISTRUST_OLD));
         refusal("trust-both/proven", withAnotherAuthority(Rotation.TRUST_BOTH));
         problems("an ordinary plan meanwhile", kha.plan(cluster));
-        problems("an upgrade and a new worker meanwhile", planWith(c -> c.kubernetes("1.36.3")
-                .workers(w1, m2)));
+        problems(
+                "an upgrade and a new worker meanwhile",
+                planWith(c -> c.kubernetes("1.36.3").workers(w1, m2)));
         problems("a reset meanwhile", kha.resetHosts(cluster, "w1"));
         kha.apply(rotation(Rotation.ISSUE_NEW)).orThrow();
         refusal("issue-new/proven", withAnotherAuthority(Rotation.ISSUE_NEW));

@@ -47,12 +47,14 @@ class RecordedOrderTest {
     private final Host m2 = Host.of("m2", "10.0.0.2");
     private final Host m3 = Host.of("m3", "10.0.0.3");
     private final Host w1 = Host.of("w1", "10.0.0.11");
-    private final Cluster external = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(m1, m2, m3)
-            .workers(w1)
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel(PODS))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final Cluster external = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(m1, m2, m3)
+                    .workers(w1)
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel(PODS))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private final Cluster full = external.with(c -> c.etcd(Etcd.external().members(Host.of("e1", "10.0.0.21")))
             .pools(Pool.named("gpu").hosts(List.of(Host.of("p1", "10.0.0.31"))).kubelet(Map.of("maxPods", 30)))
             .leaving(List.of(Host.of("gone", "10.0.0.41")))
@@ -84,11 +86,15 @@ class RecordedOrderTest {
         all.put("binaries", external.with(c -> c.programs(programs).binaries(Binaries.units())));
         all.put("docker", external.with(c -> c.kubernetes("1.19.16")));
         all.put("1.7", external.with(c -> c.kubernetes("1.7.0")));
-        all.put("flanneld", external.with(c -> c.kubernetes("1.7.0")
-                .programs(programs)
-                .binaries(Binaries.units().environmentFiles().flanneld("0.14.0"))));
-        all.put("existing", external.with(c -> c.endpoint(Endpoint.nodeProxy())
-                .etcd(Etcd.existing(e -> e.endpoints("https://10.0.0.51:2379")))));
+        all.put(
+                "flanneld",
+                external.with(c -> c.kubernetes("1.7.0")
+                        .programs(programs)
+                        .binaries(Binaries.units().environmentFiles().flanneld("0.14.0"))));
+        all.put(
+                "existing",
+                external.with(c -> c.endpoint(Endpoint.nodeProxy())
+                        .etcd(Etcd.existing(e -> e.endpoints("https://10.0.0.51:2379")))));
         all.put("full", full);
         text = new OrderText(all);
     }

@@ -91,8 +91,9 @@ class RecordedPlansTest extends WithRecordedPlans {
 
     @Test
     void kubeadmOf2017() {
-        record("bring-up of 1.7", kha.plan(cluster.with(c -> c.kubernetes("1.7.0")
-                .masters(m1, m2, m3))));
+        record(
+                "bring-up of 1.7",
+                kha.plan(cluster.with(c -> c.kubernetes("1.7.0").masters(m1, m2, m3))));
     }
 
     @Test
@@ -111,12 +112,17 @@ class RecordedPlansTest extends WithRecordedPlans {
 
     @Test
     void dockerBehindMirrors() {
-        change("bring-up of 1.19", c -> c.kubernetes("1.19.16")
-                .endpoint(Endpoint.existing(m1.address(), 6443))
-                .network(Cni.manifest(PODS, NETWORK))
-                .images(i -> i.repository("mirror.example.org/k8s").mirror("docker.io", "https://mirror.example.org")));
-        change("a proxy and a login", c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")))
-                .images(i -> i.login("mirror.example.org", "ops", Secret.of("password"))));
+        change(
+                "bring-up of 1.19",
+                c -> c.kubernetes("1.19.16")
+                        .endpoint(Endpoint.existing(m1.address(), 6443))
+                        .network(Cni.manifest(PODS, NETWORK))
+                        .images(i -> i.repository("mirror.example.org/k8s")
+                                .mirror("docker.io", "https://mirror.example.org")));
+        change(
+                "a proxy and a login",
+                c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")))
+                        .images(i -> i.login("mirror.example.org", "ops", Secret.of("password"))));
         record("restore", restore());
     }
 
@@ -124,18 +130,24 @@ class RecordedPlansTest extends WithRecordedPlans {
     void dockerToContainerd() {
         given(c -> c.kubernetes("1.23.17"));
         change("upgrade to 1.24", c -> c.kubernetes("1.24.17"));
-        change("a proxy and a mirror", c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")))
-                .images(i -> i.mirror("docker.io", "https://mirror.example.org")));
+        change(
+                "a proxy and a mirror",
+                c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")))
+                        .images(i -> i.mirror("docker.io", "https://mirror.example.org")));
         record("the proxy for apiservers", planWith(c -> c.kubeadm(k -> k.apiserverProxy(true))));
     }
 
     @Test
     void rhelFamily() {
         fleet.hosts().forEach(host -> host.write("/etc/os-release", ROCKY));
-        change("bring-up", c -> c.network(Cni.bridge(PODS))
-                .etcd(Etcd.stacked())
-                .system(s ->
-                        s.firewallOff().selinuxPermissive().update().repository("own.repo", "[own]\ngpgcheck=1\n")));
+        change(
+                "bring-up",
+                c -> c.network(Cni.bridge(PODS))
+                        .etcd(Etcd.stacked())
+                        .system(s -> s.firewallOff()
+                                .selinuxPermissive()
+                                .update()
+                                .repository("own.repo", "[own]\ngpgcheck=1\n")));
         fleet.hosts().forEach(host -> host.write("/run/reboot-required", ""));
         change("hosts are updated", c -> c.maintenance(m -> m.hostUpdate("2026-12")));
     }
@@ -196,9 +208,10 @@ class RecordedPlansTest extends WithRecordedPlans {
     @Test
     void adoption() {
         given(c -> c.etcd(Etcd.stacked()));
-        fleet.hosts().forEach(host -> List.of(
-                        "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
-                .forEach(host::delete));
+        fleet.hosts()
+                .forEach(host -> List.of(
+                                "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
+                        .forEach(host::delete));
         fleet.ask(
                 "PATCH",
                 "/apis/apps/v1/namespaces/kube-system/daemonsets/kube-proxy",

@@ -39,11 +39,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rehearsals of streamed backups on simulated hosts. */
 class RehearsalTest {
-    private Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(Hosts.range("10.0.0.1", 3))
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
+    private Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Hosts.range("10.0.0.1", 3))
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .kubeadm(k -> k.encryptionKeys(Secret.of("A".repeat(43) + "="))));
     private SimulatedFleet fleet;
     private Kha kha;
 
@@ -173,11 +175,14 @@ class RehearsalTest {
     void anOwnEncryptionFileIsRefusedOnlyWithKms() {
         var path = "/etc/kubernetes/pki/encryption.yaml";
         var file = "resources: [{resources: [secrets], providers: [%s]}] # kms: later";
-        cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters(Hosts.range("10.0.0.1", 1))
-                .endpoint(Endpoint.vip("10.0.0.80"))
-                .network(Cni.flannel("10.244.0.0/16"))
-                .kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", path))));
+        cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters(Hosts.range("10.0.0.1", 1))
+                        .endpoint(Endpoint.vip("10.0.0.80"))
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .kubeadm(k ->
+                                k.extraArgs(Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", path))));
         fleet = SimulatedFleet.of(cluster);
         kha = Built.kha(fleet);
         fleet.hosts().get(0).write(path, file.formatted("{identity: {}}"));

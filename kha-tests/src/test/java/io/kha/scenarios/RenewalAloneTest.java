@@ -257,16 +257,14 @@ class RenewalAloneTest extends WithSeededHosts {
         var ofKubeadm = cluster;
         running(layout);
         fleet.advance(Duration.ofDays(400));
-        var edited =
-                switch (words) {
-                    case "cannot be renamed" -> cluster.with(c -> c.workers(Host.of("w9", w1.address())));
-                    case "bindPort" -> cluster.with(c -> c.kubeadm(k -> k.bindPort(6543)));
-                    case "already a master" -> cluster.with(c -> c.masters(m1).workers(m2, m3, w1));
-                    case "etcd is stacked" -> cluster.with(c -> c.etcd(Etcd.external()));
-                    case "etcd is external" ->
-                        cluster.with(c -> c.masters(m1, m2, m3).etcd(Etcd.stacked()));
-                    default -> ofKubeadm.with(c -> c.masters(m1, m2, m3));
-                };
+        var edited = switch (words) {
+            case "cannot be renamed" -> cluster.with(c -> c.workers(Host.of("w9", w1.address())));
+            case "bindPort" -> cluster.with(c -> c.kubeadm(k -> k.bindPort(6543)));
+            case "already a master" -> cluster.with(c -> c.masters(m1).workers(m2, m3, w1));
+            case "etcd is stacked" -> cluster.with(c -> c.etcd(Etcd.external()));
+            case "etcd is external" -> cluster.with(c -> c.masters(m1, m2, m3).etcd(Etcd.stacked()));
+            default -> ofKubeadm.with(c -> c.masters(m1, m2, m3));
+        };
         var plan = kha.renew(edited);
         assertTrue(plan.errors().toString().contains(words), plan::diff);
     }

@@ -156,8 +156,9 @@ class RepairFirstTest {
     void beforeTheFirstMasterIsUpgradedItsSuccessorJoinsWithTheOldVersion() {
         failsAt(NEW, "m1", "kubeadm upgrade");
         dies("m1");
-        var wanted = replaced(NEW, "m1", "m2 m3 m4").with(c -> c.kubeadm(k -> k.kubectlUsers("root"))
-                .etcd(OLD.etcd().extraArgs(Map.of("snapshot-count", "5000"))));
+        var wanted = replaced(NEW, "m1", "m2 m3 m4")
+                .with(c -> c.kubeadm(k -> k.kubectlUsers("root"))
+                        .etcd(OLD.etcd().extraArgs(Map.of("snapshot-count", "5000"))));
         postpones(
                 kha.plan(wanted),
                 "upgrade/control-plane",

@@ -44,11 +44,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Hosts go out for repair, and come back. */
 class RepairTest {
-    private static final Cluster SMALL = Cluster.of("prod", c -> c.kubernetes("1.35.2")
-            .masters(Host.of("m1", "10.0.0.1"))
-            .workers(Host.of("w1", "10.0.0.21"), Host.of("w2", "10.0.0.22"))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private static final Cluster SMALL = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.2")
+                    .masters(Host.of("m1", "10.0.0.1"))
+                    .workers(Host.of("w1", "10.0.0.21"), Host.of("w2", "10.0.0.22"))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     private SimulatedFleet fleet = Built.fleet(SMALL);
     private Kha kha = Built.kha(fleet);
@@ -62,14 +64,12 @@ class RepairTest {
         var three = SMALL.with(
                 c -> c.masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
                         .endpoint(Endpoint.vip("10.0.0.10")));
-        var cluster =
-                switch (layout) {
-                    case "init" -> InitLayout.of(three);
-                    case "stacked" -> three.with(c -> c.etcd(Etcd.stacked()));
-                    case "binaries" ->
-                        three.with(c -> c.binaries(Binaries.units()).programs(Built.PROGRAMS));
-                    default -> three;
-                };
+        var cluster = switch (layout) {
+            case "init" -> InitLayout.of(three);
+            case "stacked" -> three.with(c -> c.etcd(Etcd.stacked()));
+            case "binaries" -> three.with(c -> c.binaries(Binaries.units()).programs(Built.PROGRAMS));
+            default -> three;
+        };
         kha.close();
         fleet = Built.fleet(cluster);
         kha = Built.kha(fleet);

@@ -96,8 +96,9 @@ class RestartedServerTest {
             var hosts = List.<Connection>of(new LoopbackHost().route("192.168.60.80:8443", server.port));
             var e = assertTimeout(
                     Duration.ofSeconds(30),
-                    () -> assertThrows(TransportException.class, () -> new KubernetesApi()
-                            .connect(Examples.ha(), server.kubeconfig(), hosts)));
+                    () -> assertThrows(
+                            TransportException.class,
+                            () -> new KubernetesApi().connect(Examples.ha(), server.kubeconfig(), hosts)));
             assertTrue(String.valueOf(e.getMessage()).contains("gets no answers from etcd"), e.getMessage());
             server.endApiserver();
         }

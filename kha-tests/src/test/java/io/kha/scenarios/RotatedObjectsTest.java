@@ -64,11 +64,13 @@ class RotatedObjectsTest {
     private static final String TOKEN = "/api/v1/namespaces/default/secrets/robot";
     private static final String CONTAINERS = "containers: [{name: main, image: web}]";
 
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters("10.0.0.1")
-            .workers("10.0.0.11")
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters("10.0.0.1")
+                    .workers("10.0.0.11")
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private final SimulatedFleet fleet = SimulatedFleet.of(cluster);
     private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
 

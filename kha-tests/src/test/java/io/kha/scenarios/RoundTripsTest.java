@@ -37,12 +37,14 @@ import org.junit.jupiter.api.Test;
  * A change that makes any of it dearer fails here, and is to be weighed; one that makes it cheaper is to be written down here.
  */
 class RoundTripsTest {
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
-            .workers(Host.of("w1", "10.0.0.11"))
-            .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
+                    .workers(Host.of("w1", "10.0.0.11"))
+                    .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private final SimulatedFleet fleet = SimulatedFleet.of(cluster);
     private final Counted counted = new Counted(fleet);
     private final StringBuilder said = new StringBuilder();

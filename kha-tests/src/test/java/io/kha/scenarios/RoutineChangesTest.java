@@ -197,12 +197,14 @@ class RoutineChangesTest {
 
     @Test
     void aNewNodeFromBinariesCountsAsAJoin() {
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.4")
-                .masters(M1)
-                .workers(W1)
-                .network(Cni.bridge("10.244.0.0/16"))
-                .binaries(Binaries.units())
-                .addons(with(WEB.formatted("")).addons()));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.4")
+                        .masters(M1)
+                        .workers(W1)
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .binaries(Binaries.units())
+                        .addons(with(WEB.formatted("")).addons()));
         var hosts = Built.fleet(cluster, List.of(M1, W1, W2));
         hosts.ask(
                 "PATCH", DEPLOYMENT + "?fieldManager=kubectl", "application/merge-patch+json", "{spec: {replicas: 5}}");

@@ -29,11 +29,13 @@ class SentContainerdTest extends WithSnapshots {
     private static final int PACKAGED = 2;
 
     private Cluster sixLines(String version, int workers) {
-        return Cluster.of("prod", c -> c.kubernetes(version)
-                .masters(hosts.get(DEBIAN))
-                .workers(hosts.subList(1, 1 + workers))
-                .endpoint(Endpoint.vip("10.0.0.80"))
-                .network(Cni.flannel("10.244.0.0/16")));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes(version)
+                        .masters(hosts.get(DEBIAN))
+                        .workers(hosts.subList(1, 1 + workers))
+                        .endpoint(Endpoint.vip("10.0.0.80"))
+                        .network(Cni.flannel("10.244.0.0/16")));
     }
 
     private void startOnThreeKindsOfHosts() {
@@ -76,9 +78,10 @@ class SentContainerdTest extends WithSnapshots {
     @Test
     void fromTheBringUpThroughAnUpgradeToTheReset() {
         startOnThreeKindsOfHosts();
-        cluster = sixLines("1.37.1", 2).with(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")))
-                .images(i -> i.mirror("docker.io", "https://mirror.example.org")
-                        .login("registry.example.org", "kha", Secret.of("the-password"))));
+        cluster = sixLines("1.37.1", 2)
+                .with(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")))
+                        .images(i -> i.mirror("docker.io", "https://mirror.example.org")
+                                .login("registry.example.org", "kha", Secret.of("the-password"))));
 
         var built = stumbleTo(with("2.2.1"));
         assertEquals(List.of(DEBIAN, ROCKY), hostsOf(built, "runtime/programs"));
@@ -127,8 +130,9 @@ class SentContainerdTest extends WithSnapshots {
     void aHeldWorkerNeedsAContainerdThatTellsItsDriver() {
         start(SimulatedFleet.of(hosts));
         fleet.repository("containerd", "1.7.24-1", List.of("/usr/bin/containerd"), UNIT, "/usr/bin/containerd");
-        cluster = sixLines("1.37.1", 1).with(c -> c.maintenance(m -> m.holdWorkers(true))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        cluster = sixLines("1.37.1", 1)
+                .with(c -> c.maintenance(m -> m.holdWorkers(true))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         apply(kha.plan(cluster));
         says(
                 hosts.get(1).name() + ": containerd is older than 2.0",

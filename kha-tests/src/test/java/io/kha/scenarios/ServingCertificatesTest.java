@@ -202,10 +202,11 @@ class ServingCertificatesTest {
     @Test
     void aCertificateHasBothFamiliesAndFollowsTheSecondAddress() {
         var six = DualStack.of("fd00:10:244::/56", "fd00:10:96::/112").address(MASTER.name(), "fd00::1");
-        var cluster = signed(Layout.STACKED.cluster(folder), true).with(c -> c.masters(MASTER)
-                .workers(List.of())
-                .mastersRunPods(true)
-                .dualStack(six));
+        var cluster = signed(Layout.STACKED.cluster(folder), true)
+                .with(c -> c.masters(MASTER)
+                        .workers(List.of())
+                        .mastersRunPods(true)
+                        .dualStack(six));
         fleet = SimulatedFleet.of(cluster);
         kha = Built.kha(fleet);
         kha.apply(kha.plan(cluster)).orThrow();
@@ -265,9 +266,10 @@ class ServingCertificatesTest {
     @Test
     void adoptionFindsTheSetting() {
         small(true);
-        fleet.hosts().forEach(host -> List.of(
-                        "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
-                .forEach(host::delete));
+        fleet.hosts()
+                .forEach(host -> List.of(
+                                "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
+                        .forEach(host::delete));
         var found = kha.adopt(MASTER);
         assertTrue(Definition.parse(Definition.toYaml(found)).pki().hasKubeletServingCertificates());
         says(kha.plan(signed(found, false)).errors(), KubeletServing.SETTING + " differs");

@@ -76,13 +76,15 @@ class SimulatedClientTest {
             "AdmissionregistrationV1 ValidatingWebhookConfiguration",
             "CoreV1 Namespace Node");
 
-    private static final Cluster CLUSTER = Cluster.of("test", c -> c.kubernetes("1.36.2")
-            .masters(Host.of("m", "10.0.0.11"))
-            .workers(Host.of("w", "10.0.0.21"))
-            .etcd(Etcd.stacked())
-            .network(Cni.flannel("10.244.0.0/16"))
-            .addons(Addons.of(Manifests.of("shop", SHOP), Chart.of("db", "oci://example.org/db", "1.0.0"))
-                    .helm(Path.of("/bin/sh"))));
+    private static final Cluster CLUSTER = Cluster.of(
+            "test",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Host.of("m", "10.0.0.11"))
+                    .workers(Host.of("w", "10.0.0.21"))
+                    .etcd(Etcd.stacked())
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .addons(Addons.of(Manifests.of("shop", SHOP), Chart.of("db", "oci://example.org/db", "1.0.0"))
+                            .helm(Path.of("/bin/sh"))));
 
     private final SimulatedFleet fleet = Built.fleet(CLUSTER);
     private ClusterClient client;

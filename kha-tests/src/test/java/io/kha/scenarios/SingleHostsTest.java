@@ -33,12 +33,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the plans of a running cluster say when a caller names single hosts. */
 class SingleHostsTest {
     private static final Host NEW = Host.of("10.0.0.23");
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(Host.of("m1", "10.0.0.1"))
-            .workers(Host.of("w1", "10.0.0.21"))
-            .pools(Pool.named("gpu").hosts("10.0.0.31"))
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Host.of("m1", "10.0.0.1"))
+                    .workers(Host.of("w1", "10.0.0.21"))
+                    .pools(Pool.named("gpu").hosts("10.0.0.31"))
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     private final SimulatedFleet fleet = Built.fleet(CLUSTER, Lists.with(CLUSTER.hosts(), NEW));
     private final Kha kha = Built.kha(fleet);

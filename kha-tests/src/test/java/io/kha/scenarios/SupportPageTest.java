@@ -223,10 +223,11 @@ class SupportPageTest {
             case "move away from a VIP or node proxies" ->
                 changing("endpoint|controlPlaneEndpoint", b -> b.endpoint(Endpoint.existing("10.0.0.81", 6443)));
             case "change networks or ports" ->
-                changing("(?s)(?=.*10\\.245\\.0\\.0)(?=.*10\\.112\\.0\\.0)(?=.*7443)", b -> b.network(
-                                Cni.flannel("10.245.0.0/16"))
-                        .serviceSubnet("10.112.0.0/16")
-                        .kubeadm(k -> k.bindPort(7443)));
+                changing(
+                        "(?s)(?=.*10\\.245\\.0\\.0)(?=.*10\\.112\\.0\\.0)(?=.*7443)",
+                        b -> b.network(Cni.flannel("10.245.0.0/16"))
+                                .serviceSubnet("10.112.0.0/16")
+                                .kubeadm(k -> k.bindPort(7443)));
             case "join with a join command" ->
                 new Request("no kubeadm to join", c -> on(c).joinCommand(c, Duration.ofHours(1)));
             case "update and reboot hosts", "forecast drains" ->
@@ -272,11 +273,15 @@ class SupportPageTest {
                         b -> b.addons(Addons.of(Chart.of("shop", "oci://example.org", "shop", "1.0.0"))
                                 .helm(Path.of("target", "stand-ins", "kubectl"))));
             case "Cilium" ->
-                defining("no charts", b -> b.network(Cni.cilium("10.244.0.0/16", "1.20.0"))
-                        .addons(Addons.none().helm(Path.of("target", "stand-ins", "kubectl"))));
+                defining(
+                        "no charts",
+                        b -> b.network(Cni.cilium("10.244.0.0/16", "1.20.0"))
+                                .addons(Addons.none().helm(Path.of("target", "stand-ins", "kubectl"))));
             case "Calico" ->
-                defining("no charts", b -> b.network(Cni.calico("10.244.0.0/16", "3.32.1"))
-                        .addons(Addons.none().helm(Path.of("target", "stand-ins", "kubectl"))));
+                defining(
+                        "no charts",
+                        b -> b.network(Cni.calico("10.244.0.0/16", "3.32.1"))
+                                .addons(Addons.none().helm(Path.of("target", "stand-ins", "kubectl"))));
             case "a CNI plugin from several add-ons" ->
                 defining(
                         "1\\.16",
@@ -305,8 +310,9 @@ class SupportPageTest {
                         "patches need kubeadm",
                         b -> b.kubeadm(k -> k.patches(Map.of("kube-scheduler.yaml", "{spec: {priority: 1}}"))));
             case "rehearse a backup" ->
-                new Request("existing etcd|1\\.21", cluster -> on(cluster)
-                        .rehearse(cluster, Backup.from(InputStream.nullInputStream())));
+                new Request(
+                        "existing etcd|1\\.21",
+                        cluster -> on(cluster).rehearse(cluster, Backup.from(InputStream.nullInputStream())));
             case "hardening" -> defining("1\\.25", b -> b.hardening(Hardening.cis()));
             case "kubelets' serving certificates" ->
                 defining("1\\.15", b -> b.pki(p -> p.kubeletServingCertificates(true)));

@@ -23,11 +23,13 @@ import org.junit.jupiter.api.Test;
 
 /** What an apply waited for, by its events. */
 class TimelineTest {
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1")
-            .workers("10.0.0.11")
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.1")
+                    .workers("10.0.0.11")
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     @Test
     void theEndOfAStepLetsTheNextBegin() {

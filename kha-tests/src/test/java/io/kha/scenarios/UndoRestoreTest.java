@@ -55,12 +55,14 @@ class UndoRestoreTest {
     private static final String DATA = "/var/lib/etcd";
 
     private final List<Host> hosts = Hosts.range("10.0.0.1", 5);
-    private Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(hosts.subList(0, 3))
-            .workers(hosts.get(3))
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(hosts.subList(0, 3))
+                    .workers(hosts.get(3))
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private SimulatedFleet fleet;
     private Kha kha;
 

@@ -46,12 +46,14 @@ class UsersChangesTest {
     private Kha kha;
 
     private static Cluster at(String version) {
-        return Cluster.of("prod", c -> c.kubernetes(version)
-                .masters("10.0.0.1")
-                .workers("10.0.0.11")
-                .endpoint(Endpoint.vip("10.0.0.80"))
-                .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes(version)
+                        .masters("10.0.0.1")
+                        .workers("10.0.0.11")
+                        .endpoint(Endpoint.vip("10.0.0.80"))
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     }
 
     private void given(Cluster built) {
@@ -206,9 +208,10 @@ class UsersChangesTest {
 
     @Test
     void theGatesAreAskedInAClusterFromBinariesToo() {
-        cluster = at("1.34.3").with(c -> c.programs(Built.PROGRAMS)
-                .binaries(Binaries.units())
-                .kubeadm(k -> k.kubeProxy(Map.of("featureGates", Map.of("Gone", true)))));
+        cluster = at("1.34.3")
+                .with(c -> c.programs(Built.PROGRAMS)
+                        .binaries(Binaries.units())
+                        .kubeadm(k -> k.kubeProxy(Map.of("featureGates", Map.of("Gone", true)))));
         fleet = SimulatedFleet.of(cluster);
         kha = Built.kha(fleet);
         fleet.programWhenInstalled(

@@ -49,12 +49,14 @@ abstract class WithSeededHosts {
     Kha kha = seeded(fleet, 41);
 
     /** One master and a worker, with kubeadm and external etcd. */
-    Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(m1)
-            .workers(w1)
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel(PODS))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(m1)
+                    .workers(w1)
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel(PODS))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     @TempDir
     Path folder;

@@ -31,12 +31,14 @@ abstract class WithSnapshots {
     final List<Host> hosts = Hosts.range("10.0.0.1", 6);
     SimulatedFleet fleet;
     Kha kha;
-    Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-            .masters(hosts.get(0))
-            .workers(hosts.get(5))
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.35.6")
+                    .masters(hosts.get(0))
+                    .workers(hosts.get(5))
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     @TempDir
     Path folder;

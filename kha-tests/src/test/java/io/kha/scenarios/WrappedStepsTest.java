@@ -26,12 +26,14 @@ import org.junit.jupiter.api.Test;
 class WrappedStepsTest {
     @Test
     void anUpgradeStillWaitsForTheEndOfARotation() {
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.35.6")
-                .masters("10.0.0.1")
-                .workers("10.0.0.11")
-                .endpoint(Endpoint.vip("10.0.0.80"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.35.6")
+                        .masters("10.0.0.1")
+                        .workers("10.0.0.11")
+                        .endpoint(Endpoint.vip("10.0.0.80"))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         var fleet = SimulatedFleet.of(cluster);
         try (var kha = Kha.over(fleet)) {
             kha.apply(kha.plan(cluster)).orThrow();

@@ -128,8 +128,9 @@ public final class FoundPools {
         flags.values().removeIf(value -> value.startsWith(PoolKubelet.FOLDER));
         var fields = node.kubeletFields();
         fields.entrySet().removeAll(found.kubeletFields().entrySet());
-        fields.entrySet().removeIf(field -> Given.node(field.getKey(), field.getValue())
-                .equals(plain.kubeadm().kubelet().get(field.getKey())));
+        fields.entrySet()
+                .removeIf(field -> Given.node(field.getKey(), field.getValue())
+                        .equals(plain.kubeadm().kubelet().get(field.getKey())));
         fields.putAll(node.poolFields());
         for (var settings : List.<Map<String, ?>>of(flags, fields)) {
             settings.keySet().removeIf(name -> OF_ONE_HOST.contains(name) || KubeletFields.isCommon(name));

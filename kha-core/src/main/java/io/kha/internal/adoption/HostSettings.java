@@ -57,9 +57,10 @@ public record HostSettings(Seen seen) {
         var all = new TreeMap<String, List<String>>();
         var folder = ContainerdRegistries.folder(configuration()).orElse(ContainerdRegistries.FOLDER);
         if (folder.equals(REGISTRIES.path()) && seen.get(REGISTRIES).exists()) {
-            KEY_LINE.matcher(seen.get(REGISTRY_KEYS).out()).results().forEach(line -> all.computeIfAbsent(
-                            line.group(1), any -> new ArrayList<>())
-                    .add(line.group(2)));
+            KEY_LINE.matcher(seen.get(REGISTRY_KEYS).out())
+                    .results()
+                    .forEach(line -> all.computeIfAbsent(line.group(1), any -> new ArrayList<>())
+                            .add(line.group(2)));
         }
         return all;
     }

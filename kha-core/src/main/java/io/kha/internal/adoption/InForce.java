@@ -42,9 +42,10 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
                         ? cluster.etcd().extraArgs()
                         : cluster.kubeadm().extraArgs(component));
         for (var node : nodes) {
-            flags.entrySet().removeIf(it -> !StaticPod.of(node, program)
-                    .values(it.getKey())
-                    .equals(List.of(OwnUrls.on(node.host(), it.getValue()))));
+            flags.entrySet()
+                    .removeIf(it -> !StaticPod.of(node, program)
+                            .values(it.getKey())
+                            .equals(List.of(OwnUrls.on(node.host(), it.getValue()))));
         }
         return OwnUrls.common(flags);
     }

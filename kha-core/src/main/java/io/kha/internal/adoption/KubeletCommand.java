@@ -112,12 +112,13 @@ public record KubeletCommand(Seen seen, String unit) {
 
     /** A variable's value. That of a file replaces that of the unit, even if empty. */
     Optional<String> value(String name) {
-        return inFiles(name).or(() -> assigned(ENVIRONMENT)
-                .flatMap(line -> Matches.of(WORD, line))
-                .map(KubeletCommand::unquoted)
-                .filter(word -> word.startsWith(name + "="))
-                .map(word -> unquoted(word.substring(name.length() + 1)).replace("%%", "%"))
-                .reduce((earlier, last) -> last));
+        return inFiles(name)
+                .or(() -> assigned(ENVIRONMENT)
+                        .flatMap(line -> Matches.of(WORD, line))
+                        .map(KubeletCommand::unquoted)
+                        .filter(word -> word.startsWith(name + "="))
+                        .map(word -> unquoted(word.substring(name.length() + 1)).replace("%%", "%"))
+                        .reduce((earlier, last) -> last));
     }
 
     Optional<String> inFiles(String name) {

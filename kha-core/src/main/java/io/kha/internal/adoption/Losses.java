@@ -86,9 +86,11 @@ public final class Losses {
         var owners = new TreeMap<String, List<String>>();
         for (var node : nodes) {
             var host = node.seen().host();
-            new HostSettings(node.seen()).unsaid(cluster, host).keySet().forEach(name -> owners.computeIfAbsent(
-                            name, any -> new ArrayList<>())
-                    .add(host.name()));
+            new HostSettings(node.seen())
+                    .unsaid(cluster, host)
+                    .keySet()
+                    .forEach(name -> owners.computeIfAbsent(name, any -> new ArrayList<>())
+                            .add(host.name()));
         }
         owners.keySet().removeAll(told);
         Lists.grouped(owners.keySet(), name -> owners.getOrDefault(name, List.of()))
@@ -223,9 +225,10 @@ public final class Losses {
             }
         });
         var fields = node.kubeletFields();
-        settings.pool().ifPresent(pool -> pool.kubelet()
-                .keySet()
-                .forEach(field -> kept.put(field, settings.kubelet().get(field))));
+        settings.pool()
+                .ifPresent(pool -> pool.kubelet()
+                        .keySet()
+                        .forEach(field -> kept.put(field, settings.kubelet().get(field))));
         Stream.of(fields, kept)
                 .forEach(each -> each.keySet().removeAll(node.poolFields().keySet()));
         warn(

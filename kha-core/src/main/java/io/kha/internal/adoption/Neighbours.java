@@ -103,9 +103,11 @@ public final class Neighbours {
         var all = new ArrayList<Diagnostic>();
         // A new worker gets a copy of kubespray's proxy.
         var copied = cluster.endpoint().isLocal() ? List.of("nginx-proxy", "haproxy") : List.<String>of();
-        var hosts = Lists.grouped(nodes, node -> of(node.seen()).names().stream()
-                .filter(name -> !copied.contains(name))
-                .toList());
+        var hosts = Lists.grouped(
+                nodes,
+                node -> of(node.seen()).names().stream()
+                        .filter(name -> !copied.contains(name))
+                        .toList());
         var found = hosts.entrySet().stream()
                 .filter(it -> !it.getKey().isEmpty())
                 .map(it -> String.join(" and ", it.getKey()) + " on " + Lists.few(names(it.getValue().stream())))

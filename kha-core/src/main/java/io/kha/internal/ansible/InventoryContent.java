@@ -64,9 +64,10 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
                     .error(ErrorCode.INVALID_DEFINITION, where, "name the file that lists the hosts"));
         }
         var unreadable = new TreeMap<String, Set<String>>();
-        hosts().forEach(each -> each.unreadable().forEach(name -> unreadable
-                .computeIfAbsent(name, any -> new TreeSet<>())
-                .add(each.host().name())));
+        hosts().forEach(each -> each.unreadable()
+                .forEach(name -> unreadable
+                        .computeIfAbsent(name, any -> new TreeSet<>())
+                        .add(each.host().name())));
         unreadable.forEach((name, names) -> problems.add(Statement.of(name + " is not imported")
                 .detail(". ", "Its value is a template, is encrypted, or has an unexpected format for " + shown(names))
                 .warning(where, "write a literal value in the inventory; or add the setting to the definition")));

@@ -65,8 +65,10 @@ final class InventoryFiles {
 
     private void all(Path source) {
         boolean folder = Files.isDirectory(source);
-        each(source, path -> !NO_INVENTORY.matcher(name(path)).matches(), () -> text(true)
-                .ifPresent(this::inventory));
+        each(
+                source,
+                path -> !NO_INVENTORY.matcher(name(path)).matches(),
+                () -> text(true).ifPresent(this::inventory));
         if (folder && groups.hosts.isEmpty()) {
             error(source, "kha finds no host in this inventory directory", NAME_THE_FILE);
         }

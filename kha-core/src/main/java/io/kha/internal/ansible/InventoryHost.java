@@ -100,8 +100,9 @@ public record InventoryHost(
                 if (!(node instanceof MappingNode)) {
                     unreadable.add("node_labels");
                 }
-                Nodes.fields(node, limits).forEach((key, value) -> text(".*", "node_labels", value)
-                        .ifPresent(text -> labels.put(key, text)));
+                Nodes.fields(node, limits)
+                        .forEach((key, value) ->
+                                text(".*", "node_labels", value).ifPresent(text -> labels.put(key, text)));
             });
             return labels;
         }

@@ -68,8 +68,9 @@ public record InventoryRoles(InventoryContent content, Map<Role, List<String>> n
         // A group that was named for masters or workers is no guess for the other.
         var free = filledGroups().stream()
                 .filter(name -> role == Role.ETCD
-                        || Stream.of(Role.MASTERS, Role.WORKERS).noneMatch(other -> named.getOrDefault(other, List.of())
-                                .contains(name)))
+                        || Stream.of(Role.MASTERS, Role.WORKERS)
+                                .noneMatch(other ->
+                                        named.getOrDefault(other, List.of()).contains(name)))
                 .toList();
         return named.getOrDefault(role, role.guess(free).stream().toList());
     }

@@ -150,16 +150,13 @@ public final class Kubespray {
 
     private static void set(Cluster.Builder cluster, Cni otherwise, Map<String, String> values) {
         var pods = values.getOrDefault(PODS, otherwise.podSubnet());
-        var network =
-                switch (values.getOrDefault(PLUGIN, "")) {
-                    case "flannel" -> Cni.flannel(pods);
-                    case "calico" ->
-                        Cni.calico(pods, values.getOrDefault("calico_version", NetworkChart.CALICO.example()));
-                    case "cilium" ->
-                        Cni.cilium(pods, values.getOrDefault("cilium_version", NetworkChart.CILIUM.example()));
-                    case "cni", "none" -> Cni.none(pods);
-                    default -> otherwise.podSubnet(pods);
-                };
+        var network = switch (values.getOrDefault(PLUGIN, "")) {
+            case "flannel" -> Cni.flannel(pods);
+            case "calico" -> Cni.calico(pods, values.getOrDefault("calico_version", NetworkChart.CALICO.example()));
+            case "cilium" -> Cni.cilium(pods, values.getOrDefault("cilium_version", NetworkChart.CILIUM.example()));
+            case "cni", "none" -> Cni.none(pods);
+            default -> otherwise.podSubnet(pods);
+        };
         cluster.network(Optional.ofNullable(values.get(PREFIX))
                 .map(Integer::valueOf)
                 .filter(prefix -> prefix != network.nodePrefix())

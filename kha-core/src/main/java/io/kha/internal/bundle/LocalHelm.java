@@ -66,11 +66,13 @@ record LocalHelm(LocalProgram helm) {
         }
         var said = helm.run(arguments, network.environment());
         try (var files = Files.list(folder)) {
-            return files.filter(file -> said.ok()).findFirst().orElseThrow(() -> Failed.lasting(
-                            "cannot download the chart " + Entry.name(chart),
-                            said.text(),
-                            "check its name, version and login, and whether this machine needs a proxy")
-                    .ofGoProgram(said.text()));
+            return files.filter(file -> said.ok())
+                    .findFirst()
+                    .orElseThrow(() -> Failed.lasting(
+                                    "cannot download the chart " + Entry.name(chart),
+                                    said.text(),
+                                    "check its name, version and login, and whether this machine needs a proxy")
+                            .ofGoProgram(said.text()));
         }
     }
 

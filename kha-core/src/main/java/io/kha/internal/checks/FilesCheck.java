@@ -136,17 +136,20 @@ final class FilesCheck implements Check {
             }
             content(where, file, findings);
         });
-        draft.kubeadm().extraArgs(program).forEach((flag, value) -> Stream.of(value.split("[,:]"))
-                .filter(path -> ControlPlaneFiles.PROGRAMS.stream()
-                        .anyMatch(other -> path.startsWith(ControlPlaneFiles.seenAt(other) + "/")))
-                .filter(path -> !files.isEmpty()
-                        || draft.kubeadm().extraVolumes(program).isEmpty()) // as adopted
-                .filter(path -> files.keySet().stream().noneMatch(name -> path.equals(Kubeadm.path(program, name))))
-                .forEach(path -> findings.error(
-                        "kubeadm.extraArgs." + word + "." + Shown.plain(flag),
-                        Shown.quoted(path) + " is not among the files of this component",
-                        "add the file to the component's kubeadm.files, and name it "
-                                + Kubeadm.path(program, "NAME"))));
+        draft.kubeadm()
+                .extraArgs(program)
+                .forEach((flag, value) -> Stream.of(value.split("[,:]"))
+                        .filter(path -> ControlPlaneFiles.PROGRAMS.stream()
+                                .anyMatch(other -> path.startsWith(ControlPlaneFiles.seenAt(other) + "/")))
+                        .filter(path -> !files.isEmpty()
+                                || draft.kubeadm().extraVolumes(program).isEmpty()) // as adopted
+                        .filter(path ->
+                                files.keySet().stream().noneMatch(name -> path.equals(Kubeadm.path(program, name))))
+                        .forEach(path -> findings.error(
+                                "kubeadm.extraArgs." + word + "." + Shown.plain(flag),
+                                Shown.quoted(path) + " is not among the files of this component",
+                                "add the file to the component's kubeadm.files, and name it "
+                                        + Kubeadm.path(program, "NAME"))));
     }
 
     private static void content(String where, ConfigFile file, Findings findings) {

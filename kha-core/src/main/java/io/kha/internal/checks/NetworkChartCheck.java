@@ -133,9 +133,10 @@ final class NetworkChartCheck implements Check {
                             where(),
                             path + " has " + Shown.quoted(pool) + " where the CIDR of an IP pool is expected",
                             "give each pool a network in CIDR form, such as {podSubnet} (Calico's key for it is cidr)");
-                } else if (families.stream().noneMatch(it -> network.filter(
-                                Ip.network(it.podSubnet()).orElseThrow()::contains)
-                        .isPresent())) {
+                } else if (families.stream()
+                        .noneMatch(
+                                it -> network.filter(Ip.network(it.podSubnet()).orElseThrow()::contains)
+                                        .isPresent())) {
                     report(path + " has " + Shown.quoted(pool) + ", which is not in the definition's podSubnet", path);
                 }
             }

@@ -77,9 +77,12 @@ final class PodSecurityCheck {
             levels.add(addon.podSecurity());
         }
         if (addon instanceof Manifests given && given.text().contains(PodSecurity.LABEL)) {
-            ManifestSecrets.eachObject(given.text(), object -> PodSecurity.ofNamespace(object)
-                    .filter(level -> object.at("/metadata/name").asText().equals(namespace))
-                    .ifPresent(levels::add));
+            ManifestSecrets.eachObject(
+                    given.text(),
+                    object -> PodSecurity.ofNamespace(object)
+                            .filter(level ->
+                                    object.at("/metadata/name").asText().equals(namespace))
+                            .ifPresent(levels::add));
         }
         return levels;
     }

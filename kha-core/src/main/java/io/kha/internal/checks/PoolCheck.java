@@ -213,12 +213,14 @@ final class PoolCheck implements Check {
                         "remove the flag, or " + instead);
             }
         }
-        pool.kubelet().keySet().forEach(field -> flags.keySet().stream()
-                .filter(flag -> !flag.equals("feature-gates") && KubeletFields.isFlagOf(flag, field))
-                .forEach(flag -> findings.warning(
-                        where + ".kubelet." + field,
-                        "the cluster's flag " + flag + " overrides this field",
-                        "set the flag in the pool's kubeletArgs, or use the field for the cluster too")));
+        pool.kubelet()
+                .keySet()
+                .forEach(field -> flags.keySet().stream()
+                        .filter(flag -> !flag.equals("feature-gates") && KubeletFields.isFlagOf(flag, field))
+                        .forEach(flag -> findings.warning(
+                                where + ".kubelet." + field,
+                                "the cluster's flag " + flag + " overrides this field",
+                                "set the flag in the pool's kubeletArgs, or use the field for the cluster too")));
         maxPods(where, pool, draft, findings);
     }
 

@@ -35,8 +35,9 @@ final class ProgramCheck implements Check {
             var all = Architecture.all(folder.path());
             folder(
                     all.stream()
-                            .filter(each -> needed.stream().allMatch(name -> ProgramFolder.find(each, name)
-                                    .isPresent()))
+                            .filter(each -> needed.stream()
+                                    .allMatch(name ->
+                                            ProgramFolder.find(each, name).isPresent()))
                             .findFirst()
                             .orElse(all.get(0)),
                     needed,

@@ -39,13 +39,14 @@ final class RepairCheck implements Check {
                     "more than half of the masters must stay in service, because an apply has to lock them",
                     "repair one master at a time; with fewer than three, add masters first");
         } else {
-            draft.effectiveEndpoint().ifPresent(endpoint -> draft.masters().stream()
-                    .filter(master ->
-                            out.contains(master.name()) && master.address().equals(endpoint.address()))
-                    .forEach(master -> findings.error(
-                            WHERE,
-                            "all nodes reach the API at the address of " + Shown.plain(master.name()),
-                            "first apply an endpoint that leads to all masters")));
+            draft.effectiveEndpoint()
+                    .ifPresent(endpoint -> draft.masters().stream()
+                            .filter(master -> out.contains(master.name())
+                                    && master.address().equals(endpoint.address()))
+                            .forEach(master -> findings.error(
+                                    WHERE,
+                                    "all nodes reach the API at the address of " + Shown.plain(master.name()),
+                                    "first apply an endpoint that leads to all masters")));
         }
     }
 

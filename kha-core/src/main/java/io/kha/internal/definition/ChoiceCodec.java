@@ -116,10 +116,11 @@ final class ChoiceCodec<T> implements Codec<T> {
 
     /** Returns the kind of this name with what it needs. The author has given no values, so they are left open. */
     private Optional<String> named(String text) {
-        return Spelling.nearest(text, names()).map(name -> kinds.get(names().indexOf(name)).section().keys().stream()
-                .filter(Key::required)
-                .map(key -> key.name() + ": ...")
-                .collect(Collectors.joining(", ", "{", "}")));
+        return Spelling.nearest(text, names())
+                .map(name -> kinds.get(names().indexOf(name)).section().keys().stream()
+                        .filter(Key::required)
+                        .map(key -> key.name() + ": ...")
+                        .collect(Collectors.joining(", ", "{", "}")));
     }
 
     private List<String> names() {

@@ -56,9 +56,11 @@ record ContentCodec<T>(
     static final Codec<Secret> KEY = new ContentCodec<>(true, b -> Secret.of(DerText.pem(b)), key -> "");
 
     /** A password. The line ends and blank lines that editors and `echo` leave in a file are no part of it. */
-    static final Codec<Secret> PASSWORD =
-            new ContentCodec<>(true, b -> Secret.of(password(b)), password -> "", b -> Flaw.ofText(b)
-                    .or(() -> severalLines(password(b))));
+    static final Codec<Secret> PASSWORD = new ContentCodec<>(
+            true,
+            b -> Secret.of(password(b)),
+            password -> "",
+            b -> Flaw.ofText(b).or(() -> severalLines(password(b))));
 
     /** The public key of an apt repository. */
     static final Codec<String> APT_KEY = new ContentCodec<>(false, bytes -> ArmouredKey.of(bytes), text -> text);
@@ -121,8 +123,9 @@ record ContentCodec<T>(
     /** A file is remembered by its absolute path, because the written definition may go to any folder. */
     private T remembered(T content, Value setting, String kind, Value source, ReadContext context) {
         var name = kind.equals("file")
-                ? Scalars.PATH.read(source, "", context).map(file -> file.toAbsolutePath()
-                        .toString())
+                ? Scalars.PATH
+                        .read(source, "", context)
+                        .map(file -> file.toAbsolutePath().toString())
                 : Scalars.FLAG.read(source, "", context);
         name.ifPresent(
                 it -> context.sources.origins().add(new Sources.Origin(setting.where(), content, Map.of(kind, it))));

@@ -92,9 +92,10 @@ public final class DefinitionEditor {
     }
 
     String toward(Cluster wanted, Sources sources) {
-        var draft = Draft.of(wanted).withHosts(host -> wanted.dnsName(host)
-                .map(name -> new Host(host.name(), name, host.port()))
-                .orElse(host));
+        var draft = Draft.of(wanted)
+                .withHosts(host -> wanted.dnsName(host)
+                        .map(name -> new Host(host.name(), name, host.port()))
+                        .orElse(host));
         var tree = trees.of(draft);
         return checked(edited(original, tree, () -> tree, sources));
     }

@@ -159,9 +159,10 @@ final class ForeignKeys {
     private static Stream<Advice> rows(String where) {
         var path = where.length() > LONGEST_PATH ? "" : normalized(simplified(where));
         var endings = Stream.iterate(path, rest -> !rest.isEmpty(), rest -> rest.replaceFirst("[^.]*\\.?", ""));
-        return Stream.concat(Stream.of("/" + path), endings).flatMap(ending -> ROWS.stream()
-                .filter(row -> row.keys().matcher(ending).matches())
-                .map(Row::advice));
+        return Stream.concat(Stream.of("/" + path), endings)
+                .flatMap(ending -> ROWS.stream()
+                        .filter(row -> row.keys().matcher(ending).matches())
+                        .map(Row::advice));
     }
 
     private static String simplified(String where) {

@@ -73,9 +73,10 @@ final class LeavingHosts {
         for (var item : list) {
             var hosts = expanded(item);
             for (var host : hosts) {
-                Stream.of(name(host), address(host)).distinct().forEach(word -> byWord.computeIfAbsent(
-                                word, any -> new ArrayList<>())
-                        .add(new Listed(host, hosts.size() > 1, owner, key)));
+                Stream.of(name(host), address(host))
+                        .distinct()
+                        .forEach(word -> byWord.computeIfAbsent(word, any -> new ArrayList<>())
+                                .add(new Listed(host, hosts.size() > 1, owner, key)));
             }
         }
         return list;

@@ -30,8 +30,9 @@ record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Code
             return Optional.empty();
         }
         var read = new LinkedHashMap<String, T>();
-        mapping.fields().forEach((name, each) -> value.read(each, sample.apply(name), context)
-                .ifPresent(it -> read.put(name, it)));
+        mapping.fields()
+                .forEach((name, each) ->
+                        value.read(each, sample.apply(name), context).ifPresent(it -> read.put(name, it)));
         return Optional.of(read);
     }
 

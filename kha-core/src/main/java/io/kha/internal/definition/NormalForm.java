@@ -130,9 +130,11 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
 
     /** Without logins, and with the DNS names that the addresses came from. */
     private static Draft named(Cluster cluster) {
-        return Draft.of(cluster).withoutLogins().withHosts(host -> cluster.dnsName(host)
-                .map(name -> new Host(host.name(), name, host.port()))
-                .orElse(host));
+        return Draft.of(cluster)
+                .withoutLogins()
+                .withHosts(host -> cluster.dnsName(host)
+                        .map(name -> new Host(host.name(), name, host.port()))
+                        .orElse(host));
     }
 
     /** Only the text, of a definition as it was read. */

@@ -215,15 +215,13 @@ final class Get implements AutoCloseable {
         var wait = RetryAfter.of(answer::header);
         var later = "try again " + (wait.isZero() ? "later" : "in " + wait.toSeconds() + " s") + ", or use a mirror";
         var said = "status " + status;
-        var reason =
-                switch (status) {
-                    case 401, 403 -> new Reason(who + " refuses access", said, accessRemedy());
-                    case 404, 410 -> new Reason(who + " has no such file", said, "check the version and the address");
-                    case 407 -> proxyRefusal(answer.header("proxy-authenticate"), said);
-                    case 429 -> new Reason(who + " limits the rate of requests", said, later);
-                    default ->
-                        new Reason(who + " answers with the " + said, "", status < 500 ? "check the address" : later);
-                };
+        var reason = switch (status) {
+            case 401, 403 -> new Reason(who + " refuses access", said, accessRemedy());
+            case 404, 410 -> new Reason(who + " has no such file", said, "check the version and the address");
+            case 407 -> proxyRefusal(answer.header("proxy-authenticate"), said);
+            case 429 -> new Reason(who + " limits the rate of requests", said, later);
+            default -> new Reason(who + " answers with the " + said, "", status < 500 ? "check the address" : later);
+        };
         return Failed.ofStatus(reason, status, wait, first);
     }
 

@@ -112,25 +112,25 @@ record GateTries(
                 return;
             }
             var place = job.isPresent() ? Fleet.API : subject;
-            Tasks.Work<OpResult> work =
-                    switch (call.gate().kind()) {
-                        case COMMAND -> command();
-                        case JOB -> job.orElseThrow().next();
-                        case CODE -> this::code;
-                        case PAUSE -> () -> isOver() ? PASSED : last;
-                    };
+            Tasks.Work<OpResult> work = switch (call.gate().kind()) {
+                case COMMAND -> command();
+                case JOB -> job.orElseThrow().next();
+                case CODE -> this::code;
+                case PAUSE -> () -> isOver() ? PASSED : last;
+            };
             var outages = survey.outages();
             var lostBefore = outages.lostTime(place);
             Tasks.Done<OpResult> done = (result, trouble) -> {
                 offline = offline.plus(outages.lostTime(place).minus(lostBefore));
                 if (trouble != null) {
                     unlessHeld(place, trouble);
-                    Leases.toRetake(place, cluster, connections).forEachRemaining(host -> connections
-                            .tasks()
-                            .submit(
-                                    host,
-                                    connections.epochRetaken(host),
-                                    (epoch, refused) -> unlessHeld(host, refused)));
+                    Leases.toRetake(place, cluster, connections)
+                            .forEachRemaining(host -> connections
+                                    .tasks()
+                                    .submit(
+                                            host,
+                                            connections.epochRetaken(host),
+                                            (epoch, refused) -> unlessHeld(host, refused)));
                     tried(new OpResult(-1, "", String.valueOf(trouble.getMessage())));
                 } else if (result != null) {
                     tried(result);

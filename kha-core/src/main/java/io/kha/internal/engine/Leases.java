@@ -219,8 +219,10 @@ final class Leases {
         var help = Help.of(missing.stream().map(facts::remedy).toArray())
                 .as(
                         "make more than half of them reachable, so that no other run can change the cluster at the same time");
-        return missing.stream().findFirst().map(m -> Refusal.of(facts.trouble(m).code(), m.name(), STEP, what, "")
-                .helped(help, cluster.wording()));
+        return missing.stream()
+                .findFirst()
+                .map(m -> Refusal.of(facts.trouble(m).code(), m.name(), STEP, what, "")
+                        .helped(help, cluster.wording()));
     }
 
     private static String reasons(List<Host> missing, Facts facts) {

@@ -168,20 +168,16 @@ final class Overlay {
     private void unit(Host host, Map<Read<?>, Object> map, Op.Unit u) {
         var read = new Read.Unit(u.name());
         var was = current(host, map, read) instanceof UnitState s ? s : UnitState.ABSENT;
-        var next =
-                switch (u.action()) {
-                    case RELOAD -> new UnitState(true, was.enabled(), was.active(), was.digest(), false);
-                    case ENABLE -> new UnitState(true, "enabled", was.active(), was.digest(), was.needsReload());
-                    case DISABLE ->
-                        new UnitState(was.exists(), "disabled", was.active(), was.digest(), was.needsReload());
-                    case START, START_NO_WAIT, RESTART, RESTART_NO_WAIT ->
-                        new UnitState(
-                                true, was.enabled(), "active", configured(host, map, u.name()), was.needsReload());
-                    case STOP -> new UnitState(was.exists(), was.enabled(), "inactive", "", was.needsReload());
-                    case MASK -> new UnitState(was.exists(), "masked", was.active(), was.digest(), was.needsReload());
-                    case UNMASK ->
-                        new UnitState(was.exists(), "disabled", was.active(), was.digest(), was.needsReload());
-                };
+        var next = switch (u.action()) {
+            case RELOAD -> new UnitState(true, was.enabled(), was.active(), was.digest(), false);
+            case ENABLE -> new UnitState(true, "enabled", was.active(), was.digest(), was.needsReload());
+            case DISABLE -> new UnitState(was.exists(), "disabled", was.active(), was.digest(), was.needsReload());
+            case START, START_NO_WAIT, RESTART, RESTART_NO_WAIT ->
+                new UnitState(true, was.enabled(), "active", configured(host, map, u.name()), was.needsReload());
+            case STOP -> new UnitState(was.exists(), was.enabled(), "inactive", "", was.needsReload());
+            case MASK -> new UnitState(was.exists(), "masked", was.active(), was.digest(), was.needsReload());
+            case UNMASK -> new UnitState(was.exists(), "disabled", was.active(), was.digest(), was.needsReload());
+        };
         map.put(read, next);
         if (next.isActive() && !was.isActive()) {
             // A runtime that was off could not list its images, and this may be its unit.

@@ -146,8 +146,9 @@ final class Planner {
 
     private Map<Host, Set<Read<?>>> missing() {
         var missing = new LinkedHashMap<Host, Set<Read<?>>>();
-        asking.values().forEach(u -> missing.computeIfAbsent(u.host(), h -> new LinkedHashSet<>())
-                .addAll(u.reads()));
+        asking.values()
+                .forEach(u -> missing.computeIfAbsent(u.host(), h -> new LinkedHashSet<>())
+                        .addAll(u.reads()));
         return missing;
     }
 

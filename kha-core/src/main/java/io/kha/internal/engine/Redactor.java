@@ -111,9 +111,10 @@ public final class Redactor {
                 .flatMap(Optional::stream)
                 .forEach(proxy -> proxy.password()
                         .ifPresent(password -> login(proxy.user().orElse(""), password.revealText())));
-        cluster.downloads().ifPresent(downloads -> downloads
-                .password()
-                .ifPresent(password -> login(downloads.user().orElse(""), password.revealText())));
+        cluster.downloads()
+                .ifPresent(downloads -> downloads
+                        .password()
+                        .ifPresent(password -> login(downloads.user().orElse(""), password.revealText())));
         cluster.images()
                 .logins()
                 .values()

@@ -49,8 +49,9 @@ final class StatusReader {
         cluster.hosts().forEach(host -> wanted.put(host, new LinkedHashSet<>()));
         addReads(wanted);
         if (usesApi()) {
-            cluster.masters().forEach(master -> wanted.computeIfAbsent(master, h -> new LinkedHashSet<>())
-                    .add(Survey.ADMIN));
+            cluster.masters()
+                    .forEach(master -> wanted.computeIfAbsent(master, h -> new LinkedHashSet<>())
+                            .add(Survey.ADMIN));
         }
         wanted.keySet().removeAll(off);
         survey.read(wanted);

@@ -29,8 +29,9 @@ final class UnansweredReads {
 
     List<Problem> problems(UnfitWorkers unfit, Facts facts) {
         var reads = new LinkedHashMap<Set<Host>, List<UnknownRead>>();
-        byRead.values().forEach(all -> reads.computeIfAbsent(hosts(all), h -> new ArrayList<>())
-                .add(all.get(0)));
+        byRead.values()
+                .forEach(all -> reads.computeIfAbsent(hosts(all), h -> new ArrayList<>())
+                        .add(all.get(0)));
         return reads.entrySet().stream()
                 .map(e -> {
                     var problem = problem(e.getKey(), e.getValue());

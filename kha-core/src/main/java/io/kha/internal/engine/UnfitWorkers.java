@@ -93,9 +93,10 @@ final class UnfitWorkers {
             return false;
         }
         var unfit = new LinkedHashMap<Host, Problem>();
-        errors(problems).forEach(error -> hosts(error).stream()
-                .filter(host -> job.absent().contains(host.name()) && mayBeLeftOut(host))
-                .forEach(host -> unfit.putIfAbsent(host, error)));
+        errors(problems)
+                .forEach(error -> hosts(error).stream()
+                        .filter(host -> job.absent().contains(host.name()) && mayBeLeftOut(host))
+                        .forEach(host -> unfit.putIfAbsent(host, error)));
         unfit.forEach((host, error) -> facts.leaveOut(
                 host,
                 facts.helped(

@@ -56,15 +56,17 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
     Engine.Examined verify(List<Check> checks, List<StatusPart> parts, UnaryOperator<List<Symptom>> explain)
             throws InterruptedException {
         var wanted = new LinkedHashMap<Host, Set<Read<?>>>();
-        cluster.masters().forEach(m -> wanted.computeIfAbsent(m, h -> new LinkedHashSet<>())
-                .add(Survey.ADMIN));
+        cluster.masters()
+                .forEach(m ->
+                        wanted.computeIfAbsent(m, h -> new LinkedHashSet<>()).add(Survey.ADMIN));
         cluster.outForRepair().forEach(host -> wanted.putIfAbsent(host, new LinkedHashSet<>()));
         var findings = new OneCause();
         var asked = new ArrayList<Check>();
         for (var check : checks) {
             try {
-                reads(check).forEach((host, reads) -> wanted.computeIfAbsent(host, h -> new LinkedHashSet<>())
-                        .addAll(reads));
+                reads(check)
+                        .forEach((host, reads) -> wanted.computeIfAbsent(host, h -> new LinkedHashSet<>())
+                                .addAll(reads));
                 asked.add(check);
             } catch (RuntimeException e) {
                 findings.add(broken(check, e));

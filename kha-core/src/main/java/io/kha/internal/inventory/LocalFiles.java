@@ -35,9 +35,10 @@ public final class LocalFiles implements AutoCloseable {
         this.cache = cache;
         var notes = new FileNotes(cache, Clock.systemUTC());
         digests = noted(notes, "sha256", LocalFiles::sha256);
-        images = noted(notes, "images", path -> ImageArchive.of(path)
-                .map(ImageArchive::toNote)
-                .orElse(""));
+        images = noted(
+                notes,
+                "images",
+                path -> ImageArchive.of(path).map(ImageArchive::toNote).orElse(""));
         etcdReleases = noted(notes, "etcd", path -> readEtcdRelease(path).orElse(""));
     }
 

@@ -40,8 +40,9 @@ public final class Charts {
 
     /** Whether a chart may be a folder, which a master has to unpack. Only the name tells: decisions do not look at this machine. */
     public static boolean mayHaveFolders(Cluster cluster) {
-        return of(cluster).stream().flatMap(chart -> chart.path().stream()).anyMatch(path -> !path.toString()
-                .endsWith(".tgz"));
+        return of(cluster).stream()
+                .flatMap(chart -> chart.path().stream())
+                .anyMatch(path -> !path.toString().endsWith(".tgz"));
     }
 
     /** All charts, in the order of their installation. */

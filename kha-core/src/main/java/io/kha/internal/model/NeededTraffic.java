@@ -90,9 +90,14 @@ public final class NeededTraffic {
         addNetwork(cluster.network());
         networkKnown = rules.size() > own;
         // The ports of system are for anybody: the masters stand for their clients, and a first port for its range.
-        addEach(Set.copyOf(masters), cluster.hosts(), first, host -> cluster.node(host).system().ports().stream()
-                .flatMap(port -> PortRange.of(port).stream())
-                .map(port -> new Need(port.protocol().equals("tcp") ? TCP : UDP, port.first(), "a workload", false)));
+        addEach(
+                Set.copyOf(masters),
+                cluster.hosts(),
+                first,
+                host -> cluster.node(host).system().ports().stream()
+                        .flatMap(port -> PortRange.of(port).stream())
+                        .map(port -> new Need(
+                                port.protocol().equals("tcp") ? TCP : UDP, port.first(), "a workload", false)));
     }
 
     private void addKubelets(String user, List<IpFamily> families) {
@@ -107,8 +112,9 @@ public final class NeededTraffic {
     private void addEach(
             Set<Host> from, Collection<Host> hosts, List<IpFamily> families, Function<Host, Stream<Need>> needs) {
         var to = new LinkedHashMap<Need, Set<Host>>();
-        hosts.forEach(host -> needs.apply(host).forEach(need -> to.computeIfAbsent(need, any -> new HashSet<>())
-                .add(host)));
+        hosts.forEach(host -> needs.apply(host)
+                .forEach(
+                        need -> to.computeIfAbsent(need, any -> new HashSet<>()).add(host)));
         to.forEach((need, its) -> rules.add(new Rule(need, from, its, families)));
     }
 

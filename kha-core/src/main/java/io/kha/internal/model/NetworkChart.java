@@ -90,10 +90,11 @@ public enum NetworkChart {
     /** The project of any chart, by its name and version. Users' charts that wrap one often have its name too, with other values. */
     public static Optional<NetworkChart> of(Chart chart) {
         var name = VERSION.matcher(source(chart, chart.chart())).replaceFirst("");
-        return version(chart).flatMap(version -> Stream.of(values())
-                .filter(each ->
-                        each.chart.equals(name) && version.atLeast(each.oldest().major(), 10))
-                .findFirst());
+        return version(chart)
+                .flatMap(version -> Stream.of(values())
+                        .filter(each -> each.chart.equals(name)
+                                && version.atLeast(each.oldest().major(), 10))
+                        .findFirst());
     }
 
     /** A chart's release, if the definition or the name of its file tells. */

@@ -91,8 +91,9 @@ public final class ReadyWorkloads {
     /** A wait for each kind of workload among the counts. */
     public static List<Op.AwaitCondition> waits(SortedMap<String, Integer> counts, Duration limit) {
         var byKind = new TreeMap<String, List<String>>();
-        counts.entrySet().forEach(entry -> byKind.computeIfAbsent(part(entry.getKey(), 1), kind -> new ArrayList<>())
-                .add(entry.toString()));
+        counts.entrySet()
+                .forEach(entry -> byKind.computeIfAbsent(part(entry.getKey(), 1), kind -> new ArrayList<>())
+                        .add(entry.toString()));
         return byKind.entrySet().stream()
                 .filter(kind -> LISTS.containsKey(kind.getKey()))
                 .map(kind -> new Op.AwaitCondition(

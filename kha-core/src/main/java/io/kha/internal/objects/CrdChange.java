@@ -93,10 +93,12 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
 
     /** Whether the API would take the CRD, and then have other versions. */
     public boolean changesVersions() {
-        return once("change", () -> dryRun().map(run -> run.answer(api))
-                .filter(it -> it.found()
-                        && !JsonTrees.orMissing(it.body()).at(VERSIONS).equals(live.at(VERSIONS)))
-                .isPresent());
+        return once(
+                "change",
+                () -> dryRun().map(run -> run.answer(api))
+                        .filter(it -> it.found()
+                                && !JsonTrees.orMissing(it.body()).at(VERSIONS).equals(live.at(VERSIONS)))
+                        .isPresent());
     }
 
     private JsonNode version(String name) {

@@ -117,8 +117,9 @@ public final class Kinds {
     public Optional<Resource> known(Doc object) {
         var kind = object.kind();
         var version = object.text("apiVersion");
-        return defined(version, kind).or(() -> Optional.of(new Resource(plural(kind), !CLUSTER_WIDE.contains(kind)))
-                .filter(any -> isOwn(version)));
+        return defined(version, kind)
+                .or(() -> Optional.of(new Resource(plural(kind), !CLUSTER_WIDE.contains(kind)))
+                        .filter(any -> isOwn(version)));
     }
 
     /** Where an object of a kind that nobody has defined yet is likely to be. */

@@ -77,8 +77,11 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             BackupAllowed.require(fleet);
             return new Origin(
                     BackupContents.source(fleet),
-                    BackupSnapshot.source(fleet, inventory, () -> RestoreFinished.problem(fleet)
-                            .or(() -> EtcdAlarms.of(fleet).obstacleToBackup(fleet))),
+                    BackupSnapshot.source(
+                            fleet,
+                            inventory,
+                            () -> RestoreFinished.problem(fleet)
+                                    .or(() -> EtcdAlarms.of(fleet).obstacleToBackup(fleet))),
                     BackupSnapshot.Work.TAKE);
         });
     }

@@ -56,8 +56,10 @@ public record Credentials(Engine engine, Cluster cluster) {
         var fleet =
                 engine.read(cluster, cluster.hosts(), host -> part.reads(new Scope(host, cluster, Inventory.EMPTY)));
         engine.requireOwnHosts();
-        var status =
-                ClusterStatus.of(cluster, fleet.now(), all -> cluster.hosts().forEach(host -> {
+        var status = ClusterStatus.of(
+                cluster,
+                fleet.now(),
+                all -> cluster.hosts().forEach(host -> {
                     try {
                         part.add(fleet.seen(host), fleet, all);
                     } catch (UnknownRead u) {
@@ -84,8 +86,9 @@ public record Credentials(Engine engine, Cluster cluster) {
     /** The nodes' proxies serve nobody else, so others get the address of a master: the first whose apiserver is ready. */
     private Access fromOutside(Secret kubeconfig) throws InterruptedException {
         if (!cluster.endpoint().isLocal()
-                || cluster.masters().stream().anyMatch(master -> master.address()
-                        .equals(cluster.endpoint().address()))) {
+                || cluster.masters().stream()
+                        .anyMatch(master ->
+                                master.address().equals(cluster.endpoint().address()))) {
             return new Access(kubeconfig);
         }
         var fleet = engine.read(cluster, cluster.masters(), master -> List.of(ready(master)));

@@ -114,8 +114,9 @@ public final class HostCheckRun {
                         .flatMap(times -> DiskTimes.judge(host, folder, times))
                         .ifPresent(findings::add);
             }
-            own.apply(host).forEach(link -> lines(fleet, host, Probe.mtu(link), LinkFaults.PORTS)
-                    .ifPresent(mtu -> mtus.put(link.source(), Math.min(65_535, Integer.parseInt(mtu.get(0))))));
+            own.apply(host)
+                    .forEach(link -> lines(fleet, host, Probe.mtu(link), LinkFaults.PORTS)
+                            .ifPresent(mtu -> mtus.put(link.source(), Math.min(65_535, Integer.parseInt(mtu.get(0))))));
         }
         var hosts =
                 cluster.hosts().stream().filter(host -> !untried.contains(host)).toList();

@@ -44,9 +44,11 @@ public final class HostOwners implements Owners {
             var mixed = Known.orEmpty(ownership::mixedMasters);
             mixed.filter(any -> !reports).ifPresent(why -> refuse(why.what() + ": " + why.remedy()));
             ours = Known.orEmpty(ownership::likeliest);
-            mixed.filter(any -> ours.isEmpty()).ifPresent(why -> ownership
-                    .masters()
-                    .forEach(master -> foreign.put(master, Problem.error(why.where(), why.what(), why.remedy()))));
+            mixed.filter(any -> ours.isEmpty())
+                    .ifPresent(why -> ownership
+                            .masters()
+                            .forEach(master ->
+                                    foreign.put(master, Problem.error(why.where(), why.what(), why.remedy()))));
         }
         for (var host : hosts) {
             if (fleet.answers(host) && judged.add(host)) {

@@ -69,8 +69,10 @@ record HostTexts(Engine engine, Cluster cluster, SecretFilter filter, Consumer<S
                 missing.accept(leftOut(host, e));
             }
         }
-        var fleet = engine.read(cluster, List.copyOf(shares.keySet()), host -> Objects.requireNonNull(shares.get(host))
-                .reads());
+        var fleet = engine.read(
+                cluster,
+                List.copyOf(shares.keySet()),
+                host -> Objects.requireNonNull(shares.get(host)).reads());
         var texts = new ArrayList<Text>();
         shares.forEach((host, share) -> {
             for (var item : share.items()) {

@@ -35,10 +35,13 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
                 .noneMatch(op ->
                         op instanceof Op.Exec || (op.content() != null && !(op.content() instanceof Content.Text)));
         return Lists.concat(
-                found(Highlight.DRIFT, step -> lapsed(step, List.of())
-                        .or(() -> reason(step).filter(any -> plain && changes(step)))),
-                found(Highlight.DUE, step -> reason(step)
-                        .filter(any -> lapsed(step, List.of()).isEmpty() && !(plain && changes(step)))));
+                found(
+                        Highlight.DRIFT,
+                        step -> lapsed(step, List.of()).or(() -> reason(step).filter(any -> plain && changes(step)))),
+                found(
+                        Highlight.DUE,
+                        step -> reason(step)
+                                .filter(any -> lapsed(step, List.of()).isEmpty() && !(plain && changes(step)))));
     }
 
     /** Any file may differ because of an edit. What has lapsed although its files are right has drifted. */
@@ -54,14 +57,15 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
                 .map(Map.Entry::getKey)
                 .filter(path -> edits.stream().noneMatch(edit -> edit.subject().contains(path)))
                 .toList();
-        return found(Highlight.DUE, step -> Optional.of(
-                        Lists.only(Op.WriteFile.class, plan.ops().apply(step)).stream()
+        return found(
+                Highlight.DUE,
+                step -> Optional.of(Lists.only(Op.WriteFile.class, plan.ops().apply(step)).stream()
                                 .map(Op.WriteFile::path)
                                 .filter(secret::contains)
                                 .toList())
-                .filter(paths -> !paths.isEmpty() && hosts.runs(hosts.named(step.host())))
-                .filter(any -> !Trait.RESETS_HOST.isOf(step.id())) // it gives the host's own files back
-                .map(paths -> "the secret in " + Lists.few(paths) + " differs from the definition"));
+                        .filter(paths -> !paths.isEmpty() && hosts.runs(hosts.named(step.host())))
+                        .filter(any -> !Trait.RESETS_HOST.isOf(step.id())) // it gives the host's own files back
+                        .map(paths -> "the secret in " + Lists.few(paths) + " differs from the definition"));
     }
 
     private boolean changes(PlannedStep step) {
@@ -118,9 +122,12 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
     /** Hosts with the same words share a highlight. */
     private List<Highlight> found(String kind, Function<PlannedStep, Optional<String>> words) {
         var alike = new LinkedHashMap<Map.Entry<String, String>, List<PlannedStep>>();
-        plan.steps().forEach(step -> words.apply(step).ifPresent(text -> alike.computeIfAbsent(
-                        Map.entry(absent.contains(step.host()) ? Highlight.DUE : kind, text), any -> new ArrayList<>())
-                .add(step)));
+        plan.steps()
+                .forEach(step -> words.apply(step)
+                        .ifPresent(text -> alike.computeIfAbsent(
+                                        Map.entry(absent.contains(step.host()) ? Highlight.DUE : kind, text),
+                                        any -> new ArrayList<>())
+                                .add(step)));
         return alike.entrySet().stream()
                 .map(same -> {
                     var where = same.getValue().stream()

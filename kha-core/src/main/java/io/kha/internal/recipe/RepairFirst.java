@@ -136,9 +136,10 @@ record RepairFirst(Draft plan, Fleet fleet) {
                         .filter(host ->
                                 !drain.openGates(fleet.seen(host), fleet).isEmpty()))
                 .findFirst()
-                .filter(any -> plan.steps().stream().anyMatch(step -> !HostScript.subjects(
-                                "drain", plan.ops().apply(step))
-                        .isEmpty()))
+                .filter(any -> plan.steps().stream()
+                        .anyMatch(
+                                step -> !HostScript.subjects("drain", plan.ops().apply(step))
+                                        .isEmpty()))
                 .map(host -> Problem.error(
                         host.name(),
                         "the afterReturn gates have not passed for this node, and the plan would drain another node without waiting for them",

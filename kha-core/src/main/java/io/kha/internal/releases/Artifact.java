@@ -66,9 +66,10 @@ public enum Artifact {
     public static boolean isAddress(String text) {
         var version = VERSION.matcher(text);
         return version.find()
-                && Stream.of(values()).anyMatch(artifact -> Stream.of(Architecture.values())
-                        .anyMatch(
-                                each -> artifact.address(version.group(), each).equals(text)));
+                && Stream.of(values())
+                        .anyMatch(artifact -> Stream.of(Architecture.values())
+                                .anyMatch(each ->
+                                        artifact.address(version.group(), each).equals(text)));
     }
 
     public boolean isKubernetes() {

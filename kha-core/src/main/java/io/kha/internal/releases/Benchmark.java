@@ -169,9 +169,10 @@ public final class Benchmark {
     }
 
     private static Demand has(String word) {
-        return new Demand("have " + word, true, value -> Arrays.stream(value.split(",", -1))
-                .map(String::strip)
-                .anyMatch(word::equals));
+        return new Demand(
+                "have " + word,
+                true,
+                value -> Arrays.stream(value.split(",", -1)).map(String::strip).anyMatch(word::equals));
     }
 
     private static Demand lacks(String word) {

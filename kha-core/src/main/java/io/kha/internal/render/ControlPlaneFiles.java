@@ -44,8 +44,9 @@ public final class ControlPlaneFiles {
         var all = new TreeMap<>(Patches.files(cluster));
         AuditLog.policyPath(cluster).ifPresent(path -> all.put(path, ConfigFile.text(AuditLog.policy(cluster))));
         for (var program : PROGRAMS) {
-            folder(cluster, program).ifPresent(folder -> named(cluster, program)
-                    .forEach((name, file) -> all.put(folder + "/" + name, resolved(file, cluster, program))));
+            folder(cluster, program)
+                    .ifPresent(folder -> named(cluster, program)
+                            .forEach((name, file) -> all.put(folder + "/" + name, resolved(file, cluster, program))));
         }
         return all;
     }
@@ -53,10 +54,11 @@ public final class ControlPlaneFiles {
     /** The same files with the content that one master gets. */
     public static Map<String, ConfigFile> on(Host master, Cluster cluster) {
         var all = all(cluster);
-        Patches.folder(cluster).ifPresent(folder -> OwnUrls.patches(cluster)
-                .forEach((name, text) -> all.put(
-                        folder + "/" + name,
-                        ConfigFile.text(OwnUrls.on(master, text)).mode("0600"))));
+        Patches.folder(cluster)
+                .ifPresent(folder -> OwnUrls.patches(cluster)
+                        .forEach((name, text) -> all.put(
+                                folder + "/" + name,
+                                ConfigFile.text(OwnUrls.on(master, text)).mode("0600"))));
         return all;
     }
 

@@ -49,8 +49,9 @@ public final class Extras {
         given.forEach(volume -> all.add(tree("extra-" + all.size(), volume).fields()));
         AuditLog.folder(cluster)
                 .filter(folder -> component == Component.APISERVER
-                        && given.stream().noneMatch(volume -> (folder + "/")
-                                .startsWith(volume.mountPath().replaceFirst("/?$", "/"))))
+                        && given.stream()
+                                .noneMatch(volume -> (folder + "/")
+                                        .startsWith(volume.mountPath().replaceFirst("/?$", "/"))))
                 .ifPresent(folder -> all.add(tree("audit-log", new Volume(folder, folder, false))
                         .set("pathType", "DirectoryOrCreate")
                         .fields()));

@@ -66,8 +66,9 @@ final class KubeadmDefaults {
 
     /** The comment that lists which settings of a host's documents are kha's defaults, or stand in for {@link OwnUrls#ADDRESS}. */
     static String note(Cluster cluster, Host host) {
-        var flags = Stream.of(Component.values()).flatMap(component -> flags(cluster, host, component).keySet().stream()
-                .map(flag -> name(component, flag)));
+        var flags = Stream.of(Component.values())
+                .flatMap(component ->
+                        flags(cluster, host, component).keySet().stream().map(flag -> name(component, flag)));
         var bound = OwnUrls.bound(cluster).stream().map(component -> name(component, OwnUrls.ADDRESS));
         var fields = Stream.concat(
                 unsaid(KUBELET, kubelet(cluster, ""), cluster.kubeadm().kubelet()),

@@ -73,31 +73,28 @@ public final class SettingLines {
     }
 
     public Set<String> lines(SettingGroup group) {
-        var lines =
-                switch (group) {
-                    case APISERVER -> program(Component.APISERVER, "/apiServer");
-                    case CONTROLLER_MANAGER -> program(Component.CONTROLLER_MANAGER, "/controllerManager");
-                    case SCHEDULER -> program(Component.SCHEDULER, "/scheduler");
-                    case CERTIFICATE_NAMES -> Stream.concat(names(), value("controlPlaneEndpoint"));
-                    case KUBELET ->
-                        Stream.concat(
-                                fields(KubeadmDefaults.KUBELET, at("KubeletConfiguration", "")), value(CERTIFICATES));
-                    case KUBELET_FLAGS ->
-                        Stream.of("InitConfiguration", "JoinConfiguration")
-                                .flatMap(kind ->
-                                        flags(Component.KUBELET, at(kind, "/nodeRegistration/kubeletExtraArgs")));
-                    case ENDPOINT -> value("controlPlaneEndpoint");
-                    case KUBE_PROXY ->
-                        Stream.of(
-                                        fields(KubeadmDefaults.KUBE_PROXY, at("KubeProxyConfiguration", "")),
-                                        Stream.of(NO_KUBE_PROXY)
-                                                .filter(line -> documents.containsKey(CLUSTER)
-                                                        && !documents.containsKey("KubeProxyConfiguration")),
-                                        value(REPOSITORY),
-                                        value("controlPlaneEndpoint"))
-                                .flatMap(each -> each);
-                    case DNS -> value(REPOSITORY);
-                };
+        var lines = switch (group) {
+            case APISERVER -> program(Component.APISERVER, "/apiServer");
+            case CONTROLLER_MANAGER -> program(Component.CONTROLLER_MANAGER, "/controllerManager");
+            case SCHEDULER -> program(Component.SCHEDULER, "/scheduler");
+            case CERTIFICATE_NAMES -> Stream.concat(names(), value("controlPlaneEndpoint"));
+            case KUBELET ->
+                Stream.concat(fields(KubeadmDefaults.KUBELET, at("KubeletConfiguration", "")), value(CERTIFICATES));
+            case KUBELET_FLAGS ->
+                Stream.of("InitConfiguration", "JoinConfiguration")
+                        .flatMap(kind -> flags(Component.KUBELET, at(kind, "/nodeRegistration/kubeletExtraArgs")));
+            case ENDPOINT -> value("controlPlaneEndpoint");
+            case KUBE_PROXY ->
+                Stream.of(
+                                fields(KubeadmDefaults.KUBE_PROXY, at("KubeProxyConfiguration", "")),
+                                Stream.of(NO_KUBE_PROXY)
+                                        .filter(line -> documents.containsKey(CLUSTER)
+                                                && !documents.containsKey("KubeProxyConfiguration")),
+                                value(REPOSITORY),
+                                value("controlPlaneEndpoint"))
+                        .flatMap(each -> each);
+            case DNS -> value(REPOSITORY);
+        };
         return lines.collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -129,13 +129,12 @@ public final class UnitFiles {
     }
 
     private static Map<String, String> variables(UnitProgram program, Map<String, String> flags) {
-        var rest =
-                switch (program) {
-                    case APISERVER -> "KUBE_API_ARGS";
-                    case KUBELET -> "KUBELET_ARGS";
-                    case FLANNELD -> "FLANNEL_OPTIONS";
-                    default -> "KUBE_" + program.name() + "_ARGS";
-                };
+        var rest = switch (program) {
+            case APISERVER -> "KUBE_API_ARGS";
+            case KUBELET -> "KUBELET_ARGS";
+            case FLANNELD -> "FLANNEL_OPTIONS";
+            default -> "KUBE_" + program.name() + "_ARGS";
+        };
         var variables = new TreeMap<String, String>();
         flags.forEach((name, value) -> variables.merge(
                 VARIABLES.getOrDefault(program.stem() + "/" + name, rest),

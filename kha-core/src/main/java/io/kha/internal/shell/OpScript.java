@@ -232,11 +232,10 @@ final class OpScript {
     }
 
     private static List<String> loader(Op.LoadImages images) {
-        var loader =
-                switch (images.engine()) {
-                    case DOCKER -> List.of("docker", "load", "--quiet");
-                    case CONTAINERD -> List.of("/bin/sh", "-c", IMPORT);
-                };
+        var loader = switch (images.engine()) {
+            case DOCKER -> List.of("docker", "load", "--quiet");
+            case CONTAINERD -> List.of("/bin/sh", "-c", IMPORT);
+        };
         return isCompressed(images.archive().path()) ? words("/bin/sh", "-c", UNCOMPRESSED, "load", loader) : loader;
     }
 

@@ -51,13 +51,12 @@ final class PathAnswers {
 
     private void state(Matcher m) {
         int mode = Integer.parseUnsignedInt(m.group(1), 16);
-        FileState.Kind kind =
-                switch (mode & 0xf000) {
-                    case 0x8000 -> FileState.Kind.FILE;
-                    case 0x4000 -> FileState.Kind.DIRECTORY;
-                    case 0xa000 -> FileState.Kind.LINK;
-                    default -> FileState.Kind.OTHER;
-                };
+        FileState.Kind kind = switch (mode & 0xf000) {
+            case 0x8000 -> FileState.Kind.FILE;
+            case 0x4000 -> FileState.Kind.DIRECTORY;
+            case 0xa000 -> FileState.Kind.LINK;
+            default -> FileState.Kind.OTHER;
+        };
         String owner = name(m.group(4), m.group(2)) + ":" + name(m.group(5), m.group(3));
         String path = m.group(7);
         String digest =

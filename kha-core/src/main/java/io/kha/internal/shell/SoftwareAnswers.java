@@ -34,8 +34,9 @@ final class SoftwareAnswers {
             }
         }
         // Their installation was cut off, so their files may be empty.
-        transcript.lines("installing").forEach(names -> List.of(names.split(" ", -1))
-                .forEach(packages::remove));
+        transcript
+                .lines("installing")
+                .forEach(names -> List.of(names.split(" ", -1)).forEach(packages::remove));
         List<String> lines = transcript.lines("containers");
         if (!lines.isEmpty()) { // a mapper costs more than all else here
             var json = new ObjectMapper();

@@ -36,9 +36,11 @@ public record Harmless(String why, List<String> steps, String op, Pattern patter
             return List.of();
         }
         return StepId.behind(step.id()).stream()
-                .flatMap(id -> ops.stream().flatMap(op -> touched(op).stream()).filter(op -> ALL.stream()
-                        .filter(reason -> step instanceof Destructive || !reason.why.equals(NAMED))
-                        .noneMatch(reason -> reason.covers(id.id(), op))))
+                .flatMap(id -> ops.stream()
+                        .flatMap(op -> touched(op).stream())
+                        .filter(op -> ALL.stream()
+                                .filter(reason -> step instanceof Destructive || !reason.why.equals(NAMED))
+                                .noneMatch(reason -> reason.covers(id.id(), op))))
                 .distinct()
                 .map(op -> Loss.of(
                         Loss.UNEXPLAINED,
@@ -94,8 +96,9 @@ public record Harmless(String why, List<String> steps, String op, Pattern patter
             var shared = entries.stream()
                     .map(entry -> (Map<?, ?>) entry)
                     .flatMap(it -> of(String.valueOf(it.get("why")), texts(it, "steps"), texts(it, "ops")));
-            var own = Stream.of(StepId.values()).flatMap(step -> step.declared().reasons().stream()
-                    .flatMap(it -> of(it.why(), List.of(step.id()), it.ops())));
+            var own = Stream.of(StepId.values())
+                    .flatMap(step -> step.declared().reasons().stream()
+                            .flatMap(it -> of(it.why(), List.of(step.id()), it.ops())));
             return Stream.concat(shared, own).toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -31,9 +31,10 @@ public final class StepSeries extends FixedReadsStep implements MaintenanceStep 
 
     /** The series with other members in the place of its own. */
     public StepSeries with(UnaryOperator<Placement> instead) {
-        return new StepSeries(StepId.of(id()).orElseThrow(), title(), cluster -> members.apply(cluster).stream()
-                .map(instead)
-                .toList());
+        return new StepSeries(
+                StepId.of(id()).orElseThrow(),
+                title(),
+                cluster -> members.apply(cluster).stream().map(instead).toList());
     }
 
     /** A step whose work depends on which other steps its recipe has. */

@@ -166,8 +166,9 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
         var network = cluster.network();
         return Stream.of(
                         network.manifest().map(text -> new GivenManifest(network.manifestSource(), text, "")).stream(),
-                        cluster.cloudProvider().stream().flatMap(cloud -> cloud.controller().stream()
-                                .map(text -> new GivenManifest(cloud.controllerSource(), text, ""))),
+                        cluster.cloudProvider().stream()
+                                .flatMap(cloud -> cloud.controller().stream()
+                                        .map(text -> new GivenManifest(cloud.controllerSource(), text, ""))),
                         AllAddons.manifests(cluster).stream()
                                 .map(addon -> new GivenManifest(addon.source(), addon.text(), "")))
                 .flatMap(some -> some);

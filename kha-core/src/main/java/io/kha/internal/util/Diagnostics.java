@@ -37,12 +37,11 @@ public final class Diagnostics {
 
     /** For a bare record, as programs and old saved plans give it. Two places of warnings are released, and stand for their codes. */
     public static Diagnostic of(Problem it, ErrorCode otherwise) {
-        var code =
-                switch (it.severity() == Problem.Severity.WARNING ? it.where() : "") {
-                    case Outcome.Cancelled.POSTPONED -> ErrorCode.POSTPONED;
-                    case Outcome.Cancelled.WINDOW -> ErrorCode.WINDOW_CLOSED;
-                    default -> otherwise;
-                };
+        var code = switch (it.severity() == Problem.Severity.WARNING ? it.where() : "") {
+            case Outcome.Cancelled.POSTPONED -> ErrorCode.POSTPONED;
+            case Outcome.Cancelled.WINDOW -> ErrorCode.WINDOW_CLOSED;
+            default -> otherwise;
+        };
         return Diagnostic.of(code, it);
     }
 

@@ -81,14 +81,13 @@ final class YamlScalars {
             }
         }
         var value = tag.matches("!!(int|float|bool|null)") ? plain(text) : text;
-        boolean fits =
-                switch (tag) {
-                    case "!!int" -> value instanceof Number && !(value instanceof Double);
-                    case "!!float" -> value instanceof Number;
-                    case "!!bool" -> value instanceof Boolean;
-                    case "!!null" -> value == null;
-                    default -> true;
-                };
+        boolean fits = switch (tag) {
+            case "!!int" -> value instanceof Number && !(value instanceof Double);
+            case "!!float" -> value instanceof Number;
+            case "!!bool" -> value instanceof Boolean;
+            case "!!null" -> value == null;
+            default -> true;
+        };
         if (!fits) {
             throw new IllegalArgumentException("the value after " + tag + " is of another type");
         }

@@ -20,10 +20,12 @@ class KubeadmImagesTest {
     @Test
     void aKubeadmThatDoesNotRunHereIsSearched(@TempDir Path folder) throws Exception {
         var program = List.of(Files.writeString(folder.resolve("kubeadm"), KUBEADM, StandardCharsets.ISO_8859_1));
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.33.4")
-                .masters("10.0.0.11")
-                .etcd(Etcd.stacked())
-                .network(Cni.bridge("10.244.0.0/16")));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.33.4")
+                        .masters("10.0.0.11")
+                        .etcd(Etcd.stacked())
+                        .network(Cni.bridge("10.244.0.0/16")));
         assertEquals(
                 List.of(
                         "registry.k8s.io/kube-apiserver:v1.33.4",

@@ -79,10 +79,12 @@ class GetTest {
     }
 
     private static Cluster withManifest(URI url, HttpProxy proxy) {
-        return Cluster.of("prod", c -> c.kubernetes("1.34.3")
-                .masters(Host.of("m", "10.0.0.11"))
-                .network(Cni.manifest("10.244.0.0/16", url))
-                .downloads(d -> d.proxy(proxy)));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.34.3")
+                        .masters(Host.of("m", "10.0.0.11"))
+                        .network(Cni.manifest("10.244.0.0/16", url))
+                        .downloads(d -> d.proxy(proxy)));
     }
 
     @Test

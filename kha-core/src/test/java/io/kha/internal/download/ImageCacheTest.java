@@ -72,11 +72,13 @@ class ImageCacheTest {
     }
 
     private static void assertRead(Pulled pulled, String machine) {
-        var cluster = Cluster.of("one", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.present())
-                .images(i -> i.archives(pulled.file())));
+        var cluster = Cluster.of(
+                "one",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.present())
+                        .images(i -> i.archives(pulled.file())));
         try (var reader = new InventoryReader()) {
             var inventory = reader.read(cluster);
             assertEquals(List.of(pulled.name()), inventory.archives().get(0).images());

@@ -19,19 +19,23 @@ import org.junit.jupiter.api.Test;
 
 /** Masters that are left out by their names. */
 class AbsentMastersTest {
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
-            .workers(Host.of("w1", "10.0.0.11"))
-            .endpoint(Endpoint.existing("10.0.0.99", 6443))
-            .network(Cni.none("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
+                    .workers(Host.of("w1", "10.0.0.11"))
+                    .endpoint(Endpoint.existing("10.0.0.99", 6443))
+                    .network(Cni.none("10.244.0.0/16"))
+                    .programs(Programs.present()));
     private final SimulatedFleet fleet = SimulatedFleet.of(cluster);
     private final GivenApi api = new GivenApi();
-    private final Kha kha = Kha.over(GivenApi.hosts(fleet), o -> o.executor(Runnable::run)
-            .api(api)
-            .recipe(Recipe.of(List.of(
-                    Placement.onApi(GivenApi.object("/a")),
-                    Placement.on(Cluster::workers, file("/opt/a", "x")).after("object/a")))));
+    private final Kha kha = Kha.over(
+            GivenApi.hosts(fleet),
+            o -> o.executor(Runnable::run)
+                    .api(api)
+                    .recipe(Recipe.of(List.of(
+                            Placement.onApi(GivenApi.object("/a")),
+                            Placement.on(Cluster::workers, file("/opt/a", "x")).after("object/a")))));
 
     private void without(String... masters) {
         List.of("m1", "m2", "m3").forEach(m -> fleet.host(m).write("/etc/kubernetes/admin.conf", "conf"));

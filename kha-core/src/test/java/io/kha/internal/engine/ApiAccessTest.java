@@ -33,11 +33,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Which API is talked to, and with which of the masters' kubeconfigs. */
 class ApiAccessTest {
     private final Bench bench = new Bench();
-    private final Cluster other = Cluster.of("other", c -> c.kubernetes("1.36.2")
-            .masters(Host.of("m1", "10.0.1.1"), Host.of("m2", "10.0.1.2"), Host.of("m3", "10.0.1.3"))
-            .endpoint(Endpoint.existing("10.0.1.99", 6443))
-            .network(Cni.none("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private final Cluster other = Cluster.of(
+            "other",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Host.of("m1", "10.0.1.1"), Host.of("m2", "10.0.1.2"), Host.of("m3", "10.0.1.3"))
+                    .endpoint(Endpoint.existing("10.0.1.99", 6443))
+                    .network(Cni.none("10.244.0.0/16"))
+                    .programs(Programs.present()));
     private final SimulatedFleet others = SimulatedFleet.of(other);
     private final GivenApi api = new GivenApi();
 

@@ -24,11 +24,13 @@ import java.util.function.BiFunction;
 
 /** Three simulated hosts, and recipes of a few artificial steps for them. */
 final class Bench {
-    final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
-            .endpoint(Endpoint.existing("10.0.0.99", 6443))
-            .network(Cni.none("10.244.0.0/16"))
-            .programs(Programs.present()));
+    final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Host.of("m1", "10.0.0.1"), Host.of("m2", "10.0.0.2"), Host.of("m3", "10.0.0.3"))
+                    .endpoint(Endpoint.existing("10.0.0.99", 6443))
+                    .network(Cni.none("10.244.0.0/16"))
+                    .programs(Programs.present()));
     final SimulatedFleet fleet = SimulatedFleet.of(cluster);
 
     /** Kha on the thread of the test. */

@@ -26,18 +26,21 @@ class DefinitionSecretsTest {
     private static final String KEY = base64("thirty-two bytes for secretbox!!");
 
     private static Cluster cluster(String password) {
-        return Cluster.of("prod", b -> b.kubernetes("1.36.2")
-                .masters("10.0.0.11")
-                .network(Cni.manifest("10.244.0.0/16", """
+        return Cluster.of(
+                "prod",
+                b -> b.kubernetes("1.36.2")
+                        .masters("10.0.0.11")
+                        .network(Cni.manifest("10.244.0.0/16", """
                         {apiVersion: v1, kind: Secret, metadata: {name: ca}, data: {ca.key: %s}}
                         """.formatted(base64("the network's key"))))
-                .programs(Programs.apt(p -> p.uri("https://packages.example.org/k8s")))
-                .images(i -> i.login("r.example.org", "robot", Secret.of("registry's token")))
-                .kubeadm(k -> k.encryptionKeys(Secret.of(KEY)))
-                .system(s -> s.repository("corp.list", "deb https://me:mirror%21word@apt.example.org/ stable main")
-                        .proxy(HttpProxy.at("http://proxy.example.org:3128")
-                                .user("kha")
-                                .password(Secret.of(password)))));
+                        .programs(Programs.apt(p -> p.uri("https://packages.example.org/k8s")))
+                        .images(i -> i.login("r.example.org", "robot", Secret.of("registry's token")))
+                        .kubeadm(k -> k.encryptionKeys(Secret.of(KEY)))
+                        .system(s -> s.repository(
+                                        "corp.list", "deb https://me:mirror%21word@apt.example.org/ stable main")
+                                .proxy(HttpProxy.at("http://proxy.example.org:3128")
+                                        .user("kha")
+                                        .password(Secret.of(password)))));
     }
 
     private static String base64(String text) {

@@ -34,10 +34,12 @@ class GateTextsTest {
     Path folder;
 
     private static Cluster with(Gate... gates) {
-        return Cluster.of("prod", c -> c.kubernetes("1.35.6")
-                .masters(Host.of("m1", "10.0.0.1"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .maintenance(m -> m.beforeDrain(gates)));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.35.6")
+                        .masters(Host.of("m1", "10.0.0.1"))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .maintenance(m -> m.beforeDrain(gates)));
     }
 
     private static boolean isAccepted(Gate gate) {

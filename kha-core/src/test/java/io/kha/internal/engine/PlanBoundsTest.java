@@ -27,11 +27,13 @@ class PlanBoundsTest {
 
     /** What of an operation a plan of another did not show. */
     private static Optional<String> beyond(Op shown, Op done) {
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters(Host.of("m1", "10.0.0.1"))
-                .endpoint(Endpoint.existing("10.0.0.99", 6443))
-                .network(Cni.none("10.244.0.0/16"))
-                .programs(Programs.present()));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters(Host.of("m1", "10.0.0.1"))
+                        .endpoint(Endpoint.existing("10.0.0.99", 6443))
+                        .network(Cni.none("10.244.0.0/16"))
+                        .programs(Programs.present()));
         var step = new PlannedStep("join", "joined", "m1", "", List.of(PlannedOps.of(shown)), false, List.of(), "");
         return new PlanBounds(Plan.of(cluster, List.of(step), List.of(), 0, List.of()))
                 .beyond("join", "m1", List.of(done));

@@ -109,10 +109,12 @@ class SharedKhaTest {
 
     /** All have the same addresses, and each two the same name. */
     private Cluster site(int number) {
-        var cluster = Cluster.of("site-" + number / 2, c -> c.kubernetes("1.35.6")
-                .masters(Host.of("m1", "10.0.0.1"))
-                .workers(Host.of("w1", "10.0.0.2"))
-                .network(Cni.bridge("10." + (200 + number % 2) + ".0.0/16")));
+        var cluster = Cluster.of(
+                "site-" + number / 2,
+                c -> c.kubernetes("1.35.6")
+                        .masters(Host.of("m1", "10.0.0.1"))
+                        .workers(Host.of("w1", "10.0.0.2"))
+                        .network(Cni.bridge("10." + (200 + number % 2) + ".0.0/16")));
         sites.put(cluster, SimulatedFleet.of(cluster));
         return cluster;
     }
@@ -179,8 +181,9 @@ class SharedKhaTest {
             for (var cluster : List.of(site(1), failing)) {
                 var file = kha.diagnose(cluster, folder.resolve("zip")).file();
                 try (var zip = new ZipFile(file.toFile())) {
-                    assertEquals(cluster.equals(failing), zip.stream().anyMatch(it -> it.getName()
-                            .endsWith("failure.txt")));
+                    assertEquals(
+                            cluster.equals(failing),
+                            zip.stream().anyMatch(it -> it.getName().endsWith("failure.txt")));
                 }
                 Files.delete(file);
             }
@@ -198,13 +201,15 @@ class SharedKhaTest {
         var cluster = site(0);
         var callers = new LinkedBlockingQueue<Thread>();
         var ends = new ArrayList<String>();
-        var kha = Kha.over(transport, o -> o.recipe(recipe).listener(it -> {
-            if (it.event() instanceof Event.CallStarted) {
-                callers.add(Thread.currentThread());
-            } else if (it.event() instanceof Event.CallEnded ended) {
-                ends.add(ended.call() + " " + ended.result());
-            }
-        }));
+        var kha = Kha.over(
+                transport,
+                o -> o.recipe(recipe).listener(it -> {
+                    if (it.event() instanceof Event.CallStarted) {
+                        callers.add(Thread.currentThread());
+                    } else if (it.event() instanceof Event.CallEnded ended) {
+                        ends.add(ended.call() + " " + ended.result());
+                    }
+                }));
         var plan = kha.plan(cluster);
         var running = new CountDownLatch(1);
         var goOn = new CompletableFuture<Boolean>();
@@ -247,17 +252,21 @@ class SharedKhaTest {
         var cluster = site(0);
         var self = new CompletableFuture<Kha>();
         var told = new ArrayList<String>();
-        try (var kha = Kha.over(transport, o -> o.recipe(recipe).listener(it -> {
-            if (it.event() instanceof Event.CallEnded ended) {
-                told.add(ended.call());
-            } else if (it.event() instanceof Event.Began && told.size() == 1) {
-                var status =
-                        CompletableFuture.supplyAsync(() -> self.join().status(cluster), Thread.ofPlatform()::start);
-                assertTrue(
-                        status.orTimeout(20, TimeUnit.SECONDS).join().host("w1").reachable());
-                told.add("unblocked");
-            }
-        }))) {
+        try (var kha = Kha.over(
+                transport,
+                o -> o.recipe(recipe).listener(it -> {
+                    if (it.event() instanceof Event.CallEnded ended) {
+                        told.add(ended.call());
+                    } else if (it.event() instanceof Event.Began && told.size() == 1) {
+                        var status = CompletableFuture.supplyAsync(
+                                () -> self.join().status(cluster), Thread.ofPlatform()::start);
+                        assertTrue(status.orTimeout(20, TimeUnit.SECONDS)
+                                .join()
+                                .host("w1")
+                                .reachable());
+                        told.add("unblocked");
+                    }
+                }))) {
             self.complete(kha);
             kha.apply(kha.plan(cluster)).orThrow();
         }

@@ -120,7 +120,10 @@ class VerifierTest {
     void whatIsFoundOfASilentHostIsPartOfItsOneFinding() {
         bench.fleet.crash(bench.fleet.host("m1"));
         var check = new Given(
-                "own/pods", cluster -> List.of(), scope -> List.of(), fleet -> bench.cluster.masters().stream()
+                "own/pods",
+                cluster -> List.of(),
+                scope -> List.of(),
+                fleet -> bench.cluster.masters().stream()
                         .map(m -> new Finding(Finding.Severity.ERROR, "own/pods", m.name(), "no pod", "look there"))
                         .toList());
         try (var kha = Kha.over(

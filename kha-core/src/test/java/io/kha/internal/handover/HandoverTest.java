@@ -126,8 +126,9 @@ class HandoverTest {
 
     @Test
     void nobodyWaitsForAHostWhoseConnectionBroke() throws Exception {
-        assertThrows(IOException.class, () -> new Share(handover, hosts.get(0), warning -> {}, () -> {})
-                .obtain(OP, new Getting(8) {
+        assertThrows(
+                IOException.class,
+                () -> new Share(handover, hosts.get(0), warning -> {}, () -> {}).obtain(OP, new Getting(8) {
                     @Override
                     public void stream(Link link) throws IOException {
                         throw new IOException("broken");

@@ -71,11 +71,13 @@ class GivenArchivesTest {
     }
 
     private static Cluster cluster(Programs programs, Path... archives) {
-        return Cluster.of("one", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(programs)
-                .images(i -> i.archives(archives)));
+        return Cluster.of(
+                "one",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(programs)
+                        .images(i -> i.archives(archives)));
     }
 
     private static Inventory read(Programs programs, Path... archives) {

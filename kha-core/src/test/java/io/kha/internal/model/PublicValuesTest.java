@@ -45,11 +45,13 @@ class PublicValuesTest {
     void shown(String values, String declared, String expected) {
         var chart = SHOP.values(values).publicValues(declared);
         var other = SHOP.name("other").secretValue("a", Secret.of("77Gi"));
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters(Host.of("m1", "10.0.0.1"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.present())
-                .addons(Addons.of(chart, other).helm(Path.of("/bin/sh"))));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters(Host.of("m1", "10.0.0.1"))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.present())
+                        .addons(Addons.of(chart, other).helm(Path.of("/bin/sh"))));
         var secret = YamlTrees.read("{kind: Secret, data: {a: c2l6ZT04OEdp}, stringData: {b: '0'}}");
         var shown = new PublicValues(chart, cluster, MissingNode.getInstance(), Set.of(), secret.stream())
                 .values(ChartValues.of(chart, cluster)).values().stream()

@@ -47,11 +47,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What the check of hosts tries, and what it says. HostCheckInNamespacesTest runs its scripts. */
 class HostCheckRunTest {
     private static final String PODS = "10.244.0.0/16";
-    private static final Cluster CLUSTER = Cluster.of("one", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-            .workers("10.0.0.4", "10.0.0.5")
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel(PODS)));
+    private static final Cluster CLUSTER = Cluster.of(
+            "one",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                    .workers("10.0.0.4", "10.0.0.5")
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel(PODS)));
 
     private static List<String> check(SimulatedFleet fleet, Cluster cluster) {
         try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run))) {
@@ -105,11 +107,13 @@ class HostCheckRunTest {
         var one = Cluster.of(
                 "one", c -> c.kubernetes("1.36.2").masters("10.0.0.1").network(Cni.bridge(PODS)));
         assertEquals(List.of(), check(SimulatedFleet.of(one), one));
-        var six = Cluster.of("six", c -> c.kubernetes("1.36.2")
-                .masters(Host.of("m", "fd00::1"))
-                .workers(Host.of("w", "fd00::2"))
-                .serviceSubnet("fd00:20::/112")
-                .network(Cni.bridge("fd00:10::/56")));
+        var six = Cluster.of(
+                "six",
+                c -> c.kubernetes("1.36.2")
+                        .masters(Host.of("m", "fd00::1"))
+                        .workers(Host.of("w", "fd00::2"))
+                        .serviceSubnet("fd00:20::/112")
+                        .network(Cni.bridge("fd00:10::/56")));
         assertEquals(List.of(), check(SimulatedFleet.of(six), six));
     }
 

@@ -24,11 +24,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** How much a diagnosis takes from hosts. */
 class HostTextsTest {
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1")
-            .workers("10.0.0.2", "10.0.0.3")
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.1")
+                    .workers("10.0.0.2", "10.0.0.3")
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.present()));
 
     private static final String LOG = "/pods/kube-system_a_1/a/0.log";
 

@@ -17,10 +17,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Secrets that the definition does not have. */
 class SecretFilterTest {
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1")
-            .network(Cni.bridge("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.1")
+                    .network(Cni.bridge("10.244.0.0/16"))
+                    .programs(Programs.present()));
 
     private final SecretFilter filter = new SecretFilter(CLUSTER);
 

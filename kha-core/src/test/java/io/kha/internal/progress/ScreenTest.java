@@ -83,10 +83,12 @@ class ScreenTest {
     }
 
     private static Plan plan(String... hosts) {
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .network(Cni.none("10.244.0.0/16"))
-                .programs(Programs.present()));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .network(Cni.none("10.244.0.0/16"))
+                        .programs(Programs.present()));
         var steps = Arrays.stream(hosts)
                 .map(h -> new PlannedStep("a/step", "the step is done", h, "", List.of(), false, List.of(), ""))
                 .toList();

@@ -38,8 +38,10 @@ final class Pems {
     }
 
     CertificateAuthority authority(String name) {
-        return authorities.computeIfAbsent(name, n -> new Issuer(random, () -> keys.remove(0))
-                .authority(n.substring(n.indexOf(' ') + 1), Duration.ofDays(3650), NOW));
+        return authorities.computeIfAbsent(
+                name,
+                n -> new Issuer(random, () -> keys.remove(0))
+                        .authority(n.substring(n.indexOf(' ') + 1), Duration.ofDays(3650), NOW));
     }
 
     /** Clock, randomness and keys of a run. */

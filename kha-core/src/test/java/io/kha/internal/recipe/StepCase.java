@@ -177,8 +177,10 @@ final class StepCase {
 
     private static void compare(JsonNode expect, Decision decision) {
         if (decision instanceof Decision.Change change) {
-            assertEquals(expect.path("change").asText(expect.toString()), change.reason(), () -> describe(change.ops())
-                    .toString());
+            assertEquals(
+                    expect.path("change").asText(expect.toString()),
+                    change.reason(),
+                    () -> describe(change.ops()).toString());
             assertEquals(strings(expect.path("ops")), describe(change.ops()));
             var later = new ArrayList<String>();
             for (var op : change.ops()) {

@@ -55,7 +55,9 @@ class StepCasesTest {
         try (var files = Files.list(Path.of(place.getPath()))) {
             return files.sorted().toList().stream()
                     .map(file -> dynamicTest(
-                            file.getFileName().toString().replace(".yaml", ""), file.toUri(), () -> new StepCase(
+                            file.getFileName().toString().replace(".yaml", ""),
+                            file.toUri(),
+                            () -> new StepCase(
                                             step,
                                             YAML.readTree(Files.readString(file)),
                                             new GivenCluster(folder, PEMS),

@@ -50,19 +50,21 @@ class StepIdsTest {
             Stream.of(Rotation.values()).map(step::in).forEach(ids::add);
         }
         var found = new TreeSet<String>();
-        sources().forEach((file, text) -> LITERAL.matcher(text)
-                .results()
-                .filter(literal -> ids.contains(literal.group(1)) && !file.endsWith("StepId.java"))
-                .forEach(literal -> found.add(file.getFileName() + " has " + literal.group())));
+        sources()
+                .forEach((file, text) -> LITERAL.matcher(text)
+                        .results()
+                        .filter(literal -> ids.contains(literal.group(1)) && !file.endsWith("StepId.java"))
+                        .forEach(literal -> found.add(file.getFileName() + " has " + literal.group())));
         assertEquals(Set.of(), found, "use the constant of StepId");
     }
 
     @Test
     void nothingTakesAnIdApart() throws IOException {
         var found = new TreeSet<String>();
-        sources().forEach((file, text) -> GUESS.matcher(text)
-                .results()
-                .forEach(guess -> found.add(file.getFileName().toString())));
+        sources()
+                .forEach((file, text) -> GUESS.matcher(text)
+                        .results()
+                        .forEach(guess -> found.add(file.getFileName().toString())));
         // The id of a release's file is no step's.
         assertEquals(Set.of("ReleaseFile.java"), found, "give the step a Trait");
     }

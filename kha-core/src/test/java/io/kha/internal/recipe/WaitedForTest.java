@@ -19,10 +19,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class WaitedForTest {
-    private Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1")
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.1")
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.present()));
 
     private Suspects ofRenewal(boolean expired) {
         var script = new StaticPods(cluster).renew(cluster.masters().get(0), Release.of(cluster), expired, false);

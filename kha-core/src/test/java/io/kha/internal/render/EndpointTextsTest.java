@@ -30,12 +30,14 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated // the health check gives this JVM one second to answer
 class EndpointTextsTest {
     private final Cluster cluster = Samples.cluster("1.36.2");
-    private final Cluster six = Cluster.of("six", c -> c.kubernetes("1.36.2")
-            .masters(List.of(Host.of("m1", "fd00::11"), Host.of("m2", "fd00::12"), Host.of("m3", "fd00::13")))
-            .endpoint(Endpoint.vip("fd00::10/64").on("eth0"))
-            .serviceSubnet("fd01::/112")
-            .programs(io.kha.Programs.present())
-            .network(Cni.bridge("fd02::/56")));
+    private final Cluster six = Cluster.of(
+            "six",
+            c -> c.kubernetes("1.36.2")
+                    .masters(List.of(Host.of("m1", "fd00::11"), Host.of("m2", "fd00::12"), Host.of("m3", "fd00::13")))
+                    .endpoint(Endpoint.vip("fd00::10/64").on("eth0"))
+                    .serviceSubnet("fd01::/112")
+                    .programs(io.kha.Programs.present())
+                    .network(Cni.bridge("fd02::/56")));
 
     @TempDir
     Path folder;

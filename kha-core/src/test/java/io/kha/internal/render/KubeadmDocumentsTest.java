@@ -80,8 +80,9 @@ class KubeadmDocumentsTest {
 
     @Test
     void theClusterIsDescribed() {
-        var cluster = Samples.cluster("1.36.2").with(c -> c.images(i -> i.repository("registry.example.org/k8s"))
-                .kubeadm(k -> k.certSans("api.example.org")));
+        var cluster = Samples.cluster("1.36.2")
+                .with(c -> c.images(i -> i.repository("registry.example.org/k8s"))
+                        .kubeadm(k -> k.certSans("api.example.org")));
         var document = Samples.read(KubeadmDocuments.init(cluster, Samples.M1, "systemd"))
                 .get(1);
         assertEquals("10.0.0.10:8443", document.get("controlPlaneEndpoint"));
@@ -106,15 +107,17 @@ class KubeadmDocumentsTest {
 
     @Test
     void whatTheCallerSaysWins() {
-        var cluster = Samples.cluster("1.20.2").with(c -> c.network(Cni.bridge("10.244.0.0/16"))
-                .kubeadm(k -> k.extraArgs(Component.CONTROLLER_MANAGER, Map.of("allocate-node-cidrs", "true", "v", "4"))
-                        .kubelet(Map.of(
-                                "cgroupDriver",
-                                "cgroupfs",
-                                "authentication",
-                                Map.of("webhook", Map.of("cacheTTL", "1m"))))
-                        .kubeProxy(Map.of("mode", "ipvs", "ipvs", Map.of("strictARP", true)))
-                        .ignorePreflight("SystemVerification")));
+        var cluster = Samples.cluster("1.20.2")
+                .with(c -> c.network(Cni.bridge("10.244.0.0/16"))
+                        .kubeadm(k -> k.extraArgs(
+                                        Component.CONTROLLER_MANAGER, Map.of("allocate-node-cidrs", "true", "v", "4"))
+                                .kubelet(Map.of(
+                                        "cgroupDriver",
+                                        "cgroupfs",
+                                        "authentication",
+                                        Map.of("webhook", Map.of("cacheTTL", "1m"))))
+                                .kubeProxy(Map.of("mode", "ipvs", "ipvs", Map.of("strictARP", true)))
+                                .ignorePreflight("SystemVerification")));
         var init = Samples.read(KubeadmDocuments.init(cluster, Samples.M1, "systemd"));
         assertEquals(
                 Map.of("allocate-node-cidrs", "true", "v", "4"),

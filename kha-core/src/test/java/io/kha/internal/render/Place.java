@@ -57,8 +57,11 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 record Place(String name, Part part, Method method, UnaryOperator<Object> argument) {
     /** Clusters to put a text into: between them they have every file and command that a cluster is made of. */
-    static final Map<String, Function<Cluster.Builder, Cluster.Builder>> BASES =
-            Map.of("containerd", Place::good, "Docker", c -> good(c).kubernetes("1.20.2")
+    static final Map<String, Function<Cluster.Builder, Cluster.Builder>> BASES = Map.of(
+            "containerd",
+            Place::good,
+            "Docker",
+            c -> good(c).kubernetes("1.20.2")
                     .runtime(ContainerRuntime.docker())
                     .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))
                     .network(Cni.bridge("10.244.0.0/16")));
@@ -155,8 +158,11 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                         Oidc.issuer("https://login.example.org"),
                         (c, v) -> c.kubeadm(k -> k.oidc(
                                 ((Oidc) v).clientId().isEmpty() ? ((Oidc) v).clientId("kubernetes") : (Oidc) v))),
-                new Part("binaries", Binaries.class, Binaries.units(), (c, v) -> c.binaries((Binaries) v)
-                        .programs(Programs.present())),
+                new Part(
+                        "binaries",
+                        Binaries.class,
+                        Binaries.units(),
+                        (c, v) -> c.binaries((Binaries) v).programs(Programs.present())),
                 new Part(
                         "maintenance",
                         SnapshotTimer.class,

@@ -20,11 +20,13 @@ class RepositoryFilesTest {
     private static final Secret PASSWORD = Secret.of("swordfish");
 
     private static Cluster with(Chart chart) {
-        return Cluster.of("one", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .network(Cni.flannel("10.244.0.0/16"))
-                .images(images -> images.login("registry.example.org", "ops", PASSWORD))
-                .addons(Addons.of(chart)));
+        return Cluster.of(
+                "one",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .images(images -> images.login("registry.example.org", "ops", PASSWORD))
+                        .addons(Addons.of(chart)));
     }
 
     @Test

@@ -185,9 +185,10 @@ class RoutesRunTest {
         var dual = DualStack.of("fd00:10:244::/56", "fd00:10:96::/112")
                 .address("m1", "fd00::11")
                 .address("w1", "fd00::21");
-        var cluster = Samples.cluster("1.36.2").with(c -> c.masters(Samples.M1)
-                .network(Cni.bridge("10.244.0.0/16"))
-                .dualStack(dual));
+        var cluster = Samples.cluster("1.36.2")
+                .with(c -> c.masters(Samples.M1)
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .dualStack(dual));
         var shares = new LinkedHashMap<IpFamily, Map<Host, String>>();
         IpFamily.of(cluster).forEach(family -> shares.put(family, PodSubnets.assign(cluster, family, Map.of())));
         return shares;

@@ -19,12 +19,14 @@ final class Samples {
     private Samples() {}
 
     static Cluster cluster(String version) {
-        return Cluster.of("prod", c -> c.kubernetes(version)
-                .programs(Programs.present())
-                .masters(List.of(M1, M2, M3))
-                .workers(W1)
-                .endpoint(Endpoint.vip("10.0.0.10/24").on("eth0").port(8443))
-                .network(Cni.flannel("10.244.0.0/16")));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes(version)
+                        .programs(Programs.present())
+                        .masters(List.of(M1, M2, M3))
+                        .workers(W1)
+                        .endpoint(Endpoint.vip("10.0.0.10/24").on("eth0").port(8443))
+                        .network(Cni.flannel("10.244.0.0/16")));
     }
 
     /** All documents of a text as maps, lists and scalars. */

@@ -66,8 +66,9 @@ class ScriptCommandsTest {
                 """.formatted(chart));
         var defined = functions();
         texts().forEach((name, text) -> {
-            new ShellCommands(text).called.forEach(command -> CALLERS.computeIfAbsent(command, c -> new TreeSet<>())
-                    .add(name));
+            new ShellCommands(text)
+                    .called.forEach(command -> CALLERS.computeIfAbsent(command, c -> new TreeSet<>())
+                            .add(name));
         });
         CALLERS.keySet().removeAll(defined);
         words(SHELL + " " + OF_THE_CLUSTER).forEach(CALLERS::remove);

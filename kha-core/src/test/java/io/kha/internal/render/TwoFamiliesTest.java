@@ -24,12 +24,14 @@ class TwoFamiliesTest {
     private static final DualStack SIX = DualStack.of("FD00:10:244:0::/56", "fd00:10:96::/112")
             .address("m1", "fd00:0::11")
             .address("10.0.0.21", "fd00::21");
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters(Samples.M1)
-            .workers(Samples.W1)
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.present())
-            .dualStack(SIX.nodePrefix(72)));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters(Samples.M1)
+                    .workers(Samples.W1)
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.present())
+                    .dualStack(SIX.nodePrefix(72)));
 
     private static void says(Object said, String... words) {
         Stream.of(words).forEach(word -> assertTrue(said.toString().contains(word), () -> word + " is not in " + said));

@@ -118,8 +118,9 @@ class ElevationTest {
     void a_login_shell_that_runs_nothing_is_told() {
         var nologin =
                 new LocalShell("here", List.of("/bin/sh", "-c", "echo This account is not available.; exit 1", "sh"));
-        var e = assertThrows(TransportException.class, () -> new ShellConnection(nologin, Elevation.NONE)
-                .execute(Batch.reading(List.of()), Watch.NONE));
+        var e = assertThrows(
+                TransportException.class,
+                () -> new ShellConnection(nologin, Elevation.NONE).execute(Batch.reading(List.of()), Watch.NONE));
         assertEquals(Kind.REFUSED, e.kind());
         assertTrue(
                 e.getMessage().startsWith("here: This account is not available. (the user's login shell must"),

@@ -375,14 +375,16 @@ class SmallFilesTest {
                         Elevation.NONE,
                         folder + "/state")) {
             var ops = List.of(file("a", "0644", "a"), file("b", "0644", "b"), file("c", "0644", "c"));
-            var under = CompletableFuture.supplyAsync(() -> {
-                try {
-                    return slow.execute(new Batch(ops, List.of(), lease.epoch()), Watch.NONE)
-                            .results();
-                } catch (InterruptedException e) {
-                    throw new IllegalStateException(e);
-                }
-            }, Thread.ofPlatform()::start);
+            var under = CompletableFuture.supplyAsync(
+                    () -> {
+                        try {
+                            return slow.execute(new Batch(ops, List.of(), lease.epoch()), Watch.NONE)
+                                    .results();
+                        } catch (InterruptedException e) {
+                            throw new IllegalStateException(e);
+                        }
+                    },
+                    Thread.ofPlatform()::start);
             while (named == 0 ? lefts(folder).isEmpty() : !Files.exists(folder.resolve("a"))) {
                 Thread.sleep(20);
             }

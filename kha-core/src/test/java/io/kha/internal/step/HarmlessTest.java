@@ -160,12 +160,11 @@ class HarmlessTest {
         "ENCRYPTION_KEYS, script, rewrite-secrets"
     })
     void whatStepsSeldomDoHasAReason(StepId id, String verb, String what) {
-        Op op =
-                switch (verb) {
-                    case "write" -> NeededOps.written(what, "0644", Content.of(""));
-                    case "remove" -> new Op.Remove(what);
-                    default -> HostScript.of(what).attached(Duration.ofSeconds(1), Map.of());
-                };
+        Op op = switch (verb) {
+            case "write" -> NeededOps.written(what, "0644", Content.of(""));
+            case "remove" -> new Op.Remove(what);
+            default -> HostScript.of(what).attached(Duration.ofSeconds(1), Map.of());
+        };
         assertEquals(List.of(), unexplained(id, op));
     }
 

@@ -80,9 +80,10 @@ final class KhaActivities implements ClusterActivities {
 
     @Override
     public String drill(ClusterSpec spec) {
-        return call(spec, (kha, heartbeat) -> kha.run(
-                        kha.drill(cluster(spec)), heartbeat::progress, heartbeat.cancellation())
-                .toString());
+        return call(
+                spec,
+                (kha, heartbeat) -> kha.run(kha.drill(cluster(spec)), heartbeat::progress, heartbeat.cancellation())
+                        .toString());
     }
 
     private Cluster cluster(ClusterSpec spec) {

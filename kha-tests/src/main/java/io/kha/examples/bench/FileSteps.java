@@ -54,12 +54,14 @@ final class FileSteps {
 
     /** One master, and else workers. */
     static Cluster cluster(int hosts) {
-        return Cluster.of("bench", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .workers(Hosts.range("10.1.0.1", hosts - 1))
-                .endpoint(Endpoint.existing("10.0.0.1", 6443))
-                .network(Cni.none("100.64.0.0/10"))
-                .programs(Programs.present()));
+        return Cluster.of(
+                "bench",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .workers(Hosts.range("10.1.0.1", hosts - 1))
+                        .endpoint(Endpoint.existing("10.0.0.1", 6443))
+                        .network(Cni.none("100.64.0.0/10"))
+                        .programs(Programs.present()));
     }
 
     /** So many steps, called {@code file/0} and so on, on every host. */

@@ -90,16 +90,15 @@ final class ForecastBench {
             var node = cluster.workers()
                     .get((3 * number + i) % cluster.workers().size())
                     .name();
-            var spec =
-                    switch (number % 10) {
-                        case 0 -> {
-                            add("/api/v1/persistentvolumes", VOLUME.formatted(app + "-" + i, node));
-                            yield CLAIM.formatted(app + "-" + i);
-                        }
-                        case 1 -> SELECTOR.formatted(node);
-                        case 2 -> APART.formatted(app);
-                        default -> "";
-                    };
+            var spec = switch (number % 10) {
+                case 0 -> {
+                    add("/api/v1/persistentvolumes", VOLUME.formatted(app + "-" + i, node));
+                    yield CLAIM.formatted(app + "-" + i);
+                }
+                case 1 -> SELECTOR.formatted(node);
+                case 2 -> APART.formatted(app);
+                default -> "";
+            };
             add("/api/v1/pods", POD.formatted(app, i, node, 900 + number % 199, spec));
         }
         if (number % 10 < 2) {

@@ -39,12 +39,14 @@ final class SshBench implements AutoCloseable {
         this.folder = folder;
         this.parallelism = hosts.size();
         this.steps = PreparationSteps.read(folder);
-        this.cluster = Cluster.of("bench", c -> c.kubernetes("1.36.2")
-                .masters(hosts.subList(0, 1))
-                .workers(hosts.subList(1, hosts.size()))
-                .endpoint(Endpoint.existing("10.0.0.1", 6443))
-                .network(Cni.none("100.64.0.0/10"))
-                .programs(Programs.present()));
+        this.cluster = Cluster.of(
+                "bench",
+                c -> c.kubernetes("1.36.2")
+                        .masters(hosts.subList(0, 1))
+                        .workers(hosts.subList(1, hosts.size()))
+                        .endpoint(Endpoint.existing("10.0.0.1", 6443))
+                        .network(Cni.none("100.64.0.0/10"))
+                        .programs(Programs.present()));
     }
 
     public static void main(String[] args) throws IOException {

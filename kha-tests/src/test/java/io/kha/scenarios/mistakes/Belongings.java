@@ -119,11 +119,12 @@ final class Belongings {
         var content = object.at("/metadata/uid").asText() + object.at("/data/own");
         things.put(id, new Thing(content, named.and(loss -> !loss.kind().equals(Loss.OBJECT_DATA))));
         if (kind.equals("Secret")) {
-            Stream.of("data", "stringData").forEach(field -> object.path(field).forEachEntry((key, value) -> {
-                if (!value.asText("").isEmpty()) {
-                    things.put("the value " + key + " of " + id, new Thing("", named));
-                }
-            }));
+            Stream.of("data", "stringData")
+                    .forEach(field -> object.path(field).forEachEntry((key, value) -> {
+                        if (!value.asText("").isEmpty()) {
+                            things.put("the value " + key + " of " + id, new Thing("", named));
+                        }
+                    }));
         }
     }
 
@@ -161,8 +162,9 @@ final class Belongings {
         }
         for (var path : SECRET_FILES) {
             if (!host.text(path).isEmpty()) {
-                things.put(path + of, new Thing("", wipes(host).or(loss -> loss.name()
-                        .equals(path))));
+                things.put(
+                        path + of,
+                        new Thing("", wipes(host).or(loss -> loss.name().equals(path))));
             }
         }
         // A timer replaces its oldest snapshot by a new one, so their number counts.

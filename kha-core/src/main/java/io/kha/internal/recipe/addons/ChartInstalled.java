@@ -87,7 +87,8 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
         }
         var api = now.seen(Fleet.API);
         var objects = LiveObjects.together(
-                ChartObjects.compared(chart, rendering.objects(), now).entrySet(), it -> it.getValue()
+                ChartObjects.compared(chart, rendering.objects(), now).entrySet(),
+                it -> it.getValue()
                         .dryRun()
                         .flatMap(run -> run.refusal(chart.name(), it.getKey().toString(), api)));
         var crds = ChartKinds.all(rendering, now).stream().map(it -> it.refusal(chart.name(), "chart"));

@@ -67,21 +67,28 @@ final class ChartKinds {
     }
 
     private static boolean isShared(CrdChange crd, Chart chart, Fleet now) {
-        var releases = FleetCache.get(now, ChartKinds.class, () -> Revision.in(now, Revision.ALL).stream()
-                .flatMap(revision -> revision.definitions().map(it -> Map.entry(it.name(), revision)))
-                .collect(Collectors.groupingBy(Map.Entry::getKey)));
+        var releases = FleetCache.get(
+                now,
+                ChartKinds.class,
+                () -> Revision.in(now, Revision.ALL).stream()
+                        .flatMap(revision -> revision.definitions().map(it -> Map.entry(it.name(), revision)))
+                        .collect(Collectors.groupingBy(Map.Entry::getKey)));
         return releases.getOrDefault(crd.name(), List.of()).stream()
                 .anyMatch(it -> !it.getValue().isOf(chart));
     }
 
     /** Refuses a CRD that the API would not take, or without a version in which Helm has to read the release's objects. */
     static Optional<Decision> refusal(Rendering rendering, Revision before, Fleet now) {
-        var refusals = LiveObjects.together(outdated(rendering, now), crd -> crd.dryRun()
-                .flatMap(run -> run.failure(crd.api()).or(() -> before.objects()
-                        .filter(crd::strands)
-                        .findFirst()
-                        .map(it -> "it no longer serves " + it.apiVersion() + ", which the installed release uses")))
-                .map(why -> crd.refused(before.name(), "chart", why)));
+        var refusals = LiveObjects.together(
+                outdated(rendering, now),
+                crd -> crd.dryRun()
+                        .flatMap(run -> run.failure(crd.api())
+                                .or(() -> before.objects()
+                                        .filter(crd::strands)
+                                        .findFirst()
+                                        .map(it -> "it no longer serves " + it.apiVersion()
+                                                + ", which the installed release uses")))
+                        .map(why -> crd.refused(before.name(), "chart", why)));
         return refusals.stream().flatMap(Optional::stream).findFirst();
     }
 

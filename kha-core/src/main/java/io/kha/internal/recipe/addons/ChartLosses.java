@@ -60,10 +60,12 @@ final class ChartLosses {
                 ? Optional.<Rendering>empty()
                 : Rendering.of(chart, before.isPresent() ? Rendering.Mode.EARLY : Rendering.Mode.CLIENT, now);
         // A definition that goes back to the deployed revision after a failure gives that one's objects.
-        var known = rendering.map(Rendering::objects).or(() -> ChartState.deployed(Revision.of(chart, now))
-                .filter(deployed -> before.isPresent()
-                        && ChartState.changes(deployed, chart, now).isEmpty())
-                .map(Revision::byObject));
+        var known = rendering
+                .map(Rendering::objects)
+                .or(() -> ChartState.deployed(Revision.of(chart, now))
+                        .filter(deployed -> before.isPresent()
+                                && ChartState.changes(deployed, chart, now).isEmpty())
+                        .map(Revision::byObject));
         before.ifPresent(revision -> losses.addAll(byHand(chart, revision, known, step, now)));
         var crds = rendering.map(it -> ChartKinds.all(it, now)).orElse(List.of());
         LiveObjects.together(crds, it -> it.losses("the chart " + chart.name(), step))

@@ -93,7 +93,8 @@ public final class ChartsCheck extends NamedCheck implements SymptomCheck {
     private static void askTogether(Fleet fleet) {
         var parts = Charts.of(fleet.cluster()).stream()
                 .flatMap(chart -> Stream.<Supplier<Object>>of(
-                        () -> ChartRepaired.lines(chart, fleet), () -> ChartState.deployed(Revision.of(chart, fleet))
+                        () -> ChartRepaired.lines(chart, fleet),
+                        () -> ChartState.deployed(Revision.of(chart, fleet))
                                 .map(it -> ChartObjects.changes(chart, it, fleet))));
         LiveObjects.together(parts.toList(), Known::asked); // the findings tell of reads that fail
     }

@@ -41,9 +41,11 @@ final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var releases = Helm.isThere(fleet) ? Revision.byRelease(fleet) : List.<List<Revision>>of();
-        var ops = LiveObjects.together(releases, revisions -> Revision.last(revisions)
-                .filter(last -> !last.isKept(fleet) && !last.isBase())
-                .flatMap(last -> objects(revisions, fleet).map(manifest -> last.asBase(manifest, fleet))));
+        var ops = LiveObjects.together(
+                releases,
+                revisions -> Revision.last(revisions)
+                        .filter(last -> !last.isKept(fleet) && !last.isBase())
+                        .flatMap(last -> objects(revisions, fleet).map(manifest -> last.asBase(manifest, fleet))));
         return Decision.of(
                 "otherwise Helm would not delete an object that the chart no longer contains",
                 ops.stream().flatMap(Optional::stream).toList());
@@ -63,9 +65,10 @@ final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
 
     /** The last revision that has succeeded, which may be from before kha took the release over. */
     static Optional<Revision> deployed(List<Revision> revisions, Fleet fleet) {
-        return ChartState.deployed(revisions).or(() -> Revision.last(revisions)
-                .flatMap(last -> last.beforeKha(PlannedFleet.advisory(fleet)))
-                .filter(foreign -> foreign.is("deployed")));
+        return ChartState.deployed(revisions)
+                .or(() -> Revision.last(revisions)
+                        .flatMap(last -> last.beforeKha(PlannedFleet.advisory(fleet)))
+                        .filter(foreign -> foreign.is("deployed")));
     }
 
     /** The manifest of what a release has in the cluster after a failure; empty if it has not failed, or has nothing there. */

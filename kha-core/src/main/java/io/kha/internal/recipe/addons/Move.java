@@ -89,9 +89,11 @@ record Move(ObjectName object, Chart to, boolean kept, boolean found, boolean ig
             Rendering.of(chart, Rendering.Mode.CLIENT, fleet).ifPresent(found -> given.put(chart, found.objects()));
         }
         var left = new HashSet<ObjectName>();
-        LiveObjects.together(given.entrySet(), each -> ChartState.upgraded(each.getKey(), now)
-                        .map(it -> ObjectName.without(
-                                it.objects().toList(), each.getValue().keySet(), now)))
+        LiveObjects.together(
+                        given.entrySet(),
+                        each -> ChartState.upgraded(each.getKey(), now)
+                                .map(it -> ObjectName.without(
+                                        it.objects().toList(), each.getValue().keySet(), now)))
                 .forEach(objects -> objects.ifPresent(left::addAll));
         var leaving = given.isEmpty() ? List.<ObjectName>of() : Lists.concat(dropped(now), left);
         var ofCharts = LiveObjects.together(given.entrySet(), each -> {

@@ -184,9 +184,10 @@ public final class Purge {
     }
 
     static List<ObjectName> objects(Fleet fleet) {
-        return FleetCache.get(fleet, Purge.class, () -> manifests(fleet).stream()
-                .map(Map.Entry::getValue)
-                .toList());
+        return FleetCache.get(
+                fleet,
+                Purge.class,
+                () -> manifests(fleet).stream().map(Map.Entry::getValue).toList());
     }
 
     /** Whether a namespace is an add-on's own, or has objects of its manifests. */

@@ -77,7 +77,10 @@ final class Revision {
     static List<Revision> in(Fleet fleet, Read.Api list) {
         var api = fleet.seen(Fleet.API);
         return ParseCache.get(
-                api, List.of(Revision.class, list), api.get(list), any -> ApiLists.items(fleet, list).stream()
+                api,
+                List.of(Revision.class, list),
+                api.get(list),
+                any -> ApiLists.items(fleet, list).stream()
                         .map(secret -> new Revision(secret).orKnown(api))
                         .sorted(Comparator.comparingInt(Revision::number))
                         .toList());

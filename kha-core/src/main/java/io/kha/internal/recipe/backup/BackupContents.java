@@ -264,9 +264,10 @@ public record BackupContents(
     /** Takes the settings and keys from a master that {@link #source} has chosen. */
     public static BackupContents of(Seen master, Fleet fleet) {
         var keys = new TreeMap<String, Secret>();
-        files(master, fleet.cluster()).forEach(path -> Optional.ofNullable(
-                        master.get(Read.secret(path)).secret())
-                .ifPresent(key -> keys.put(path, key)));
+        files(master, fleet.cluster())
+                .forEach(path -> Optional.ofNullable(
+                                master.get(Read.secret(path)).secret())
+                        .ifPresent(key -> keys.put(path, key)));
         RotationNote.of(fleet)
                 .ifPresent(note -> note.keys().forEach(key -> CaFiles.of(key).ifPresent(ca -> keepSigner(ca, keys))));
         var rest = withoutKeys(master, fleet);
@@ -315,8 +316,9 @@ public record BackupContents(
         about.path("nodes").forEach(name -> nodes.add(name.asText()));
         nodes.addAll(otherNodes(settings));
         var signers = new TreeMap<>(keys);
-        about.path(ROTATED).forEach(key -> CaFiles.of(Rotation.Key.valueOf(key.asText()))
-                .ifPresent(ca -> keepSigner(ca, signers)));
+        about.path(ROTATED)
+                .forEach(
+                        key -> CaFiles.of(Rotation.Key.valueOf(key.asText())).ifPresent(ca -> keepSigner(ca, signers)));
         return new BackupContents(taken, settings, about.path("endpoint").asText(), nodes, signers);
     }
 

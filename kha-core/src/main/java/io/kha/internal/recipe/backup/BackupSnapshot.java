@@ -128,16 +128,15 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
         }
         var cluster = fleet.cluster();
         var data = cluster.etcd().dataDir();
-        var script =
-                switch (work) {
-                    case TAKE ->
-                        SnapshotFolder.script("snapshot", "take", folder.path(), data, prefix)
-                                .with(new Etcdctl(cluster, List.of("etcdctl"))
-                                        .command(Etcdctl.url(seen.host().address(), cluster)))
-                                .defining("tool", Etcdctl.tools(seen, fleet));
-                    case REPLAY -> replay(seen, fleet);
-                    case REMOVE -> HostScript.of("snapshot", "remove", folder.path());
-                };
+        var script = switch (work) {
+            case TAKE ->
+                SnapshotFolder.script("snapshot", "take", folder.path(), data, prefix)
+                        .with(new Etcdctl(cluster, List.of("etcdctl"))
+                                .command(Etcdctl.url(seen.host().address(), cluster)))
+                        .defining("tool", Etcdctl.tools(seen, fleet));
+            case REPLAY -> replay(seen, fleet);
+            case REMOVE -> HostScript.of("snapshot", "remove", folder.path());
+        };
         return Decision.change("a backup is made", script.attached(Duration.ofHours(1), Map.of()));
     }
 

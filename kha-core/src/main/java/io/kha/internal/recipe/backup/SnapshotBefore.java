@@ -303,8 +303,9 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
         var about = SavedEtcd.withVersion(BackupContents.withoutKeys(seen, fleet), status)
                 .about();
         keys(seen, fleet.cluster()).forEach(about.putArray("keys")::add);
-        Known.orEmpty(() -> RotationNote.of(PlannedFleet.advisory(fleet))).ifPresent(note -> note.keys()
-                .forEach(key -> about.withArray(BackupContents.ROTATED).add(key.name())));
+        Known.orEmpty(() -> RotationNote.of(PlannedFleet.advisory(fleet)))
+                .ifPresent(note -> note.keys()
+                        .forEach(key -> about.withArray(BackupContents.ROTATED).add(key.name())));
         return about.toString();
     }
 
@@ -369,10 +370,11 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
     private List<SnapshotName> outdated(String operation, Seen master, Instant now) {
         var all = SnapshotName.on(master);
         var attempts = all.stream().filter(name -> isAttempt(name, operation)).toList();
-        var wayBack = STAGES.stream().flatMap(time -> all.stream()
-                .filter(name -> name.kind().equals(StepId.SNAPSHOT_UPGRADE.withoutGroup())
-                        && name.taken().plus(time).isAfter(now))
-                .limit(1));
+        var wayBack = STAGES.stream()
+                .flatMap(time -> all.stream()
+                        .filter(name -> name.kind().equals(StepId.SNAPSHOT_UPGRADE.withoutGroup())
+                                && name.taken().plus(time).isAfter(now))
+                        .limit(1));
         var spared = Stream.of(attempts.stream().limit(1), all.stream().filter(occasion::needs), wayBack)
                 .flatMap(names -> names)
                 .toList();

@@ -95,8 +95,9 @@ public interface SnapshotOccasion {
             if (!Pending.upgrade(fleet)) {
                 var members = cluster.etcd().isStacked() ? List.<Host>of() : SurvivingMembers.of(fleet);
                 return members.isEmpty()
-                                || !members.stream().allMatch(member -> otherEtcd(fleet.seen(member), fleet)
-                                        .isPresent())
+                                || !members.stream()
+                                        .allMatch(member -> otherEtcd(fleet.seen(member), fleet)
+                                                .isPresent())
                         ? Optional.empty()
                         : otherEtcd(fleet.seen(members.get(0)), fleet).map(etcd -> "of-etcd-" + digest(etcd));
             }

@@ -66,8 +66,9 @@ public final class TimerFiles {
 
     /** The timer that a host is to have. */
     static Optional<SnapshotTimer> wanted(Host host, Cluster cluster) {
-        return cluster.maintenance().snapshots().filter(any -> cluster.etcdMembers()
-                .contains(host));
+        return cluster.maintenance()
+                .snapshots()
+                .filter(any -> cluster.etcdMembers().contains(host));
     }
 
     /** Where a member is to keep its snapshots. The user's folder may be a share that other hosts have too. */

@@ -121,9 +121,10 @@ public final class ApiLists {
     public static Map<String, String> withAddresses(Fleet fleet, Collection<String> names) {
         var all = new LinkedHashMap<String, String>();
         names.forEach(name -> all.put(name, ""));
-        nodes(fleet).forEach((name, node) -> FoundCluster.addresses(node).stream()
-                .findFirst()
-                .ifPresent(address -> all.replace(name, address)));
+        nodes(fleet)
+                .forEach((name, node) -> FoundCluster.addresses(node).stream()
+                        .findFirst()
+                        .ifPresent(address -> all.replace(name, address)));
         return all;
     }
 

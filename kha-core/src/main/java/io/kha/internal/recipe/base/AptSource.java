@@ -87,13 +87,14 @@ public record AptSource(String file, String uri, String suite, boolean packages,
             return;
         }
         var packages = words(fields, "types").anyMatch("deb"::equals);
-        words(fields, "uris").forEach(uri -> words(fields, "suites")
-                .forEach(suite -> sources.add(new AptSource(
-                        file,
-                        uri,
-                        suite,
-                        packages,
-                        fields.getOrDefault("signed-by", "").strip()))));
+        words(fields, "uris")
+                .forEach(uri -> words(fields, "suites")
+                        .forEach(suite -> sources.add(new AptSource(
+                                file,
+                                uri,
+                                suite,
+                                packages,
+                                fields.getOrDefault("signed-by", "").strip()))));
     }
 
     private static Stream<String> words(Map<String, String> fields, String name) {
@@ -134,9 +135,10 @@ public record AptSource(String file, String uri, String suite, boolean packages,
     }
 
     private static String place(String uri) {
-        return HOST.matcher(uri.replaceFirst("/+$", "")).replaceFirst(host -> host.group()
-                .toLowerCase(Locale.ROOT)
-                .replace("\\", "\\\\")
-                .replace("$", "\\$"));
+        return HOST.matcher(uri.replaceFirst("/+$", ""))
+                .replaceFirst(host -> host.group()
+                        .toLowerCase(Locale.ROOT)
+                        .replace("\\", "\\\\")
+                        .replace("$", "\\$"));
     }
 }

@@ -99,10 +99,11 @@ public final class ProgramsPlaced extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var refusal = KubernetesFiles.lacking(fleet).or(() -> Stream.of(UnitProgram.APISERVER, UnitProgram.KUBELET)
-                .flatMap(program -> Pending.unitVersion(program, seen, cluster).stream())
-                .flatMap(has -> VersionSkew.refusal(seen, fleet, has).stream())
-                .findFirst());
+        var refusal = KubernetesFiles.lacking(fleet)
+                .or(() -> Stream.of(UnitProgram.APISERVER, UnitProgram.KUBELET)
+                        .flatMap(program -> Pending.unitVersion(program, seen, cluster).stream())
+                        .flatMap(has -> VersionSkew.refusal(seen, fleet, has).stream())
+                        .findFirst());
         if (refusal.isPresent()) {
             return refusal.get();
         }

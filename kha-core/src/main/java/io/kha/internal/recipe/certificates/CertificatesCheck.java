@@ -147,8 +147,9 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
         var stale = StaleProcesses.of(fleet.seen(host));
         var severity = stale.rejected().isEmpty() ? Severity.WARNING : Severity.ERROR;
         var help = Help.of("to restart the control plane, ", Remedy.RENEW.run());
-        return stale.what().map(what -> new Symptom(Reported.finding(fleet, severity, ID, host.name(), what, help))
-                .root(Rank.CERTIFICATE));
+        return stale.what()
+                .map(what -> new Symptom(Reported.finding(fleet, severity, ID, host.name(), what, help))
+                        .root(Rank.CERTIFICATE));
     }
 
     private Optional<Symptom> find(Host host, String path, String pem, Fleet fleet) {
@@ -277,13 +278,12 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
 
     /** The restart that makes a component read its new certificate. */
     private static String restart(String file) {
-        var pod =
-                switch (file) {
-                    case "controller-manager.conf" -> "kube-controller-manager";
-                    case "scheduler.conf" -> "kube-scheduler";
-                    case "admin.conf" -> "";
-                    default -> "kube-apiserver";
-                };
+        var pod = switch (file) {
+            case "controller-manager.conf" -> "kube-controller-manager";
+            case "scheduler.conf" -> "kube-scheduler";
+            case "admin.conf" -> "";
+            default -> "kube-apiserver";
+        };
         return pod.isEmpty()
                 ? ""
                 : ", then restart the static pod: move /etc/kubernetes/manifests/" + pod

@@ -43,7 +43,9 @@ public final class KubeletCertificates {
 
     static Op issue(String use, String path, LeafRequest request, Host node, Fleet fleet) {
         var cell = new Cells.Cell<Leaf>(
-                "kubelet-" + use + "@" + node, "a new certificate", making -> CaFiles.issuer(making, fleet.cluster())
+                "kubelet-" + use + "@" + node,
+                "a new certificate",
+                making -> CaFiles.issuer(making, fleet.cluster())
                         .leaf(making.value(CaFiles.CLUSTER.cell(fleet)), request, making.now()));
         return NeededOps.written(
                 path,

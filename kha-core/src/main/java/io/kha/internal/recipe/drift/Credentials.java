@@ -51,9 +51,13 @@ final class Credentials implements Comparison {
         if (!NodeFile.areKnown(fleet.cluster()) || RotationNote.underWay(fleet).isPresent()) {
             return all;
         }
-        seen.get(FIELDS).out().lines().map(line -> line.split(": *", 3)).forEach(words -> edit(
-                        words[1], words[2].replaceAll("[\"']", ""), seen, fleet)
-                .ifPresent(what -> all.add(new Drift(words[0], Drift.Kind.EDITED, what, remedy(seen, words[0])))));
+        seen.get(FIELDS)
+                .out()
+                .lines()
+                .map(line -> line.split(": *", 3))
+                .forEach(words -> edit(words[1], words[2].replaceAll("[\"']", ""), seen, fleet)
+                        .ifPresent(
+                                what -> all.add(new Drift(words[0], Drift.Kind.EDITED, what, remedy(seen, words[0])))));
         for (var file : NodeFile.of(seen, fleet.cluster())) {
             if (file.kind() != NodeFile.Kind.SHARED && file.kind() != NodeFile.Kind.KUBELET && isStale(file, seen)) {
                 all.add(new Drift(

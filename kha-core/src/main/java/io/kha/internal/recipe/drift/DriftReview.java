@@ -45,13 +45,15 @@ public final class DriftReview {
 
     /** Refuses to change a static pod that a second file defines: the change would not reach the process. */
     public static List<Problem> shadowed(Reviewer.Draft plan) {
-        return each(plan, (seen, ops) -> Patches.TARGETS.stream()
-                .flatMap(pod -> LostFiles.shadows(pod, seen).stream().filter(any -> changes(pod, ops)))
-                .map(it -> Reported.error(
-                        plan.fleet(),
-                        seen.host().name(),
-                        it.sentence(),
-                        it.remedy().and(", and ", Remedy.RETRY))));
+        return each(
+                plan,
+                (seen, ops) -> Patches.TARGETS.stream()
+                        .flatMap(pod -> LostFiles.shadows(pod, seen).stream().filter(any -> changes(pod, ops)))
+                        .map(it -> Reported.error(
+                                plan.fleet(),
+                                seen.host().name(),
+                                it.sentence(),
+                                it.remedy().and(", and ", Remedy.RETRY))));
     }
 
     /** Refuses a plan that would start a component from an invalid file. A restore starts all of them. */
@@ -59,11 +61,13 @@ public final class DriftReview {
         var fleet = plan.fleet();
         boolean restores = Trait.ENDS_RESTORE.isIn(plan.recipe());
         var rewrite = restores ? Remedy.RETRY.as("plan again, which recreates it") : LostFiles.APPLY;
-        return each(plan, (seen, ops) -> InvalidFiles.on(seen, fleet, rewrite).stream()
-                .filter(any -> HostScript.subjects("rebuild", ops).isEmpty())
-                .map(it -> restores || (it.path().equals(NodeFile.CONFIG) && restartsKubelet(ops))
-                        ? Reported.error(fleet, seen.host().name(), it.sentence(), it.remedy())
-                        : Reported.warning(fleet, seen.host().name(), it.sentence(), it.remedy())));
+        return each(
+                plan,
+                (seen, ops) -> InvalidFiles.on(seen, fleet, rewrite).stream()
+                        .filter(any -> HostScript.subjects("rebuild", ops).isEmpty())
+                        .map(it -> restores || (it.path().equals(NodeFile.CONFIG) && restartsKubelet(ops))
+                                ? Reported.error(fleet, seen.host().name(), it.sentence(), it.remedy())
+                                : Reported.warning(fleet, seen.host().name(), it.sentence(), it.remedy())));
     }
 
     private static boolean restartsKubelet(List<Op> ops) {

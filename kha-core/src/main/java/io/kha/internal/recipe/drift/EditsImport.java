@@ -83,9 +83,10 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
         for (var seen : nodes) {
             var host = seen.host().name();
             if (EditsByHand.areCompared(seen.host(), fleet.cluster())) {
-                EditsByHand.all(source, seen, fleet).stream().distinct().forEach(edit -> owners.computeIfAbsent(
-                                edit, any -> new ArrayList<>())
-                        .add(host));
+                EditsByHand.all(source, seen, fleet).stream()
+                        .distinct()
+                        .forEach(edit -> owners.computeIfAbsent(edit, any -> new ArrayList<>())
+                                .add(host));
             }
         }
         var taken = new ArrayList<>(owners.keySet());

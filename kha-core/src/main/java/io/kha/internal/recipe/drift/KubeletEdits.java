@@ -56,7 +56,9 @@ record KubeletEdits(Seen seen, Fleet fleet) {
         defined.putAll(values(Baseline.document("KubeletConfiguration", fleet)));
         var configMap = ApiLists.configMap(Release.of(cluster).kubeletConfigMap());
         var baseline = new Baseline(
-                inForce, defined, () -> Baseline.document(() -> ApiLists.value(fleet, configMap, "kubelet"))
+                inForce,
+                defined,
+                () -> Baseline.document(() -> ApiLists.value(fleet, configMap, "kubelet"))
                         .map(KubeletEdits::values));
         var pool =
                 values(Documents.first(PoolKubelet.dropIn(cluster, seen.host()).orElse("")));

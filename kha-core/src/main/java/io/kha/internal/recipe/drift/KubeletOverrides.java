@@ -124,11 +124,12 @@ final class KubeletOverrides implements Comparison {
         if (field.isArray()) {
             return Lists.stream(field).allMatch(item -> item.isObject() || items.contains(item.asText()));
         }
-        return field.properties().stream().allMatch(entry -> items.stream()
-                .map(item -> item.split("[=<]", 2))
-                .filter(pair -> pair.length == 2 && pair[0].equals(entry.getKey()))
-                .findFirst()
-                .map(pair -> Baseline.same(pair[1], entry.getValue().asText()))
-                .orElse(flag.equals("feature-gates")));
+        return field.properties().stream()
+                .allMatch(entry -> items.stream()
+                        .map(item -> item.split("[=<]", 2))
+                        .filter(pair -> pair.length == 2 && pair[0].equals(entry.getKey()))
+                        .findFirst()
+                        .map(pair -> Baseline.same(pair[1], entry.getValue().asText()))
+                        .orElse(flag.equals("feature-gates")));
     }
 }

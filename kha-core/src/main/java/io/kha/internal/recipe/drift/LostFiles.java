@@ -106,10 +106,11 @@ final class LostFiles implements Comparison {
                 ? Apiservers.existing(fleet).stream()
                         .flatMap(it -> Matches.of(image, fleet.seen(it).text(file.path())))
                 : Pending.imageVersions(seen);
-        return oldest(others).flatMap(running -> oldest(Matches.of(image, seen.text(copy)))
-                .filter(has -> has.compareTo(running) < 0)
-                .map(has ->
-                        "moving it back would downgrade " + file.name() + " from " + running + " to " + has + ", so"));
+        return oldest(others)
+                .flatMap(running -> oldest(Matches.of(image, seen.text(copy)))
+                        .filter(has -> has.compareTo(running) < 0)
+                        .map(has -> "moving it back would downgrade " + file.name() + " from " + running + " to " + has
+                                + ", so"));
     }
 
     private static Optional<ModuleDescriptor.Version> oldest(Stream<String> versions) {

@@ -89,10 +89,11 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
     private Map<String, Lack> lacks() {
         var all = new LinkedHashMap<String, Lack>();
         for (var sibling : siblings()) {
-            Known.asked(() -> lacking(sibling)).orElse(Map.of()).forEach((name, help) -> all.computeIfAbsent(
-                            name, any -> new Lack(new ArrayList<>(), help))
-                    .owners()
-                    .add(sibling.name()));
+            Known.asked(() -> lacking(sibling))
+                    .orElse(Map.of())
+                    .forEach((name, help) -> all.computeIfAbsent(name, any -> new Lack(new ArrayList<>(), help))
+                            .owners()
+                            .add(sibling.name()));
         }
         return all;
     }

@@ -114,12 +114,15 @@ record OwnFiles(Recipe recipe) implements Comparison {
 
     /** The last apply, if it has given the host this definition's files. Otherwise a difference is only pending work. */
     static Optional<History.Entry> applied(Seen seen, Fleet fleet) {
-        return FleetCache.get(fleet, OwnFiles.class, () -> History.of(fleet)
-                        .newest()
-                        .filter(last -> last.ended()
-                                && related(last.form().yaml())
-                                        .equals(related(NormalForm.of(fleet.cluster(), fleet.inventory())
-                                                .yaml()))))
+        return FleetCache.get(
+                        fleet,
+                        OwnFiles.class,
+                        () -> History.of(fleet)
+                                .newest()
+                                .filter(last -> last.ended()
+                                        && related(last.form().yaml())
+                                                .equals(related(NormalForm.of(fleet.cluster(), fleet.inventory())
+                                                        .yaml()))))
                 .filter(last -> !last.absent().contains(seen.host().name()));
     }
 
@@ -211,8 +214,9 @@ record OwnFiles(Recipe recipe) implements Comparison {
     private static Optional<Cluster> earlier(History.Entry last, Cluster cluster) {
         var was = Documents.first(last.definition());
         try {
-            return Optional.of(cluster.with(
-                    c -> c.kubernetes(was.path("kubernetes").asText()).kubeadm(k -> {
+            return Optional.of(cluster.with(c -> c.kubernetes(
+                            was.path("kubernetes").asText())
+                    .kubeadm(k -> {
                         for (var program : Kubeadm.Component.values()) {
                             var key = program.name().toLowerCase(Locale.ROOT).replace("_m", "M");
                             k = k.extraArgs(program, KubeadmSettings.arguments(was.at("/kubeadm/extraArgs/" + key)));

@@ -59,8 +59,9 @@ public final class EndpointReached extends NamedCheck implements NeedsControlPla
     public static boolean isForeignProxy(Cluster cluster) {
         return cluster.endpoint().isLocal()
                 && !Balancer.onEveryNode(cluster)
-                && cluster.masters().stream().noneMatch(master -> master.address()
-                        .equals(cluster.endpoint().address()));
+                && cluster.masters().stream()
+                        .noneMatch(master ->
+                                master.address().equals(cluster.endpoint().address()));
     }
 
     /** Asks whether a node reaches the endpoint. */

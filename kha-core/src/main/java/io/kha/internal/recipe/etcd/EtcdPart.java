@@ -81,8 +81,9 @@ public final class EtcdPart implements StatusPart, AsksFurther {
     public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
         var member = EtcdMember.of(seen.host(), fleet);
         var all = member.membership(seen);
-        all.members().forEach((id, name) -> status.member(name)
-                .learner(all.learners().contains(id)));
+        all.members()
+                .forEach(
+                        (id, name) -> status.member(name).learner(all.learners().contains(id)));
         var answer = status(seen.host(), fleet);
         answer.full().forEach(id -> status.member(name(id, all, fleet)).alarm("NOSPACE"));
         answer.corrupt().forEach(id -> status.member(name(id, all, fleet)).alarm("CORRUPT"));

@@ -89,15 +89,20 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep, Revi
     /** Names what keeps members from running, unless an apply cures it. */
     @Override
     public Review review() {
-        return new Review(Topic.ROOT_CAUSE, plan -> StartFault.ofMembers(plan.fleet()).entrySet().stream()
-                .filter(it -> it.getKey().cure() != StartFault.Cure.APPLY)
-                .filter(it -> it.getKey().cure() != StartFault.Cure.DISK_REPAIR)
-                .map(it -> Reported.warning(
-                        plan.fleet(),
-                        RootCauses.IN_PLAN,
-                        String.join(", ", it.getValue()) + ": " + it.getKey().what(),
-                        Help.of("unless this plan repairs it, ", it.getKey().byHand(it.getValue()))))
-                .toList());
+        return new Review(
+                Topic.ROOT_CAUSE,
+                plan -> StartFault.ofMembers(plan.fleet()).entrySet().stream()
+                        .filter(it -> it.getKey().cure() != StartFault.Cure.APPLY)
+                        .filter(it -> it.getKey().cure() != StartFault.Cure.DISK_REPAIR)
+                        .map(it -> Reported.warning(
+                                plan.fleet(),
+                                RootCauses.IN_PLAN,
+                                String.join(", ", it.getValue()) + ": "
+                                        + it.getKey().what(),
+                                Help.of(
+                                        "unless this plan repairs it, ",
+                                        it.getKey().byHand(it.getValue()))))
+                        .toList());
     }
 
     /** From 3.5 on, etcd tells its members only with a quorum. Then the files of those who use them tell. */

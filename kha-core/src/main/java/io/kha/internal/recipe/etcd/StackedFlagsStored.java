@@ -70,8 +70,9 @@ public final class StackedFlagsStored extends FixedReadsStep implements Maintena
     private static Decision withoutApi(Fleet fleet) {
         var now = PlannedFleet.advisory(fleet);
         boolean due = !PlannedFleet.leavesEdits(fleet, Fleet.API)
-                && (FullEtcd.members(fleet).stream().anyMatch(host -> !StackedFlags.changes(now.seen(host), now)
-                                .isEmpty())
+                && (FullEtcd.members(fleet).stream()
+                                .anyMatch(host -> !StackedFlags.changes(now.seen(host), now)
+                                        .isEmpty())
                         || History.of(now).pendingEdits(now).stream()
                                 .anyMatch(edit -> edit.subject().startsWith("etcd.extraArgs")));
         return due

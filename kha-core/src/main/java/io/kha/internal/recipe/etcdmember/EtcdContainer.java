@@ -78,8 +78,10 @@ public record EtcdContainer(Cluster cluster, Host host, Inventory inventory) {
         }
         // Docker calls a container running while it restarts again and again.
         var down = !seen.get(READ).running() || !new EtcdMember(cluster, host, inventory).mayServe(seen);
-        return EtcdImage.refusal(host, was, is, down, cluster.wording()).or(() -> EtcdImage.version(was)
-                .flatMap(old -> EtcdImage.version(is).flatMap(next -> EtcdV2.refusal(seen, cluster, old, next))));
+        return EtcdImage.refusal(host, was, is, down, cluster.wording())
+                .or(() -> EtcdImage.version(was)
+                        .flatMap(old ->
+                                EtcdImage.version(is).flatMap(next -> EtcdV2.refusal(seen, cluster, old, next))));
     }
 
     /** Whether the container was made with another list of members. Containers of earlier releases do not record the list. */

@@ -147,10 +147,13 @@ public final class SurvivingMembers {
             return Optional.of((refusing.isEmpty() ? Remedy.REACH.on(members) : Remedy.FIX_LOGIN.on(refusing))
                     .as("check that these hosts are running, and that this machine can log in to them"));
         }
-        return refusing.stream().findFirst().map(any -> Remedy.FIX_LOGIN
-                .on(refusing)
-                .as("first fix the SSH login to "
-                        + Lists.few(refusing.stream().map(Host::name).toList()) + ", where etcd's state is unknown"));
+        return refusing.stream()
+                .findFirst()
+                .map(any -> Remedy.FIX_LOGIN
+                        .on(refusing)
+                        .as("first fix the SSH login to "
+                                + Lists.few(refusing.stream().map(Host::name).toList())
+                                + ", where etcd's state is unknown"));
     }
 
     /** What to do if too few members may be left. */
@@ -177,8 +180,9 @@ public final class SurvivingMembers {
                             " lists",
                             silent.isEmpty() ? "" : ", but only if the disks of the unreachable members are lost");
         }
-        var expired = survivors.stream().anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
-                .isPresent());
+        var expired = survivors.stream()
+                .anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
+                        .isPresent());
         var first = expired && (silent.isEmpty() || Known.orElse(() -> areEnough(fleet), true))
                 ? Help.of(
                         "etcd's certificates have expired. If more than half of its members have their data, first ",

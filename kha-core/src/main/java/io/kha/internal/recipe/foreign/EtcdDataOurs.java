@@ -44,8 +44,9 @@ public final class EtcdDataOurs extends NamedStep {
         var cluster = fleet.cluster();
         var now = PlannedFleet.advisory(fleet);
         var unasked = seen.get(EtcdAnswers.read(cluster)).exit() == CommandAnswer.NO_PROGRAM
-                || EtcdFilesPlaced.paths(cluster).stream().anyMatch(path -> !seen.file(path)
-                        .equals(now.seen(seen.host()).file(path)));
+                || EtcdFilesPlaced.paths(cluster).stream()
+                        .anyMatch(path ->
+                                !seen.file(path).equals(now.seen(seen.host()).file(path)));
         if (unasked) {
             return later(fleet);
         }

@@ -64,13 +64,19 @@ final class PodStandard {
                 .filter(field -> spec.path(field).asBoolean())
                 .forEach(found::add);
         forbid("hostPath", spec.path("volumes"), volume -> volume.hasNonNull("hostPath"));
-        forbid("hostPort", containers, each -> Lists.stream(each.path("ports"))
-                .anyMatch(port -> port.path("hostPort").asInt() != 0));
+        forbid(
+                "hostPort",
+                containers,
+                each -> Lists.stream(each.path("ports"))
+                        .anyMatch(port -> port.path("hostPort").asInt() != 0));
         forbid("host of a probe or hook", containers, each -> minor >= 34 && !all(each.findValues("host"), ""));
         forbid("capabilities", ofContainers, context -> !all(context.at("/capabilities/add"), CAPABILITIES));
-        forbid("sysctls", spec.at("/securityContext/sysctls"), sysctl -> SYSCTLS.entrySet().stream()
-                .noneMatch(safe ->
-                        minor >= safe.getKey() && sysctl.path("name").asText().matches(safe.getValue())));
+        forbid(
+                "sysctls",
+                spec.at("/securityContext/sysctls"),
+                sysctl -> SYSCTLS.entrySet().stream()
+                        .noneMatch(safe -> minor >= safe.getKey()
+                                && sysctl.path("name").asText().matches(safe.getValue())));
         forbid(
                 "appArmorProfile",
                 annotations.properties(),
@@ -98,8 +104,10 @@ final class PodStandard {
                 context -> !all(context.at("/capabilities/add"), "NET_BIND_SERVICE")
                         || Lists.stream(context.at("/capabilities/drop"))
                                 .noneMatch(each -> each.asText().equals("ALL")));
-        forbid("allowPrivilegeEscalation", ofContainers, context -> context.path("allowPrivilegeEscalation")
-                .asBoolean(true));
+        forbid(
+                "allowPrivilegeEscalation",
+                ofContainers,
+                context -> context.path("allowPrivilegeEscalation").asBoolean(true));
         allow("procMount", "Default");
         require("seccompProfile/type");
         if (!userNamespace) {
@@ -123,9 +131,10 @@ final class PodStandard {
     /** The pod has the field, or each container has. */
     private void require(String field) {
         var ofPod = spec.at("/securityContext/" + field).asText("");
-        forbid(field, ofContainers, context -> context.at("/" + field)
-                .asText(ofPod)
-                .isEmpty());
+        forbid(
+                field,
+                ofContainers,
+                context -> context.at("/" + field).asText(ofPod).isEmpty());
     }
 
     private static boolean all(Iterable<JsonNode> values, String allowed) {

@@ -157,7 +157,9 @@ public final class HostFacts extends NamedStep implements Reviewer {
 
     private static Map<String, List<Host>> byIdentity(Fleet fleet) {
         return FleetCache.forRun(
-                fleet, IDENTITY, () -> fleet.answering(fleet.cluster().hosts()).stream()
+                fleet,
+                IDENTITY,
+                () -> fleet.answering(fleet.cluster().hosts()).stream()
                         .collect(Collectors.groupingBy(
                                 host -> fleet.seen(host).text(IDENTITY.path()).strip())));
     }

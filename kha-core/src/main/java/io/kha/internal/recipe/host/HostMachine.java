@@ -69,12 +69,14 @@ final class HostMachine {
     private static Optional<Architecture> lackingInBundle(String machine, Fleet fleet) {
         var cluster = fleet.cluster();
         var marks = fleet.inventory().machines();
-        return cluster.downloads().flatMap(Downloads::bundle).flatMap(bundle -> Artifacts.ARCHITECTURES.stream()
-                .filter(each -> each.machine().equals(machine))
-                .filter(each -> Artifacts.of(cluster).stream()
-                        .noneMatch(artifact -> marks.containsKey(Artifacts.mark(
-                                ReleaseFile.of(cluster, artifact, each).in(fleet.inventory())))))
-                .findFirst());
+        return cluster.downloads()
+                .flatMap(Downloads::bundle)
+                .flatMap(bundle -> Artifacts.ARCHITECTURES.stream()
+                        .filter(each -> each.machine().equals(machine))
+                        .filter(each -> Artifacts.of(cluster).stream()
+                                .noneMatch(artifact -> marks.containsKey(Artifacts.mark(
+                                        ReleaseFile.of(cluster, artifact, each).in(fleet.inventory())))))
+                        .findFirst());
     }
 
     private static String placeholder(String machine) {

@@ -147,8 +147,10 @@ public final class HostNames extends NamedStep {
         if (cluster.workers().size() <= FEW || central.contains(seen.host())) {
             return cluster.hosts();
         }
-        var byName = FleetCache.forRun(fleet, HostNames.class, () -> cluster.hosts().stream()
-                .collect(Collectors.toMap(Host::name, host -> host)));
+        var byName = FleetCache.forRun(
+                fleet,
+                HostNames.class,
+                () -> cluster.hosts().stream().collect(Collectors.toMap(Host::name, host -> host)));
         var known = HostsFile.byName(seen.text(Names.ETC_HOSTS)).keySet();
         var hosts = new HashSet<>(central);
         known.stream().filter(byName::containsKey).map(byName::get).forEach(hosts::add);

@@ -28,9 +28,12 @@ final class MissingFiles {
                     () -> plan.steps().stream().filter(step -> step.host().equals(host.name()));
             List<Problem> missing;
             try {
-                missing = FlagFiles.missing(fleet.seen(host), fleet, path -> own.get()
-                        .flatMap(step -> plan.ops().apply(step).stream())
-                        .anyMatch(op -> writes(op, path)));
+                missing = FlagFiles.missing(
+                        fleet.seen(host),
+                        fleet,
+                        path -> own.get()
+                                .flatMap(step -> plan.ops().apply(step).stream())
+                                .anyMatch(op -> writes(op, path)));
             } catch (UnknownRead u) {
                 missing = List.of(Problem.warning(
                         host.name(), String.valueOf(u.getMessage()), "check that the files which flags name exist"));

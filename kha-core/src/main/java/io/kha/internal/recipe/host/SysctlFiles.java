@@ -51,14 +51,17 @@ public final class SysctlFiles {
                     .forEach(path -> byName.putIfAbsent(path.substring(folder.length()), path));
         }
         var last = new LinkedHashMap<String, Line>();
-        byName.values().forEach(path -> files.getOrDefault(path, "").lines().forEach(text -> line(text, path)
-                .ifPresent(line -> {
-                    var before = last.get(line.key());
-                    if (before == null || !before.value().equals(line.value())) { // a repeated value keeps its place
-                        last.remove(line.key());
-                        last.put(line.key(), line);
-                    }
-                })));
+        byName.values()
+                .forEach(path -> files.getOrDefault(path, "")
+                        .lines()
+                        .forEach(text -> line(text, path).ifPresent(line -> {
+                            var before = last.get(line.key());
+                            if (before == null
+                                    || !before.value().equals(line.value())) { // a repeated value keeps its place
+                                last.remove(line.key());
+                                last.put(line.key(), line);
+                            }
+                        })));
         lines = List.copyOf(last.values());
     }
 

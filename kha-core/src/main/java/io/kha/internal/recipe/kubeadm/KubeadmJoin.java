@@ -187,7 +187,9 @@ public final class KubeadmJoin extends NamedStep {
         var ca = CaFiles.CLUSTER.cell(fleet);
         var when = fleet.now().getEpochSecond() / SHARED.toSeconds();
         var cell = new Cell<Leaf>(
-                "join@" + when, "a client certificate of one hour", making -> new Issuer(making.random(), making::rsa)
+                "join@" + when,
+                "a client certificate of one hour",
+                making -> new Issuer(making.random(), making::rsa)
                         .leaf(making.value(ca), LeafRequest.bootstrap(), making.now()));
         var file = new Cell<Content>("join/discovery@" + when, "a client certificate of one hour", making -> {
             var leaf = making.value(cell);

@@ -32,8 +32,9 @@ final class OlderNode {
         var request =
                 LeafRequest.client(name, "system:nodes").validity(cluster.pki().leafValidity());
         var leaf = new Cell<Leaf>(
-                "kubelet@" + seen.host(), "a new certificate", making -> new Issuer(making.random(), making::rsa)
-                        .leaf(making.value(ca), request, making.now()));
+                "kubelet@" + seen.host(),
+                "a new certificate",
+                making -> new Issuer(making.random(), making::rsa).leaf(making.value(ca), request, making.now()));
         var kubeconfig = new Cell<Content>(
                 "kubelet/kubeconfig@" + seen.host(),
                 "a new certificate",

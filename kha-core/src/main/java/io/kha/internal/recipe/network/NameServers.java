@@ -132,8 +132,9 @@ record NameServers(String file, List<IPAddress> servers) {
         var stopping = new ArrayList<Host>();
         for (var node : nodes) {
             of(fleet.seen(node), cluster).ifPresent(own -> {
-                own.trouble(cluster).ifPresent(what -> troubles.computeIfAbsent(what, key -> new ArrayList<>())
-                        .add(node));
+                own.trouble(cluster)
+                        .ifPresent(what -> troubles.computeIfAbsent(what, key -> new ArrayList<>())
+                                .add(node));
                 if (own.stopCoreDns(cluster)) {
                     stopping.add(node);
                 }

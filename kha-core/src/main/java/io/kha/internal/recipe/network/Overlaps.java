@@ -112,10 +112,11 @@ final class Overlaps {
         var uses = new LinkedHashMap<Use, String>();
         hosts.forEach((use, where) -> uses.put(use, NetworkFits.names(where)));
         if (ofDefinition) {
-            servers(fleet.cluster()).forEach((key, servers) -> servers.stream()
-                    .flatMap(server -> Ip.address(Ip.host(server)).stream())
-                    .filter(network::contains)
-                    .forEach(server -> uses.put(new Use("the server " + server + " of " + key, true), key)));
+            servers(fleet.cluster())
+                    .forEach((key, servers) -> servers.stream()
+                            .flatMap(server -> Ip.address(Ip.host(server)).stream())
+                            .filter(network::contains)
+                            .forEach(server -> uses.put(new Use("the server " + server + " of " + key, true), key)));
         }
         return uses;
     }

@@ -55,8 +55,10 @@ final class Scheduling {
             taints.add(new Taint(NodeRoles.masterTaint(cluster.kubernetes()), "", "NoSchedule"));
         }
         var labels = labels(node, cluster);
-        return taints.stream().filter(Taint::isStrict).allMatch(taint -> Lists.stream(pod.path("tolerations"))
-                        .anyMatch(toleration -> MarkLosses.tolerates(toleration, taint)))
+        return taints.stream()
+                        .filter(Taint::isStrict)
+                        .allMatch(taint -> Lists.stream(pod.path("tolerations"))
+                                .anyMatch(toleration -> MarkLosses.tolerates(toleration, taint)))
                 && pod.path("nodeSelector").properties().stream()
                         .allMatch(label -> label.getValue().asText().equals(labels.get(label.getKey()))
                                 || !defined.contains(label.getKey()));

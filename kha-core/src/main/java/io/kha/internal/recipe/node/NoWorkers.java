@@ -30,8 +30,9 @@ public final class NoWorkers {
                 ? Help.set("mastersRunPods", true).as(": set mastersRunPods in the definition")
                 : Help.of(Remedy.APPLY, Help.command(List.of(), untaint)).as(" after the apply: `" + untaint + "`");
         return !Trait.CHANGES_NODES.isAmong(steps)
-                        || Where.takingPods(cluster).stream().map(cluster::node).anyMatch(node -> node.taints().stream()
-                                .noneMatch(Taint::isStrict))
+                        || Where.takingPods(cluster).stream()
+                                .map(cluster::node)
+                                .anyMatch(node -> node.taints().stream().noneMatch(Taint::isStrict))
                         || !isClosed(fleet)
                 ? List.of()
                 : List.of(Reported.warning(

@@ -148,9 +148,11 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
         var nodes = restoring
                 ? Map.<String, JsonNode>of()
                 : Known.asked(() -> ApiLists.nodes(fleet)).orElse(Map.of());
-        unseen(fleet, () -> fleet.answering(Where.nodes(fleet.cluster())).stream()
-                .filter(host -> nodes.isEmpty() && Known.orElse(() -> Roles.isNode(fleet.seen(host)), false))
-                .toList());
+        unseen(
+                fleet,
+                () -> fleet.answering(Where.nodes(fleet.cluster())).stream()
+                        .filter(host -> nodes.isEmpty() && Known.orElse(() -> Roles.isNode(fleet.seen(host)), false))
+                        .toList());
         return Where.nodes(fleet.cluster()).stream()
                 .flatMap(host ->
                         differences(host, nodes, fleet).stream().flatMap(marks -> losses(host, marks, fleet).stream()))

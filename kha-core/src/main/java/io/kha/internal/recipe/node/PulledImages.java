@@ -66,10 +66,11 @@ public final class PulledImages {
                 all.add("pause");
             });
         }
-        GivenManifest.textsOf(cluster).forEach(manifest -> ManifestImages.in(manifest).keySet().stream()
-                .map(image -> image.replaceFirst("^docker\\.io/", ""))
-                .distinct()
-                .forEach(all::add));
+        GivenManifest.textsOf(cluster)
+                .forEach(manifest -> ManifestImages.in(manifest).keySet().stream()
+                        .map(image -> image.replaceFirst("^docker\\.io/", ""))
+                        .distinct()
+                        .forEach(all::add));
         if (Flannel.inPods(cluster)) {
             if (cluster.network().image().isEmpty()) {
                 others.add(Flannel.image(cluster));

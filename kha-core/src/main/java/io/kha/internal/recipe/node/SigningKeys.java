@@ -95,9 +95,10 @@ public final class SigningKeys extends NamedCheck {
     }
 
     private static Optional<Key> given(Cluster cluster) {
-        return Artifacts.packages(cluster).flatMap(apt -> apt.key()
-                .flatMap(key ->
-                        Key.of("programs.key", key, download(cluster, apt) + ", set it as programs.key, and apply")));
+        return Artifacts.packages(cluster)
+                .flatMap(apt -> apt.key()
+                        .flatMap(key -> Key.of(
+                                "programs.key", key, download(cluster, apt) + ", set it as programs.key, and apply")));
     }
 
     /** Read once for all hosts. */
@@ -116,12 +117,14 @@ public final class SigningKeys extends NamedCheck {
 
     private static List<Key> ofDefinition(Cluster cluster) {
         var keys = new ArrayList<>(given(cluster).stream().toList());
-        cluster.system().repositories().forEach((name, text) -> sources(name, text).stream()
-                .map(source -> Key.of(
-                        "system.repositories." + name,
-                        source.signedBy(),
-                        "put the repository's renewed key into this file, and apply"))
-                .forEach(key -> key.ifPresent(keys::add)));
+        cluster.system()
+                .repositories()
+                .forEach((name, text) -> sources(name, text).stream()
+                        .map(source -> Key.of(
+                                "system.repositories." + name,
+                                source.signedBy(),
+                                "put the repository's renewed key into this file, and apply"))
+                        .forEach(key -> key.ifPresent(keys::add)));
         return keys;
     }
 

@@ -190,8 +190,10 @@ public enum CaFiles {
 
     /** The given CA, else a new one. */
     public CertificateAuthority next(Source source, Cluster cluster) {
-        return given(cluster).map(CaFiles::read).orElseGet(() -> issuer(source, cluster)
-                .authority(commonName, cluster.pki().caValidity(), source.now()));
+        return given(cluster)
+                .map(CaFiles::read)
+                .orElseGet(() -> issuer(source, cluster)
+                        .authority(commonName, cluster.pki().caValidity(), source.now()));
     }
 
     /** What a host without the key has to trust: the CA, or both CAs of a rotation. */

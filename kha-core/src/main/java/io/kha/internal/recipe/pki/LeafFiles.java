@@ -102,7 +102,9 @@ public record LeafFiles(String path, CaFiles ca, LeafRequest request) {
         var has = seen.text(certificate());
         var wanted = request.validity(fleet.cluster().pki().leafValidity());
         var cell = new Cell<String>(
-                path + "@" + seen.host(), "a new certificate", making -> CaFiles.issuer(making, fleet.cluster())
+                path + "@" + seen.host(),
+                "a new certificate",
+                making -> CaFiles.issuer(making, fleet.cluster())
                         .extended(making.value(ca.cell(fleet)), wanted, has, making.now()));
         return List.of(NeededOps.written(certificate(), "0644", fleet.cells().content(cell, Content::of)));
     }
@@ -115,7 +117,9 @@ public record LeafFiles(String path, CaFiles ca, LeafRequest request) {
                     .orElse(List.of());
         }
         var cell = new Cell<Leaf>(
-                path + "@" + seen.host(), "a new certificate", making -> CaFiles.issuer(making, fleet.cluster())
+                path + "@" + seen.host(),
+                "a new certificate",
+                making -> CaFiles.issuer(making, fleet.cluster())
                         .leaf(
                                 making.value(ca.cell(fleet)),
                                 request.validity(fleet.cluster().pki().leafValidity()),

@@ -70,7 +70,8 @@ public final class MissedRenewal {
         Predicate<History.Entry> earlier = it -> Instant.parse(it.began()).isBefore(time.plus(APPLY));
         return !entries.isEmpty()
                 && (without.isEmpty() || without.stream().anyMatch(earlier))
-                && entries.stream().skip(without.size()).allMatch(it -> Instant.parse(it.began())
-                        .isBefore(time.minus(APPLY)));
+                && entries.stream()
+                        .skip(without.size())
+                        .allMatch(it -> Instant.parse(it.began()).isBefore(time.minus(APPLY)));
     }
 }

@@ -105,9 +105,10 @@ record FormerCluster(String text) {
             }
             if (!cluster.etcd().isStacked()
                     && !cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey("etcd-servers")) {
-                Apiservers.existing(fleet).forEach(master -> EtcdServersCheck.servers(fleet.seen(master))
-                        .forEach(url -> peers.add(
-                                url.replaceFirst(":\\d+$", ":" + cluster.etcd().peerPort()))));
+                Apiservers.existing(fleet)
+                        .forEach(master -> EtcdServersCheck.servers(fleet.seen(master))
+                                .forEach(url -> peers.add(url.replaceFirst(
+                                        ":\\d+$", ":" + cluster.etcd().peerPort()))));
             }
         }
         return peers;

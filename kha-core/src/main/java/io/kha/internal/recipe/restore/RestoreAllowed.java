@@ -88,8 +88,9 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
         var urls = list.peers().entrySet().stream()
                 .filter(peer -> list.strangers().containsKey(peer.getValue()))
                 .filter(peer -> !rebuilds
-                        || Misfits.leaving(fleet).stream().noneMatch(host -> EtcdMembership.peer(host, cluster)
-                                .equals(peer.getKey())))
+                        || Misfits.leaving(fleet).stream()
+                                .noneMatch(host ->
+                                        EtcdMembership.peer(host, cluster).equals(peer.getKey())))
                 .map(peer -> peer.getKey()
                         .replaceFirst("\\d+$", String.valueOf(cluster.etcd().clientPort())))
                 .sorted()

@@ -29,9 +29,10 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
     /** All reasons at once; empty if there is none. */
     Optional<Decision> refusal() {
         var ownership = new Ownership(fleet);
-        if (ownership.witnesses().stream().limit(1).anyMatch(host -> ownership
-                .of(host)
-                .isNotFrom(restore.contents().identity()))) {
+        if (ownership.witnesses().stream()
+                .limit(1)
+                .anyMatch(
+                        host -> ownership.of(host).isNotFrom(restore.contents().identity()))) {
             return Optional.of(RestoreAllowed.otherBackup(
                     ownership.witnesses().get(0), ownership, restore.contents().identity(), fleet));
         }
@@ -105,9 +106,10 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         }
         var endpoint = cluster.endpoint().hostPort();
         if (!contents.endpoint().equals(endpoint)
-                && Apiservers.existing(now).stream().anyMatch(master -> !new RunningSettings(now.seen(master), cluster)
-                        .endpoint()
-                        .equals(endpoint))) {
+                && Apiservers.existing(now).stream()
+                        .anyMatch(master -> !new RunningSettings(now.seen(master), cluster)
+                                .endpoint()
+                                .equals(endpoint))) {
             differences.put("endpoint", "endpoint (" + contents.endpoint() + " -> " + endpoint + ")");
         }
         // The masters' own patch release needs no rebuild.

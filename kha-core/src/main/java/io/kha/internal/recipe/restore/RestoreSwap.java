@@ -125,16 +125,15 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
         if (keeps && restore.kind() != Restore.Kind.GIVE_UP) {
             ops.addAll(NeededOps.text(seen, Notes.ETCD_FORMED, ""));
         }
-        var script =
-                switch (restore.kind()) {
-                    case RESTORE -> HostScript.of("restore-swap", data());
-                    case UNDO ->
-                        HostScript.of(
-                                "restore-undo",
-                                data(),
-                                FormerCluster.of(fleet).orElseThrow().id());
-                    case GIVE_UP -> HostScript.of("restore-discard", data(), Notes.SENT_BACKUP);
-                };
+        var script = switch (restore.kind()) {
+            case RESTORE -> HostScript.of("restore-swap", data());
+            case UNDO ->
+                HostScript.of(
+                        "restore-undo",
+                        data(),
+                        FormerCluster.of(fleet).orElseThrow().id());
+            case GIVE_UP -> HostScript.of("restore-discard", data(), Notes.SENT_BACKUP);
+        };
         if (!keeps && !fleet.cluster().etcd().isStacked()) {
             ops.addAll(forgetMembership());
         }

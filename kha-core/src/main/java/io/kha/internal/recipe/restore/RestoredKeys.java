@@ -69,13 +69,14 @@ record RestoredKeys(Restore restore) implements Step, Reviewer {
     static Map<String, Secret> files(Restore restore, Cluster cluster) {
         var files = new LinkedHashMap<String, Secret>();
         var defined = ControlPlaneFiles.all(cluster); // a later step writes these, with their modes
-        restore.backup().ifPresent(backup -> backup.contents().keys().entrySet().stream()
-                .filter(file -> isPlaced(file.getKey(), cluster) && !defined.containsKey(file.getKey()))
-                .filter(file -> !SavedHostFiles.isDefined(file.getKey(), file.getValue(), cluster))
-                .sorted(Comparator.comparing(
-                                (Map.Entry<String, Secret> file) -> BackupContents.PATHS.indexOf(file.getKey()))
-                        .thenComparing(Map.Entry::getKey))
-                .forEach(file -> files.put(file.getKey(), file.getValue())));
+        restore.backup()
+                .ifPresent(backup -> backup.contents().keys().entrySet().stream()
+                        .filter(file -> isPlaced(file.getKey(), cluster) && !defined.containsKey(file.getKey()))
+                        .filter(file -> !SavedHostFiles.isDefined(file.getKey(), file.getValue(), cluster))
+                        .sorted(Comparator.comparing(
+                                        (Map.Entry<String, Secret> file) -> BackupContents.PATHS.indexOf(file.getKey()))
+                                .thenComparing(Map.Entry::getKey))
+                        .forEach(file -> files.put(file.getKey(), file.getValue())));
         return files;
     }
 

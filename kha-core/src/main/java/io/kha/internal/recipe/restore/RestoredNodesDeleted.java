@@ -57,9 +57,12 @@ final class RestoredNodesDeleted extends FixedReadsStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var there = ApiLists.nodes(fleet);
-        return decide(fleet, there::containsKey, name -> there.getOrDefault(name, MissingNode.getInstance())
-                .at("/metadata/annotations")
-                .has(DrainsPaced.CORDONED));
+        return decide(
+                fleet,
+                there::containsKey,
+                name -> there.getOrDefault(name, MissingNode.getInstance())
+                        .at("/metadata/annotations")
+                        .has(DrainsPaced.CORDONED));
     }
 
     @Override

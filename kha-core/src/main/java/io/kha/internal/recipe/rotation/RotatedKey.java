@@ -189,8 +189,8 @@ record RotatedKey(Rotation.Key key) {
 
     /** Has a master sign with the new key. */
     List<Op> sign(Seen seen, Fleet fleet) {
-        var ops = new ArrayList<>(
-                List.of(write(signing(), "0600", fleet.cells().content(next(fleet), pair -> Content.of(pair.key())))));
+        var ops = new ArrayList<>(List.of(write(
+                signing(), "0600", fleet.cells().content(next(fleet), pair -> Content.of(pair.key())))));
         if (key == Rotation.Key.CLUSTER_CA) {
             ops.add(write(
                     RotationNote.SIGNER,

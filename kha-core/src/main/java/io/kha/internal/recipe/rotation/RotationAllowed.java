@@ -203,8 +203,9 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         var cluster = fleet.cluster();
         var apply = Help.of("apply ", Remedy.NEW_PLAN);
         if (RotationNote.of(fleet).isEmpty()) {
-            var given = keys.stream().flatMap(key -> CaFiles.of(key).stream()).anyMatch(ca -> ca.given(cluster)
-                    .isPresent());
+            var given = keys.stream()
+                    .flatMap(key -> CaFiles.of(key).stream())
+                    .anyMatch(ca -> ca.given(cluster).isPresent());
             return Help.of("first ", apply, given ? ", still without the new CA" : "");
         }
         return RotationNote.withRunningVersion(fleet).orElse(Help.of("first ", apply));

@@ -133,12 +133,11 @@ public final class RotationRecipe {
                             "token Secrets are signed with the new key",
                             RotationWork::tokens)));
         }
-        var state =
-                switch (stage) {
-                    case TRUST_BOTH -> " the old and the new keys";
-                    case ISSUE_NEW -> " what the new keys have signed";
-                    case DISTRUST_OLD -> " only the new keys";
-                };
+        var state = switch (stage) {
+            case TRUST_BOTH -> " the old and the new keys";
+            case ISSUE_NEW -> " what the new keys have signed";
+            case DISTRUST_OLD -> " only the new keys";
+        };
         var verb = stage == Rotation.ISSUE_NEW ? " use" : " trust";
         all.addAll(List.of(
                 oneAtATime(

@@ -56,12 +56,13 @@ public final class StaleMasters {
      * only the others have that apply in their history.
      */
     private static boolean trustsDropped(RotatedKey key, Seen master, List<Seen> masters) {
-        return RotatedKey.blocks(master.text(key.trusted())).anyMatch(block -> masters.stream()
-                .filter(other ->
-                        !key.knownTo(other).isEmpty() && !key.knownTo(other).contains(block))
-                .anyMatch(other -> masters.stream()
-                        .filter(holder -> key.knownTo(holder).contains(block))
-                        .allMatch(holder -> revision(holder) < revision(other))));
+        return RotatedKey.blocks(master.text(key.trusted()))
+                .anyMatch(block -> masters.stream()
+                        .filter(other -> !key.knownTo(other).isEmpty()
+                                && !key.knownTo(other).contains(block))
+                        .anyMatch(other -> masters.stream()
+                                .filter(holder -> key.knownTo(holder).contains(block))
+                                .allMatch(holder -> revision(holder) < revision(other))));
     }
 
     private static int revision(Seen master) {

@@ -151,16 +151,20 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
                 || !DropIns.dropped(seen, fleet).isEmpty()
                 || ContainerdRestarted.hasCopy(seen)
                 || hasKeysOfDefinition(
-                        Settled.unlessPending(() -> seen.text(PATH)).orElseGet(() -> PlannedFleet.advisory(fleet)
-                                .seen(seen.host())
-                                .text(PATH)),
+                        Settled.unlessPending(() -> seen.text(PATH))
+                                .orElseGet(() -> PlannedFleet.advisory(fleet)
+                                        .seen(seen.host())
+                                        .text(PATH)),
                         fleet);
     }
 
     /** Several decisions on each host ask this, and most hosts have the same text. */
     private static boolean hasKeysOfDefinition(String text, Fleet fleet) {
-        return FleetCache.forRun(fleet, List.of(OF_DEFINITION, text), () -> new TomlText(text)
-                .set().stream().anyMatch(key -> OF_DEFINITION.contains(key.get(key.size() - 1))));
+        return FleetCache.forRun(
+                fleet,
+                List.of(OF_DEFINITION, text),
+                () -> new TomlText(text)
+                        .set().stream().anyMatch(key -> OF_DEFINITION.contains(key.get(key.size() - 1))));
     }
 
     /** Writes what differs. Before that, a containerd that runs gets the note of its restart, and a copy of what may be taken back. */

@@ -114,8 +114,9 @@ public final class RuntimeCheck {
     public static Optional<Unfit> version(Seen seen, Cluster cluster) {
         return ContainerdNeed.isFromKha(seen, cluster)
                 ? ContainerdNeed.refusal(seen, cluster)
-                : tooOld(seen, cluster).or(() -> tooNew(seen, cluster, "containerd is 2.0 or later")
-                        .filter(any -> isVersion2(seen)));
+                : tooOld(seen, cluster)
+                        .or(() -> tooNew(seen, cluster, "containerd is 2.0 or later")
+                                .filter(any -> isVersion2(seen)));
     }
 
     /** Whether the containerd that the host has, or else that of its distribution, is too old for the kubelet. */

@@ -36,8 +36,9 @@ public final class DroppedFilesRemoved extends FixedReadsStep implements Mainten
         var inUse = new FilesInUse(seen, fleet);
         var needed = Stream.concat(
                         DefinedFiles.deleted(seen, fleet, defined).stream(),
-                        originals.stream().filter(path -> !OriginalFiles.restored(path, seen, fleet)
-                                .isEmpty()))
+                        originals.stream()
+                                .filter(path -> !OriginalFiles.restored(path, seen, fleet)
+                                        .isEmpty()))
                 .flatMap(path -> inUse.user(path).map(user -> path + ", which " + user + " names").stream())
                 .toList();
         if (!needed.isEmpty()) {

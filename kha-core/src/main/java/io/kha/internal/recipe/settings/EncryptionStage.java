@@ -88,18 +88,17 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var decision =
-                switch (this) {
-                    case KEYS -> keys(seen, fleet);
-                    case FIRST -> first(seen, fleet);
-                    case REWRITTEN -> rewritten(seen, fleet);
-                    case ENDED ->
-                        Decision.of(
-                                "the Secrets are re-encrypted",
-                                isRewritten(fleet)
-                                        ? NeededOps.removed(seen, REWRITE.read().path())
-                                        : List.of());
-                };
+        var decision = switch (this) {
+            case KEYS -> keys(seen, fleet);
+            case FIRST -> first(seen, fleet);
+            case REWRITTEN -> rewritten(seen, fleet);
+            case ENDED ->
+                Decision.of(
+                        "the Secrets are re-encrypted",
+                        isRewritten(fleet)
+                                ? NeededOps.removed(seen, REWRITE.read().path())
+                                : List.of());
+        };
         return decision instanceof Decision.Change && !ControlPlane.allAnswer(fleet)
                 ? ControlPlane.needsAll(fleet, "a change of encryption keys")
                 : decision;

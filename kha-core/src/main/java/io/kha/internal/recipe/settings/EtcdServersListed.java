@@ -87,9 +87,10 @@ public final class EtcdServersListed extends NamedStep implements MaintenanceSte
         var behind = Apiservers.existing(fleet).stream()
                 .filter(master -> Collections.disjoint(EtcdServersCheck.servers(fleet.seen(master)), wanted))
                 .toList();
-        return behind.stream().anyMatch(master -> fleet.seen(master)
-                        .get(ready(master, fleet.cluster()))
-                        .ok())
+        return behind.stream()
+                        .anyMatch(master -> fleet.seen(master)
+                                .get(ready(master, fleet.cluster()))
+                                .ok())
                 ? List.of()
                 : behind;
     }

@@ -81,9 +81,11 @@ public final class EtcdServersStored extends FixedReadsStep implements Maintenan
                 var stored = JSON.readTree(answer.out());
                 var changed = stored.deepCopy();
                 var wanted = KubeadmDocuments.etcdEndpoints(fleet.cluster());
-                stored.path("data").properties().forEach(entry -> KubeadmSettings.withEtcdEndpoints(
-                                entry.getValue().asText(), wanted)
-                        .ifPresent(text -> changed.withObject("/data").put(entry.getKey(), text)));
+                stored.path("data")
+                        .properties()
+                        .forEach(entry -> KubeadmSettings.withEtcdEndpoints(
+                                        entry.getValue().asText(), wanted)
+                                .ifPresent(text -> changed.withObject("/data").put(entry.getKey(), text)));
                 return changed.equals(stored) ? "" : changed.toString();
             }
             throw ErrorCode.UNREADABLE_STATE.exception("the ConfigMap kubeadm-config cannot be read: "

@@ -104,10 +104,13 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
                     Help.of("let kha send the binaries: ", Remedy.PROGRAMS_FOLDER)));
         }
         return SettingNotes.inForce(SettingGroup.KUBELET_FLAGS, now.seen(seen.host()), now)
-                .flatMap(flags -> KubeletState.moved(seen.host(), fleet.cluster(), name -> flags.stream()
-                        .filter(flag -> flag.startsWith("--" + name + "="))
-                        .map(flag -> flag.split("=", 2)[1])
-                        .findFirst()))
+                .flatMap(flags -> KubeletState.moved(
+                        seen.host(),
+                        fleet.cluster(),
+                        name -> flags.stream()
+                                .filter(flag -> flag.startsWith("--" + name + "="))
+                                .map(flag -> flag.split("=", 2)[1])
+                                .findFirst()))
                 .or(() -> due.contains(SettingGroup.KUBELET)
                         ? VersionSkew.otherHostName(seen, fleet.cluster())
                         : Optional.empty());

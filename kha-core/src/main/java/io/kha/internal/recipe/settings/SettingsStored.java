@@ -124,9 +124,12 @@ public final class SettingsStored extends NamedStep implements MaintenanceStep {
             });
         }
         if (!cluster.kubeadm().kubelet().isEmpty()) {
-            patched(ofKubelets(cluster), "kubelet", fleet, ops, stored -> cluster.kubeadm()
-                    .kubelet()
-                    .forEach((field, value) -> {
+            patched(
+                    ofKubelets(cluster),
+                    "kubelet",
+                    fleet,
+                    ops,
+                    stored -> cluster.kubeadm().kubelet().forEach((field, value) -> {
                         if (!running.isIn(stored, field) && allKubeletsHave(field, now)) {
                             stored.set(field, JsonTrees.JSON.valueToTree(value));
                         }

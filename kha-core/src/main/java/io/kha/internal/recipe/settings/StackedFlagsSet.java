@@ -72,8 +72,9 @@ public final class StackedFlagsSet extends FixedReadsStep implements Maintenance
         }
         var minor = Release.of(cluster).stackedEtcd();
         if (patched
-                && IMAGE.matcher(manifest).results().anyMatch(tag -> !tag.group(1)
-                        .equals(minor))) {
+                && IMAGE.matcher(manifest)
+                        .results()
+                        .anyMatch(tag -> !tag.group(1).equals(minor))) {
             return Decision.refused(
                     "kubeadm.patches",
                     "kubeadm would write the manifest with etcd " + minor

@@ -116,8 +116,9 @@ public final class Pending {
         var masters = fleet.cluster().binaries().isPresent()
                 ? fleet.cluster().masters()
                 : Pending.upgradableMasters(fleet.cluster());
-        return fleet.answering(masters).stream().anyMatch(m -> Pending.runningVersion(fleet.seen(m), fleet.cluster())
-                .isPresent());
+        return fleet.answering(masters).stream()
+                .anyMatch(m ->
+                        Pending.runningVersion(fleet.seen(m), fleet.cluster()).isPresent());
     }
 
     /** Whether an apiserver of kubeadm has the definition's version, so that a minor upgrade cannot be taken back by an edit. */

@@ -165,8 +165,9 @@ public final class KubeletStateRenewed extends DrainingStep {
     private static List<String> inFiles(Seen seen, Cluster cluster) {
         var node = cluster.node(seen.host());
         JsonNode wanted = JsonTrees.JSON.valueToTree(node.kubelet());
-        var fields = YamlTrees.ifReadable(seen.text(CONFIG.path())).stream().flatMap(was -> FIELDS.stream()
-                .filter(field -> !was.at("/" + field).equals(wanted.at("/" + field))));
+        var fields = YamlTrees.ifReadable(seen.text(CONFIG.path())).stream()
+                .flatMap(was ->
+                        FIELDS.stream().filter(field -> !was.at("/" + field).equals(wanted.at("/" + field))));
         var unit = seen.text(UnitFiles.flagFile(UnitProgram.KUBELET, cluster));
         var flags = FLAGS.stream()
                 .filter(flag -> node.kubeletArgs().containsKey(flag)

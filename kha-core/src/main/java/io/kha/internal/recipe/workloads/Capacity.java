@@ -52,9 +52,11 @@ final class Capacity {
     }
 
     private List<String> having(String resource, double amount) {
-        var rising = sorted.computeIfAbsent(resource, r -> nodes.stream()
-                .sorted(Comparator.comparingDouble(node -> left(node, resource)))
-                .toList());
+        var rising = sorted.computeIfAbsent(
+                resource,
+                r -> nodes.stream()
+                        .sorted(Comparator.comparingDouble(node -> left(node, resource)))
+                        .toList());
         int low = 0;
         for (int high = rising.size(); low < high; ) {
             int middle = (low + high) >>> 1;

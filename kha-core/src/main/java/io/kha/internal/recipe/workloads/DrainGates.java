@@ -36,9 +36,11 @@ public record DrainGates(Unfinished marker) {
         var maintenance = fleet.cluster().maintenance();
         return !(maintenance.beforeDrain().isEmpty()
                         && maintenance.afterReturn().isEmpty())
-                && FleetCache.forRun(fleet, DrainGates.class, () -> Known.asked(
-                                        () -> Repairs.ending(PlannedFleet.advisory(fleet)))
-                                .orElse(List.of()))
+                && FleetCache.forRun(
+                                fleet,
+                                DrainGates.class,
+                                () -> Known.asked(() -> Repairs.ending(PlannedFleet.advisory(fleet)))
+                                        .orElse(List.of()))
                         .contains(node);
     }
 

@@ -80,15 +80,18 @@ final class LocalVolumes {
     record Claimed(String name, String claim, String path, JsonNode terms) {}
 
     static List<Claimed> claimed(Fleet fleet) {
-        return FleetCache.get(fleet, ALL, () -> ApiLists.items(fleet, ALL).stream()
-                .filter(volume ->
-                        volume.path("spec").has("claimRef") && !source(volume).isMissingNode())
-                .map(volume -> new Claimed(
-                        ApiLists.name(volume),
-                        claim(volume),
-                        source(volume).path("path").asText(),
-                        volume.at("/spec/nodeAffinity/required/nodeSelectorTerms")))
-                .toList());
+        return FleetCache.get(
+                fleet,
+                ALL,
+                () -> ApiLists.items(fleet, ALL).stream()
+                        .filter(volume -> volume.path("spec").has("claimRef")
+                                && !source(volume).isMissingNode())
+                        .map(volume -> new Claimed(
+                                ApiLists.name(volume),
+                                claim(volume),
+                                source(volume).path("path").asText(),
+                                volume.at("/spec/nodeAffinity/required/nodeSelectorTerms")))
+                        .toList());
     }
 
     static String claim(JsonNode volume) {

@@ -222,7 +222,8 @@ final class OtherNodes {
                         .path("labels")
                         .path(term.path("topologyKey").asText());
                 var taken = occupied.computeIfAbsent(
-                        namespace + term, key -> Pod.selected(pods, namespace, term.path("labelSelector")).stream()
+                        namespace + term,
+                        key -> Pod.selected(pods, namespace, term.path("labelSelector")).stream()
                                 .map(other -> other.node)
                                 .filter(node -> nodes.containsKey(node)
                                         && !domain.apply(node).isMissingNode())

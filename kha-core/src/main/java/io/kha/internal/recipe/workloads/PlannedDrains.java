@@ -50,9 +50,10 @@ public record PlannedDrains(
         var held = held(plan);
         // The plan's losses say that the API does not answer, and a restore replaces today's pods.
         if ((held.isEmpty()
-                        && plan.steps().stream().allMatch(step -> HostScript.subjects(
-                                        "drain", plan.ops().apply(step))
-                                .isEmpty()))
+                        && plan.steps().stream()
+                                .allMatch(step -> HostScript.subjects(
+                                                "drain", plan.ops().apply(step))
+                                        .isEmpty()))
                 || plan.recipe().placements().stream()
                         .noneMatch(step -> step.where().apply(cluster).contains(Fleet.API))
                 || !fleet.answers(Fleet.API)

@@ -83,8 +83,9 @@ public final class RepairExcuse {
         var nodes = Lists.grouped(items(ApiLists.NODES.path()).toList(), ApiLists::name);
         // A host that was reset has no Node that could rule the pod out.
         return !nodes.isEmpty()
-                && out.stream().anyMatch(name -> nodes.getOrDefault(name, List.of()).stream()
-                        .allMatch(node -> wouldTake(node, pod)));
+                && out.stream()
+                        .anyMatch(name ->
+                                nodes.getOrDefault(name, List.of()).stream().allMatch(node -> wouldTake(node, pod)));
     }
 
     /** The taints of a cordon or an outage, and a device plugin's empty report, end with the repair. */
@@ -96,10 +97,11 @@ public final class RepairExcuse {
                         .allMatch(taint -> !taint.isStrict() || taint.key().startsWith("node.") || pod.tolerates(taint))
                 && Stream.of("cpu", "memory")
                         .allMatch(it -> pod.requests.getOrDefault(it, 0.0) <= room.getOrDefault(it, Double.MAX_VALUE))
-                && LocalVolumes.claims(pod.json).allMatch(claim -> items(LocalVolumes.ALL.path())
-                        .filter(volume -> LocalVolumes.claim(volume).equals(claim))
-                        .map(volume -> volume.at("/spec/nodeAffinity/required/nodeSelectorTerms"))
-                        .anyMatch(terms -> terms.isEmpty() || MarkLosses.selects(terms, node)));
+                && LocalVolumes.claims(pod.json)
+                        .allMatch(claim -> items(LocalVolumes.ALL.path())
+                                .filter(volume -> LocalVolumes.claim(volume).equals(claim))
+                                .map(volume -> volume.at("/spec/nodeAffinity/required/nodeSelectorTerms"))
+                                .anyMatch(terms -> terms.isEmpty() || MarkLosses.selects(terms, node)));
     }
 
     private Stream<JsonNode> items(String path) {

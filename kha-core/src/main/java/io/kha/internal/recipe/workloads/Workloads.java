@@ -74,15 +74,16 @@ public record Workloads(Fleet fleet) {
     }
 
     private static List<Loss> orUnknown(String step, List<Host> nodes, Supplier<List<Loss>> losses) {
-        return Known.asked(losses).orElseGet(() -> nodes.stream()
-                .map(
-                        node -> Loss.of(
-                                Loss.UNKNOWN,
-                                node.name(),
-                                node.name(),
-                                step,
-                                "the Kubernetes API does not answer, so the plan cannot name the pods and local data that are lost on this node"))
-                .toList());
+        return Known.asked(losses)
+                .orElseGet(() -> nodes.stream()
+                        .map(
+                                node -> Loss.of(
+                                        Loss.UNKNOWN,
+                                        node.name(),
+                                        node.name(),
+                                        step,
+                                        "the Kubernetes API does not answer, so the plan cannot name the pods and local data that are lost on this node"))
+                        .toList());
     }
 
     /** The same choice as in drain.sh. */
@@ -96,8 +97,10 @@ public record Workloads(Fleet fleet) {
     }
 
     List<JsonNode> running(String node) {
-        Map<String, List<JsonNode>> byNode =
-                FleetCache.get(fleet, ApiLists.PODS, () -> ApiLists.items(fleet, ApiLists.PODS).stream()
+        Map<String, List<JsonNode>> byNode = FleetCache.get(
+                fleet,
+                ApiLists.PODS,
+                () -> ApiLists.items(fleet, ApiLists.PODS).stream()
                         .filter(pod -> runs(pod) && !isProbe(pod))
                         .collect(Collectors.groupingBy(
                                 pod -> pod.at("/spec/nodeName").asText())));

@@ -25,8 +25,9 @@ public final class MadeUpAddresses {
     }
 
     private static Stream<String> addresses(List<Host> hosts) {
-        return hosts.stream().map(Host::address).filter(address -> Ip.address(address)
-                .isPresent());
+        return hosts.stream()
+                .map(Host::address)
+                .filter(address -> Ip.address(address).isPresent());
     }
 
     /** The free addresses after the first of those that are taken, or else in a network that is set aside for tests. */

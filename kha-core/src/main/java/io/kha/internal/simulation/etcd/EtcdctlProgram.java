@@ -155,8 +155,10 @@ public final class EtcdctlProgram implements Program {
                 if (r.member().learner) { // etcd leaves the field out for a voter
                     status.put("isLearner", true);
                 }
-                r.cluster().alarms.forEach((id, alarm) -> status.withArray("/errors")
-                        .add("memberID:" + id + " alarm:" + alarm + " "));
+                r.cluster()
+                        .alarms
+                        .forEach((id, alarm) ->
+                                status.withArray("/errors").add("memberID:" + id + " alarm:" + alarm + " "));
             });
         }
         return list.size() == urls.size()

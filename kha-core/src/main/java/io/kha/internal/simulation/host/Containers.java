@@ -171,8 +171,9 @@ public final class Containers {
     /** Starts the containers that were up when the engine stopped. */
     void boot() {
         if (answers(Engine.DOCKER)) {
-            boxes.values().stream().filter(Box::up).forEach(b -> daemon(b.spec())
-                    .started(host, launch(b.spec())));
+            boxes.values().stream()
+                    .filter(Box::up)
+                    .forEach(b -> daemon(b.spec()).started(host, launch(b.spec())));
         }
     }
 

@@ -165,13 +165,12 @@ public final class Defaults {
 
     private static CommandAnswer test(SimulatedHost host, List<String> argv, byte[] input) {
         var kind = host.file(argv.get(2)).kind();
-        boolean holds =
-                switch (argv.get(1)) {
-                    case "-e" -> kind != Kind.ABSENT;
-                    case "-f" -> kind == Kind.FILE;
-                    case "-d" -> kind == Kind.DIRECTORY;
-                    default -> throw new IllegalStateException("the simulated test knows no " + argv);
-                };
+        boolean holds = switch (argv.get(1)) {
+            case "-e" -> kind != Kind.ABSENT;
+            case "-f" -> kind == Kind.FILE;
+            case "-d" -> kind == Kind.DIRECTORY;
+            default -> throw new IllegalStateException("the simulated test knows no " + argv);
+        };
         return Program.failed(holds ? 0 : 1, "");
     }
 
@@ -193,10 +192,10 @@ public final class Defaults {
             var unit = argv.get(argv.size() - 1);
             var lines =
                     Stream.ofNullable(HostParts.of(host).units.definition(unit)).flatMap(String::lines);
-            return Program.ok(
-                    Stream.concat(Stream.of("ActiveState=" + host.unit(unit).active()), lines)
-                            .filter(line -> line.matches("(" + argv.get(3).replace(',', '|') + ")=.*"))
-                            .collect(Collectors.joining("\n", "", "\n")));
+            return Program.ok(Stream.concat(
+                            Stream.of("ActiveState=" + host.unit(unit).active()), lines)
+                    .filter(line -> line.matches("(" + argv.get(3).replace(',', '|') + ")=.*"))
+                    .collect(Collectors.joining("\n", "", "\n")));
         }
         if (argv.get(1).equals("restart")) {
             HostParts.of(host).units.restart(argv.get(argv.size() - 1), false);

@@ -55,8 +55,9 @@ public record KubeletOptions(List<String> words) {
 
     /** Gives a new node the labels and taints of the flags. */
     public ObjectNode registered(ObjectNode node) {
-        list("--node-labels").map(label -> label.split("=", 2)).forEach(label -> node.withObject("/metadata/labels")
-                .put(label[0], label.length > 1 ? label[1] : ""));
+        list("--node-labels")
+                .map(label -> label.split("=", 2))
+                .forEach(label -> node.withObject("/metadata/labels").put(label[0], label.length > 1 ? label[1] : ""));
         list("--register-with-taints").map(taint -> taint.split("[=:]", -1)).forEach(taint -> {
             var added = node.withArray("/spec/taints")
                     .addObject()

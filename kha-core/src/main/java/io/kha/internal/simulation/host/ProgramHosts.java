@@ -27,8 +27,10 @@ public final class ProgramHosts {
                     .removeIf(known -> Processes.mayRun(host, known.getKey())
                             && !known.getValue().contains(host));
         }
-        return byProgram.computeIfAbsent(program, name -> fleet.hosts().stream()
-                .filter(host -> Processes.mayRun(host, name))
-                .toList());
+        return byProgram.computeIfAbsent(
+                program,
+                name -> fleet.hosts().stream()
+                        .filter(host -> Processes.mayRun(host, name))
+                        .toList());
     }
 }

@@ -128,9 +128,10 @@ final class KubeadmConfig {
 
     boolean skips(String phase) {
         // kubeadm adds up the values of a flag that is given twice
-        return argv.stream().anyMatch(word -> List.of(
-                                Flags.value(List.of(word), "--skip-phases").split(","))
-                        .contains(phase))
+        return argv.stream()
+                        .anyMatch(word -> List.of(Flags.value(List.of(word), "--skip-phases")
+                                        .split(","))
+                                .contains(phase))
                 || list("--skip-phases").contains(phase);
     }
 

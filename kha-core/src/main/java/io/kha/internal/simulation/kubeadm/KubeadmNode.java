@@ -133,12 +133,11 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
                 "etcd-cert", etcd.path("certFile").asText(),
                 "etcd-key", etcd.path("keyFile").asText());
 
-        var section =
-                switch (pod) {
-                    case "kube-apiserver" -> "apiServer";
-                    case "kube-scheduler" -> "scheduler";
-                    default -> "controllerManager";
-                };
+        var section = switch (pod) {
+            case "kube-apiserver" -> "apiServer";
+            case "kube-scheduler" -> "scheduler";
+            default -> "controllerManager";
+        };
         write(
                 StaticPods.FOLDER + "/" + pod + ".yaml",
                 "0600",

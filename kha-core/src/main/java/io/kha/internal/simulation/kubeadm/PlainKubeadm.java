@@ -27,12 +27,14 @@ public final class PlainKubeadm {
 
     /** With edits, it has those of the resource {@code plain-kubeadm.yaml}. */
     public static void build(SimulatedFleet fleet, String version, Host master, List<Host> workers, boolean edited) {
-        var cluster = Cluster.of("kubernetes", c -> c.kubernetes(version)
-                .masters(master)
-                .workers(workers)
-                .etcd(Etcd.stacked())
-                .network(Cni.none("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/kubernetes"))));
+        var cluster = Cluster.of(
+                "kubernetes",
+                c -> c.kubernetes(version)
+                        .masters(master)
+                        .workers(workers)
+                        .etcd(Etcd.stacked())
+                        .network(Cni.none("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/kubernetes"))));
         var hosts = cluster.hosts().stream().map(it -> fleet.host(it.name())).toList();
         for (var host : hosts) {
             if (host.file(Kubelet.KUBECONFIG).exists()) {

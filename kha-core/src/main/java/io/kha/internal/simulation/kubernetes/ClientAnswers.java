@@ -72,8 +72,9 @@ public final class ClientAnswers {
 
     private static ObjectNode whole(ApiPath path, ObjectNode answer) {
         var isList = !answer.path("metadata").has("name") && answer.has("items");
-        ApiKinds.kind(path.resource()).ifPresent(kind -> answer.put("apiVersion", path.apiVersion())
-                .put("kind", isList ? kind + "List" : kind));
+        ApiKinds.kind(path.resource())
+                .ifPresent(
+                        kind -> answer.put("apiVersion", path.apiVersion()).put("kind", isList ? kind + "List" : kind));
         return answer;
     }
 

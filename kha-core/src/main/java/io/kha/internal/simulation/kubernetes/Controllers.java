@@ -131,7 +131,8 @@ public final class Controllers {
 
     private boolean alive(String node) {
         return living.computeIfAbsent(
-                node, name -> Stream.ofNullable(FleetParts.of(fleet).named.get(name))
+                node,
+                name -> Stream.ofNullable(FleetParts.of(fleet).named.get(name))
                         .anyMatch(h -> h.reachable()
                                 && !ApiServers.in(fleet).isElsewhere(h, objects)
                                 && !NodeProxies.cutOff(h)
@@ -217,10 +218,11 @@ public final class Controllers {
         if (addresses.path(1).path("type").asText().equals("InternalIP")) {
             addresses.remove(1);
         }
-        HostParts.of(host).kubeletOptions.secondAddress(host).ifPresent(second -> addresses
-                .insertObject(1)
-                .put("type", "InternalIP")
-                .put("address", second));
+        HostParts.of(host)
+                .kubeletOptions
+                .secondAddress(host)
+                .ifPresent(second ->
+                        addresses.insertObject(1).put("type", "InternalIP").put("address", second));
     }
 
     /** All fields that the official client requires. */

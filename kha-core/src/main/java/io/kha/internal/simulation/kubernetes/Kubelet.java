@@ -155,9 +155,10 @@ public final class Kubelet implements Daemon {
     /** A kubelet that runs and reaches the API renews its certificate when three quarters of the lifetime are over. */
     static void rotate(SimulatedHost host) {
         var now = host.fleet().clock().instant();
-        var due = HostParts.of(host).validity.of(CERTIFICATE).filter(life -> life.end()
-                .minus(life.length().dividedBy(4))
-                .isBefore(now));
+        var due = HostParts.of(host)
+                .validity
+                .of(CERTIFICATE)
+                .filter(life -> life.end().minus(life.length().dividedBy(4)).isBefore(now));
         if (due.isPresent()
                 && !isCertifiedByKha(host)
                 && host.reachable()

@@ -52,8 +52,9 @@ public final class FieldManagers {
         Merges.apply(next, patch);
         // The API converts these after it has noted their manager, so nobody has the keys in data.
         if (patch.path("kind").asText().equals("Secret") && next.remove("stringData") instanceof ObjectNode texts) {
-            texts.properties().forEach(text -> next.withObject("/data")
-                    .put(text.getKey(), Json.base64(text.getValue().asText())));
+            texts.properties()
+                    .forEach(text -> next.withObject("/data")
+                            .put(text.getKey(), Json.base64(text.getValue().asText())));
         }
         var changed = changed(old, next);
         if (patch.has("stringData")) {

@@ -27,17 +27,16 @@ public final class JsonPatch {
             }
             var field = path.last().getMatchingProperty();
             var value = op.path("value");
-            boolean done =
-                    switch (op.path("op").asText()) {
-                        case "test" -> parent.has(field) ? parent.get(field).equals(value) : value.isNull();
-                        case "remove" -> parent.remove(field) != null;
-                        case "replace" -> parent.replace(field, value.deepCopy()) != null;
-                        case "add" -> {
-                            parent.set(field, value.deepCopy());
-                            yield true;
-                        }
-                        default -> throw new IllegalStateException("the simulated API knows no " + op.path("op"));
-                    };
+            boolean done = switch (op.path("op").asText()) {
+                case "test" -> parent.has(field) ? parent.get(field).equals(value) : value.isNull();
+                case "remove" -> parent.remove(field) != null;
+                case "replace" -> parent.replace(field, value.deepCopy()) != null;
+                case "add" -> {
+                    parent.set(field, value.deepCopy());
+                    yield true;
+                }
+                default -> throw new IllegalStateException("the simulated API knows no " + op.path("op"));
+            };
             if (!done) {
                 return false;
             }

@@ -14,8 +14,9 @@ public final class Scheduler {
 
     /** Why a node takes no new pod with this spec, in the scheduler's words; empty if it does. */
     public static Optional<String> obstacle(JsonNode node, JsonNode spec) {
-        var selected = spec.path("nodeSelector").properties().stream().allMatch(label -> label.getValue()
-                .equals(node.at("/metadata/labels").path(label.getKey())));
+        var selected = spec.path("nodeSelector").properties().stream()
+                .allMatch(label ->
+                        label.getValue().equals(node.at("/metadata/labels").path(label.getKey())));
         return untolerated(node, spec, "NoSchedule|NoExecute")
                 .map(taint ->
                         "node(s) had untolerated taint {" + taint.path("key").asText() + ": "

@@ -208,8 +208,9 @@ final class HelmScripts {
     /** As the API does. */
     private static void encode(ObjectNode object) {
         if (object.remove("stringData") instanceof ObjectNode texts) {
-            texts.properties().forEach(text -> object.withObject("/data")
-                    .put(text.getKey(), Json.base64(text.getValue().asText(""))));
+            texts.properties()
+                    .forEach(text -> object.withObject("/data")
+                            .put(text.getKey(), Json.base64(text.getValue().asText(""))));
         }
     }
 

@@ -142,8 +142,9 @@ final class HostScripts implements Program {
             case "release-endpoint" -> // the operations that follow end a container
                 arguments.stream().filter(name -> name.endsWith(".service")).forEach(host::stop);
             case "rotate-control-plane" ->
-                new KubeadmFiles(host).guarded(() -> new ChangeScripts(host)
-                        .rotateControlPlane(!arguments.get(0).isEmpty(), input));
+                new KubeadmFiles(host)
+                        .guarded(() -> new ChangeScripts(host)
+                                .rotateControlPlane(!arguments.get(0).isEmpty(), input));
             case "signer-first" -> new ChangeScripts(host).signerFirst();
             case "rotate-etcd" -> new ChangeScripts(host).rotateEtcd(arguments.get(0));
             case "rotate-joined" -> new ChangeScripts(host).rotateJoined(arguments.get(0));
@@ -190,15 +191,14 @@ final class HostScripts implements Program {
 
     /** The static pods that a script replaces. Not read from its header, so that a test can hold plans against this. */
     private static List<String> restartedPods(SimulatedHost host, String script, List<String> arguments) {
-        List<String> pods =
-                switch (script) {
-                    case "upgrade", "leave-docker", "etcd-user" -> Restarts.BOTH;
-                    case "rotate-etcd" -> arguments.get(0).equals("issue-new") ? List.of() : Restarts.BOTH;
-                    case "etcd-flags", "etcd-patches" -> List.of(Restarts.ETCD);
-                    case "renew", "etcd-servers" -> List.of(Restarts.APISERVER);
-                    case "restart-pod", "set-control-plane", "rotate-control-plane" -> arguments;
-                    default -> List.of();
-                };
+        List<String> pods = switch (script) {
+            case "upgrade", "leave-docker", "etcd-user" -> Restarts.BOTH;
+            case "rotate-etcd" -> arguments.get(0).equals("issue-new") ? List.of() : Restarts.BOTH;
+            case "etcd-flags", "etcd-patches" -> List.of(Restarts.ETCD);
+            case "renew", "etcd-servers" -> List.of(Restarts.APISERVER);
+            case "restart-pod", "set-control-plane", "rotate-control-plane" -> arguments;
+            default -> List.of();
+        };
         return present(host, pods);
     }
 

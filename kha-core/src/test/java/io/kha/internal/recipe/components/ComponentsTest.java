@@ -34,11 +34,13 @@ class ComponentsTest {
     private static final Unfinished MARKER = new Unfinished("work");
     private static final Pattern SERVER = Pattern.compile("the apiserver of \\S*(\\d) is ready");
 
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.3")
-            .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-            .endpoint(Endpoint.vip("10.0.0.80"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.3")
+                    .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                    .endpoint(Endpoint.vip("10.0.0.80"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
     private final Host second = cluster.masters().get(1);
     private final SimulatedFleet fleet = SimulatedFleet.of(cluster);
 

@@ -27,11 +27,13 @@ class EtcdQuestionTest {
             """)
     void aRealEtcdAnswers(String flag, String value, String complaint) {
         Tool.of("etcd");
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .etcd(Etcd.external().extraArgs(Map.of(flag, value, "log-level", "error")))
-                .network(Cni.flannel("10.244.0.0/16"))
-                .programs(Programs.present()));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .etcd(Etcd.external().extraArgs(Map.of(flag, value, "log-level", "error")))
+                        .network(Cni.flannel("10.244.0.0/16"))
+                        .programs(Programs.present()));
         var argv = EtcdQuestion.ofProgram(cluster, List.of("etcd")).read().argv();
         var said = Tool.of("env").accepts(argv.toArray(String[]::new));
         var found = EtcdQuestion.complaint(said);

@@ -16,10 +16,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class EtcdVersionsTest {
-    private static final Cluster CLUSTER = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1")
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.present()));
+    private static final Cluster CLUSTER = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.1")
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.present()));
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """

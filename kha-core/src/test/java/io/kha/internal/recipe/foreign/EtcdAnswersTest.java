@@ -49,14 +49,16 @@ class EtcdAnswersTest {
         Files.writeString(folder.resolve("crt"), leaf.certificate());
         Files.write(folder.resolve("key"), leaf.key().reveal());
         Files.write(folder.resolve("ca-key"), ca.key().reveal());
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.present())
-                .etcd(Etcd.existing(e -> e.endpoints(LIVE, DEAD)
-                        .caFile(folder + "/ca")
-                        .certFile(folder + "/crt")
-                        .keyFile(folder + "/key"))));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.present())
+                        .etcd(Etcd.existing(e -> e.endpoints(LIVE, DEAD)
+                                .caFile(folder + "/ca")
+                                .certFile(folder + "/crt")
+                                .keyFile(folder + "/key"))));
         var statuses = new Namespace().run(folder, """
                 cd %s
                 ask() { %s >"$1" && echo answered || echo unanswered; }

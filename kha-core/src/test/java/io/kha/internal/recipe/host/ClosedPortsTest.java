@@ -31,11 +31,13 @@ import org.junit.jupiter.api.io.TempDir;
 class ClosedPortsTest {
     @Test
     void aPlanNamesTheHostBehindAFirewall() {
-        var cluster = Cluster.of("one", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-                .endpoint(Endpoint.vip("10.0.0.80"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://mirror.example.org/"))));
+        var cluster = Cluster.of(
+                "one",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                        .endpoint(Endpoint.vip("10.0.0.80"))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://mirror.example.org/"))));
         var fleet = SimulatedFleet.of(cluster);
         fleet.program(
                 "bash",
@@ -59,14 +61,16 @@ class ClosedPortsTest {
 
     @Test
     void theCheckOfHostsTriesEachPortThatAPlanTries() {
-        var cluster = Cluster.of("one", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1", "10.0.0.2")
-                .etcd(Etcd.external("10.0.0.2", "10.0.0.3", "10.0.0.4")
-                        .clientPort(3379)
-                        .peerPort(3380))
-                .kubeadm(k -> k.bindPort(7443))
-                .endpoint(Endpoint.vip("10.0.0.80"))
-                .network(Cni.bridge("10.244.0.0/16")));
+        var cluster = Cluster.of(
+                "one",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1", "10.0.0.2")
+                        .etcd(Etcd.external("10.0.0.2", "10.0.0.3", "10.0.0.4")
+                                .clientPort(3379)
+                                .peerPort(3380))
+                        .kubeadm(k -> k.bindPort(7443))
+                        .endpoint(Endpoint.vip("10.0.0.80"))
+                        .network(Cni.bridge("10.244.0.0/16")));
         var traffic = NeededTraffic.of(cluster);
         for (var host : cluster.hosts()) {
             var argv = ClosedPorts.read(host, cluster).orElseThrow().argv();

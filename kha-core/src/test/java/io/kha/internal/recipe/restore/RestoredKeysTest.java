@@ -13,12 +13,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where the files of a backup may be written. */
 class RestoredKeysTest {
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1")
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))
-            .kubeadm(k -> k.extraVolumes(
-                    Kubeadm.Component.APISERVER, List.of(new Kubeadm.Volume("/srv/keys/", "/keys", true)))));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.1")
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))
+                    .kubeadm(k -> k.extraVolumes(
+                            Kubeadm.Component.APISERVER, List.of(new Kubeadm.Volume("/srv/keys/", "/keys", true)))));
 
     @ParameterizedTest
     @ValueSource(strings = {"/etc/kubernetes/pki/ca.key", "/etc/kubernetes/pki/secrets.yaml", "/srv/keys/secrets.yaml"})

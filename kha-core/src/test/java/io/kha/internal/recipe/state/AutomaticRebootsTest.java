@@ -49,11 +49,13 @@ class AutomaticRebootsTest {
 
     @Test
     void aPlanNamesOnlyHostsWithThePackageAndItsTimer() {
-        var cluster = Cluster.of("one", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-                .endpoint(Endpoint.vip("10.0.0.80"))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.apt(a -> a.uri("https://mirror.example.org/"))));
+        var cluster = Cluster.of(
+                "one",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                        .endpoint(Endpoint.vip("10.0.0.80"))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.apt(a -> a.uri("https://mirror.example.org/"))));
         var fleet = SimulatedFleet.of(cluster);
         fleet.program("apt-config", (host, argv, input) -> Program.ok("reboot='true'\ninterval='1'\n"));
         for (var master : cluster.masters()) {

@@ -20,8 +20,9 @@ public record Rolled(Doc patch, List<String> notes) {
     public static Rolled to(String image, Doc deployment, Version version) {
         var next = deployment.copy();
         var container = container(image, deployment);
-        containers(next).stream().filter(c -> c.text("name").equals(container)).forEach(c -> c.edit()
-                .put("image", image));
+        containers(next).stream()
+                .filter(c -> c.text("name").equals(container))
+                .forEach(c -> c.edit().put("image", image));
         var complete = ZeroDowntime.of(next, version);
         var changed = new ArrayList<Map<String, Object>>();
         var notes = new ArrayList<>(complete.notes());

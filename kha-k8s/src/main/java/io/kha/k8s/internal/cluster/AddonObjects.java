@@ -145,13 +145,17 @@ final class AddonObjects {
                         .toList(),
                 cluster.masters().get(0).address().contains(":"),
                 true);
-        names.forEach(name -> items.computeIfPresent(name, (same, all) -> all.stream()
-                .map(item -> addresses
-                        .added(item.assumed())
-                        .map(added -> new Item(
-                                item.object(), added.named(item.assumed().name()), item.foreign()))
-                        .orElse(item))
-                .toList()));
+        names.forEach(name -> items.computeIfPresent(
+                name,
+                (same, all) -> all.stream()
+                        .map(item -> addresses
+                                .added(item.assumed())
+                                .map(added -> new Item(
+                                        item.object(),
+                                        added.named(item.assumed().name()),
+                                        item.foreign()))
+                                .orElse(item))
+                        .toList()));
     }
 
     /** An add-on's namespace is one of its objects: as a manifest has it, or bare. Not if Kubernetes or the network makes it. */

@@ -85,8 +85,9 @@ final class DaemonSets {
                         && NetworkAgents.is(Doc.parse(each.body()).node()))
                 .toList();
         return Records.ifKnown(() -> agents.isEmpty()
-                                || agents.stream().anyMatch(each -> Doc.object(api, each.path())
-                                        .isPresent())
+                                || agents.stream()
+                                        .anyMatch(each ->
+                                                Doc.object(api, each.path()).isPresent())
                         ? List.<Doc>of()
                         : Doc.list(api, "/apis/apps/v1/daemonsets"))
                 .orElse(List.of())

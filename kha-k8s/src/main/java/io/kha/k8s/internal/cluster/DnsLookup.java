@@ -89,8 +89,10 @@ final class DnsLookup extends ApiCheck {
         for (var node : fleet.answering(NodesReady.nodes(cluster))) {
             var answer = fleet.seen(node).get(read(cluster));
             if (answer.exit() != CommandAnswer.NO_PROGRAM) {
-                answer.out().lines().forEach(line -> trouble(line, cluster)
-                        .ifPresent(what -> findings.error(node.name(), what, help(cluster))));
+                answer.out()
+                        .lines()
+                        .forEach(line -> trouble(line, cluster)
+                                .ifPresent(what -> findings.error(node.name(), what, help(cluster))));
             }
         }
     }

@@ -103,8 +103,9 @@ final class Leaders extends ApiCheck {
         var process = leadership.process().toLowerCase(Locale.ROOT);
         // Either name may be fully qualified, and masters in different domains may have the same first part.
         return Stream.<Predicate<Host>>of(
-                        m -> ownName.apply(m).equals(process), m -> m.name().equals(process), m -> Stream.of(
-                                        ownName.apply(m), m.name())
+                        m -> ownName.apply(m).equals(process),
+                        m -> m.name().equals(process),
+                        m -> Stream.of(ownName.apply(m), m.name())
                                 .anyMatch(n -> process.startsWith(n + ".") || n.startsWith(process + ".")))
                 .map(named -> hosts.stream().filter(named).toList())
                 .filter(found -> !found.isEmpty())

@@ -62,8 +62,9 @@ final class LeadersPart extends ApiPart implements AsksFurther {
         for (var component : Leaders.ELECTED) {
             var named = Leaders.hosts(Leadership.of(component, fleet.seen(Fleet.API), fleet.cluster()), fleet);
             if (named.size() > 1) {
-                fleet.answering(named).forEach(master -> reads.computeIfAbsent(master, any -> new ArrayList<>())
-                        .add(metric(component, master, fleet.cluster())));
+                fleet.answering(named)
+                        .forEach(master -> reads.computeIfAbsent(master, any -> new ArrayList<>())
+                                .add(metric(component, master, fleet.cluster())));
             }
         }
         return reads;

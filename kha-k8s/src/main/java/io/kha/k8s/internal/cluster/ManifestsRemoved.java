@@ -267,17 +267,18 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
                         each -> each.holdsData()
                                 ? "because the add-on " + each.addon() + " is purged"
                                 : "because the definition no longer has it in the add-on " + each.addon()));
-        removal.returned().forEach((each, there) -> FoundObjects.copy(each.path(), there, seen)
-                .ifPresent(copy -> {
-                    if (ManagedFields.dropped(Doc.NOTHING, there).stream()
-                            .anyMatch(field -> !field.equals(ManagedFields.DIGEST)
-                                    && !ManagedFields.at(copy, field).equals(ManagedFields.at(there, field)))) {
-                        var what = "the fields that the add-on " + each.addon()
-                                + " has set are reverted to their values from before kha took the object over";
-                        losses.add(each.object().loss(Loss.OBJECT_DATA, id(), what));
-                        losses.addAll(ObjectUpdate.scaledAway(copy, there, seen, id()));
-                    }
-                }));
+        removal.returned()
+                .forEach((each, there) -> FoundObjects.copy(each.path(), there, seen)
+                        .ifPresent(copy -> {
+                            if (ManagedFields.dropped(Doc.NOTHING, there).stream()
+                                    .anyMatch(field -> !field.equals(ManagedFields.DIGEST)
+                                            && !ManagedFields.at(copy, field).equals(ManagedFields.at(there, field)))) {
+                                var what = "the fields that the add-on " + each.addon()
+                                        + " has set are reverted to their values from before kha took the object over";
+                                losses.add(each.object().loss(Loss.OBJECT_DATA, id(), what));
+                                losses.addAll(ObjectUpdate.scaledAway(copy, there, seen, id()));
+                            }
+                        }));
         return losses;
     }
 

@@ -74,8 +74,9 @@ final class NodesAsDefined extends ApiCheck {
                                         "kubectl label node " + host + " " + String.join("- ", roles) + "-")));
             }
         });
-        if (nodes.values().stream().anyMatch(node -> !node.text("metadata", "annotations", NodeRoles.READY_BEFORE)
-                .isEmpty())) {
+        if (nodes.values().stream()
+                .anyMatch(node -> !node.text("metadata", "annotations", NodeRoles.READY_BEFORE)
+                        .isEmpty())) {
             findings.warning(
                     "",
                     "an apply that drains nodes has not finished, so evicted pods may be missing",

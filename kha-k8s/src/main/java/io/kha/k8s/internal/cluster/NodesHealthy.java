@@ -129,9 +129,10 @@ final class NodesHealthy extends ApiCheck {
         if (!others.isEmpty()) {
             var addresses = new TreeMap<String, String>();
             others.forEach(name -> addresses.put(name, ""));
-            Doc.list(api, NodesReady.NODES).forEach(node -> node.at("status", "addresses").items().stream()
-                    .filter(it -> it.text("type").equals("InternalIP"))
-                    .forEach(it -> addresses.replace(node.name(), "", it.text("address"))));
+            Doc.list(api, NodesReady.NODES)
+                    .forEach(node -> node.at("status", "addresses").items().stream()
+                            .filter(it -> it.text("type").equals("InternalIP"))
+                            .forEach(it -> addresses.replace(node.name(), "", it.text("address"))));
             findings.warning(
                     "",
                     "the definition does not name these nodes of the cluster: " + String.join(", ", others),

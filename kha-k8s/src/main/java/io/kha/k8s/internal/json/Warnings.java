@@ -21,12 +21,14 @@ public record Warnings(Map<String, String> byName) {
     }
 
     public static Warnings of(List<Doc> events) {
-        var named = events.stream().sorted(Comparator.comparing(Warnings::when)).flatMap(event -> Stream.of(
-                        event.text("involvedObject", "name"), event.text("source", "host"))
-                .filter(name -> !name.isEmpty())
-                .map(name -> Map.entry(
-                        name,
-                        event.text("reason") + ": " + event.text("message").strip())));
+        var named = events.stream()
+                .sorted(Comparator.comparing(Warnings::when))
+                .flatMap(event -> Stream.of(event.text("involvedObject", "name"), event.text("source", "host"))
+                        .filter(name -> !name.isEmpty())
+                        .map(name -> Map.entry(
+                                name,
+                                event.text("reason") + ": "
+                                        + event.text("message").strip())));
         return new Warnings(named.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (a, b) -> b)));
     }
 

@@ -225,8 +225,9 @@ class ChecksTest {
 
     private List<String> leadersAfterRestart(String renewed, String started) {
         var pods = JsonTrees.orMissing(ApiDocs.pods());
-        pods.path("items").forEach(pod -> pod.withObject("/status/containerStatuses/0/state/running")
-                .put("startedAt", "2026-11-21T" + started + "Z"));
+        pods.path("items")
+                .forEach(pod -> pod.withObject("/status/containerStatuses/0/state/running")
+                        .put("startedAt", "2026-11-21T" + started + "Z"));
         var lease = ApiDocs.lease("kube-scheduler", "m2_4b1e", "2026-11-21T" + renewed + ".000000Z");
         return found(
                 new Leaders(), healthy().there(Pods.PATH, pods.toString()).there(LEASES + "kube-scheduler", lease));

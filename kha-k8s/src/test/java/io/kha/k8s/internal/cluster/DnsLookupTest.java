@@ -40,10 +40,12 @@ class DnsLookupTest {
         assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
         standIn("lsns", "printf '%s\\n' '1 /sbin/init' '20 /pause' '21 nginx' '22 /pause' '23 /pause'");
         standIn("nsenter", "[ \"$1\" = --net=/proc/22/ns/net ] && shift && exec \"$@\"");
-        var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters(Hosts.range("10.0.0.1", 1))
-                .network(Cni.bridge("10.244.0.0/16"))
-                .programs(Programs.present()));
+        var cluster = Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters(Hosts.range("10.0.0.1", 1))
+                        .network(Cni.bridge("10.244.0.0/16"))
+                        .programs(Programs.present()));
         var argv = new ArrayList<>(DnsLookup.read(cluster).argv());
         argv.set(argv.indexOf(cluster.clusterDns()), SERVER);
         var shell = new ProcessBuilder(argv);

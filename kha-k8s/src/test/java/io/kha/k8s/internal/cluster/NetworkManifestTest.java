@@ -47,10 +47,12 @@ class NetworkManifestTest {
     private final Manifest step = new Manifest(StepId.NETWORK_MANIFEST, "the network", ClusterApi::networkManifest);
 
     private static Cluster cluster(String manifest) {
-        return Cluster.of("prod", c -> c.kubernetes("1.36.2")
-                .masters("10.0.0.1")
-                .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))
-                .network(Cni.manifest("10.244.0.0/16", manifest)));
+        return Cluster.of(
+                "prod",
+                c -> c.kubernetes("1.36.2")
+                        .masters("10.0.0.1")
+                        .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s")))
+                        .network(Cni.manifest("10.244.0.0/16", manifest)));
     }
 
     /** The decision where the cluster has this in place of the manifest's last object; empty for a new cluster. */

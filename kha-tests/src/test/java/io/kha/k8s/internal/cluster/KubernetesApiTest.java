@@ -542,9 +542,10 @@ class KubernetesApiTest {
                 .socketFactory(new Loopback(server.port))
                 .build());
         try (var over = KubernetesApi.over(callers).connect(Examples.ha(), Secret.of(""), List.of())) {
-            assertTrue(
-                    done(over, ObjectOps.apply("apply", CONFIG_MAPS + "/over", Content.of(configMap("over", "a: b"))))
-                            .ok());
+            assertTrue(done(
+                            over,
+                            ObjectOps.apply("apply", CONFIG_MAPS + "/over", Content.of(configMap("over", "a: b"))))
+                    .ok());
         }
         assertFalse(callers.getHttpClient().dispatcher().executorService().isShutdown());
         var ready = new okhttp3.Request.Builder()

@@ -25,12 +25,14 @@ import org.junit.jupiter.api.Test;
 
 /** The steps and checks in the whole: found by the service loader, planned on bare hosts, applied, verified. */
 class SimulatedClusterTest {
-    private final Cluster cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
-            .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-            .workers(Host.of("w1", "10.0.0.11"))
-            .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
-            .network(Cni.flannel("10.244.0.0/16"))
-            .programs(io.kha.Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
+    private final Cluster cluster = Cluster.of(
+            "prod",
+            c -> c.kubernetes("1.36.2")
+                    .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                    .workers(Host.of("w1", "10.0.0.11"))
+                    .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
+                    .network(Cni.flannel("10.244.0.0/16"))
+                    .programs(io.kha.Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
 
     @Test
     void aNodeWhoseHostIsGoneIsNotWaitedForToTheEnd() {
