@@ -19,12 +19,7 @@
 
   <dependencies>
     <!-- What several libraries bring in several versions is left out there and named here: a program that uses kha has no dependencyManagement of it. -->
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId>
-      <exclusions>
-        <exclusion><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></exclusion>
-      </exclusions>
-    </dependency>
+    <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>

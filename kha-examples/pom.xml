@@ -18,6 +18,8 @@
 
   <dependencyManagement>
     <dependencies>
+      <!-- Temporal uses Jackson 2. -->
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.23.1</version><type>pom</type><scope>import</scope></dependency>
       <!-- Temporal's dependencies disagree on these, with each other or with Gson. -->
       <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-jre</version></dependency>
       <dependency><groupId>com.google.j2objc</groupId><artifactId>j2objc-annotations</artifactId><version>3.1</version></dependency>

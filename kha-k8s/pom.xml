@@ -21,8 +21,9 @@
         <!-- 14 MB that only its protobuf client needs; kha speaks JSON. -->
         <exclusion><groupId>io.kubernetes</groupId><artifactId>client-java-proto</artifactId></exclusion>
         <exclusion><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></exclusion>
-        <!-- In one version from kha-core, or named here. -->
+        <!-- Jackson 2, which it needs only in a program that writes its objects with Jackson 2. -->
         <exclusion><groupId>com.fasterxml.jackson.core</groupId><artifactId>*</artifactId></exclusion>
+        <!-- In one version from kha-core, or named here. -->
         <exclusion><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></exclusion>
         <exclusion><groupId>org.bouncycastle</groupId><artifactId>*</artifactId></exclusion>
         <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion>

@@ -22,6 +22,8 @@
 
   <dependencyManagement>
     <dependencies>
+      <!-- Temporal uses Jackson 2. -->
+      <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>2.23.1</version><type>pom</type><scope>import</scope></dependency>
       <!-- Temporal's dependencies disagree on these, with each other or with Gson. -->
       <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.8.0-jre</version></dependency>
       <dependency><groupId>com.google.j2objc</groupId><artifactId>j2objc-annotations</artifactId><version>3.1</version></dependency>
@@ -34,7 +36,6 @@
     <!-- "provided" keeps Temporal off the class path of the benchmarks; bin/fleet adds target/temporal-classpath. -->
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-sdk</artifactId><version>${temporal.version}</version><scope>provided</scope></dependency>
     <dependency><groupId>io.temporal</groupId><artifactId>temporal-test-server</artifactId><version>${temporal.version}</version><scope>provided</scope></dependency>
-    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>3.1.0</version><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-tree</artifactId><version>9.11.1</version><scope>test</scope></dependency>
     <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-console</artifactId><scope>test</scope></dependency>

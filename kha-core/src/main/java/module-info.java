@@ -3,8 +3,8 @@
 module io.kha.core {
     requires static org.jspecify;
     requires org.slf4j;
-    requires com.fasterxml.jackson.databind;
-    requires com.fasterxml.jackson.dataformat.yaml;
+    requires tools.jackson.databind;
+    requires tools.jackson.dataformat.yaml;
     requires freemarker;
     requires org.apache.commons.compress;
     requires inet.ipaddr;
@@ -35,11 +35,11 @@ module io.kha.core {
             io.kha.ssh;
 
     opens io.kha.internal.recipe.identity to
-            com.fasterxml.jackson.databind;
+            tools.jackson.databind;
     opens io.kha.internal.step to
-            com.fasterxml.jackson.databind;
+            tools.jackson.databind;
     opens io.kha.internal.document to
-            com.fasterxml.jackson.databind;
+            tools.jackson.databind;
 
     uses io.kha.step.ClusterApi;
 }

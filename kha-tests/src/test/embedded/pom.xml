@@ -66,5 +66,14 @@
         <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot-starter-web</artifactId></dependency>
       </dependencies>
     </profile>
+    <!-- A program that uses Jackson 2 itself: -Djackson2=VERSION. -->
+    <profile>
+      <id>jackson2</id>
+      <activation><property><name>jackson2</name></property></activation>
+      <properties><classpath>target/classpath-jackson2</classpath></properties>
+      <dependencies>
+        <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson2}</version></dependency>
+      </dependencies>
+    </profile>
   </profiles>
 </project>

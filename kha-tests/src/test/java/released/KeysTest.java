@@ -2,8 +2,6 @@ package released;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Definition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +10,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The kept definitions use only some of the keys that their releases had. */
 class KeysTest {
@@ -31,7 +31,7 @@ class KeysTest {
             found.add(path + "/" + key.getKey());
             collect(key.getValue(), path + "/" + key.getKey(), found);
         }
-        schema.path("enum").forEach(word -> found.add(path + "=" + word.asText()));
+        schema.path("enum").forEach(word -> found.add(path + "=" + word.asString()));
         schema.path("anyOf").forEach(form -> collect(form, path, found));
         for (var inner : List.of("items", "additionalProperties")) {
             if (schema.has(inner)) {

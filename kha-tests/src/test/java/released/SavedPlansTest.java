@@ -4,17 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Plan;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.ObjectMapper;
 
 /** Each plan that a release has saved opens, can be shown, and is written in its own format again. */
 class SavedPlansTest {
@@ -27,12 +26,7 @@ class SavedPlansTest {
     }
 
     private static boolean isPlan(Path file) {
-        try {
-            return file.toString().endsWith(".json")
-                    && JSON.readTree(file.toFile()).has("steps");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return file.toString().endsWith(".json") && JSON.readTree(file.toFile()).has("steps");
     }
 
     @ParameterizedTest
@@ -40,7 +34,7 @@ class SavedPlansTest {
     void itOpensWhole(Path file) throws IOException {
         var saved = JSON.readTree(file.toFile());
         var cluster = Cluster.of(
-                saved.get("cluster").asText(),
+                saved.get("cluster").asString(),
                 c -> c.kubernetes("1.36.2").masters("10.0.0.1").network(Cni.bridge("10.244.0.0/16")));
         var plan = Plan.read(cluster, file);
         assertFalse(plan.summary().isBlank());

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Kubeconfigs in files of the user. */
 class AccessTest {
@@ -47,12 +47,12 @@ class AccessTest {
         access("test", "b", "CA2", "KEY2").writeTo(link);
         access("prod", "a", "ROTATED", "KEY3").writeTo(file);
         var all = read(file);
-        assertEquals(List.of("KEY3", "KEY2"), all.findValuesAsText("client-key-data"));
+        assertEquals(List.of("KEY3", "KEY2"), all.findValuesAsString("client-key-data"));
         assertEquals(
                 List.of("kubernetes-admin@prod", "kubernetes-admin@test"),
-                all.path("contexts").findValuesAsText("user"));
-        assertEquals("kubernetes-admin@prod", all.path("current-context").asText());
-        assertEquals("shop", all.at("/contexts/0/context/namespace").asText());
+                all.path("contexts").findValuesAsString("user"));
+        assertEquals("kubernetes-admin@prod", all.path("current-context").asString());
+        assertEquals("shop", all.at("/contexts/0/context/namespace").asString());
         assertTrue(all.at("/preferences/colors").asBoolean() && Files.isSymbolicLink(link));
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
         try (var left = Files.list(file.getParent())) {

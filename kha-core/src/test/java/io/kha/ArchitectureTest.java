@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** What holds for all of the code. */
 class ArchitectureTest {
@@ -162,6 +163,21 @@ class ArchitectureTest {
                                                 .equals("java.time")
                                 || call.getName().equals("currentTimeMillis")
                                 || call.getName().equals("nanoTime")))
+                .check(CLASSES);
+    }
+
+    @Test
+    void jsonIsReadWithAccessorsThatDoNotThrow() {
+        noClasses()
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "it is an accessor of JsonNode without a default",
+                        access -> access.getTargetOwner().isAssignableTo(JsonNode.class)
+                                && access.getName()
+                                        .matches(
+                                                "as(String|Text|Int|Long|Double|Boolean)|(string|text|int|long|double|bigInteger)Value")
+                                && access.getTarget().getFullName().endsWith("()")))
+                .because("other programs' JSON may have any type anywhere: give a default, or use JsonTrees.asText")
                 .check(CLASSES);
     }
 

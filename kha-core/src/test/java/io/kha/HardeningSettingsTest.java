@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.util.YamlTrees;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** What hardening adds to a definition, and what it refuses or names there. */
 class HardeningSettingsTest {
@@ -62,9 +62,9 @@ class HardeningSettingsTest {
                                 "{apiVersion: apps/v1, kind: DaemonSet, metadata: {name: net, namespace: net}}\n---\n"
                                         + "{apiVersion: v1, kind: ConfigMap, metadata: {name: net, namespace: shop}}"))
                         .kubeadm(k -> k.admissionConfig(ADMISSION.formatted("ResourceQuota")))));
-        assertEquals(List.of("ResourceQuota", "PodSecurity"), plugins.findValuesAsText("name"));
+        assertEquals(List.of("ResourceQuota", "PodSecurity"), plugins.findValuesAsString("name"));
         assertEquals(
-                "restricted", plugins.at("/1/configuration/defaults/enforce").asText());
+                "restricted", plugins.at("/1/configuration/defaults/enforce").asString());
         assertEquals(
                 "[\"kube-system\",\"net\",\"monitoring\"]",
                 plugins.at("/1/configuration/exemptions/namespaces").toString());

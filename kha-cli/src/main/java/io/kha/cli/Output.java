@@ -1,8 +1,8 @@
 package io.kha.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
+import io.kha.internal.util.JsonTrees;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -52,7 +52,7 @@ final class Output {
                     document != null ? document : new KhaException(ErrorCode.INTERRUPTED, "a signal has stopped kha");
             var text = last instanceof String written
                     ? written
-                    : new ObjectMapper().valueToTree(last).toPrettyString();
+                    : JsonTrees.JSON.valueToTree(last).toPrettyString();
             printed = true;
             out.accept(text.replace("\r\n", "\n").stripTrailing() + "\n");
         }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Definition;
 import io.kha.ErrorCode;
 import io.kha.testing.SimulatedFleet;
@@ -19,6 +18,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** Checks the parts of the manual that follow from the code, and writes them with -Dkha.schema=write. */
 class GeneratedPagesTest {
@@ -28,7 +28,7 @@ class GeneratedPagesTest {
     void keys_areThoseOfTheSchema() throws IOException {
         var schema = new ObjectMapper().readTree(Definition.schema());
         var page = new KeysPage(schema).text();
-        for (var description : schema.get("properties").findValuesAsText("description")) {
+        for (var description : schema.get("properties").findValuesAsString("description")) {
             assertTrue(
                     page.replace("\\|", "|")
                             .contains(

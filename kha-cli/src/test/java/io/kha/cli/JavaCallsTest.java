@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Definition;
@@ -31,6 +29,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Who has only the command is not told to call Java. */
 class JavaCallsTest {
@@ -138,7 +138,7 @@ class JavaCallsTest {
     }
 
     private static void addKeys(JsonNode schema, Set<String> keys) {
-        schema.path("properties").fieldNames().forEachRemaining(keys::add);
+        schema.path("properties").propertyNames().forEach(keys::add);
         schema.forEach(part -> addKeys(part, keys));
     }
 

@@ -5,9 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.ErrorCode;
 import io.kha.Hosts;
 import io.kha.KhaException;
@@ -32,10 +29,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /** With --json, every command prints exactly one document, however it ends. */
 class JsonOutputTest {
-    private static final ObjectMapper ONE = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+    private static final ObjectMapper ONE = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
     private static final Set<String> COMMANDS =
             new TreeSet<>(Terminals.commandLine().getSubcommands().keySet());
     private static final Set<String> WITHOUT_FILE = Set.of("schema", "completion", "version");
@@ -74,7 +77,7 @@ class JsonOutputTest {
         var json = kha(1, line, "retryable", "diagnostics/0/code");
         assertEquals(
                 outcome + " " + code,
-                json.path("outcome").asText() + " " + json.path("code").asText(),
+                json.path("outcome").asString() + " " + json.path("code").asString(),
                 line);
         return json;
     }
@@ -150,7 +153,7 @@ class JsonOutputTest {
         kha(0, "status", "hosts/0/name");
         kha(0, "metrics --no-plan", "samples/0/name");
         kha(0, "kubeconfig ./admin.conf", "file", "context", "problems");
-        assertTrue(kha(0, "kubeconfig -").path("kubeconfig").asText().contains("clusters"));
+        assertTrue(kha(0, "kubeconfig -").path("kubeconfig").asString().contains("clusters"));
         kha(0, "backup ./backup", "file", "snapshotBytes");
         kha(0, "rehearse ./backup", "passed", "seconds", "host", "taken", "ageSeconds");
         kha(0, "restore ./backup --confirm prod", "changes");
@@ -177,7 +180,7 @@ class JsonOutputTest {
         output.print(text::append);
         output.print(text::append);
         var json = ONE.readTree(text.toString());
-        assertEquals("error 3", json.path("outcome").asText() + " " + json.path("changes"));
+        assertEquals("error 3", json.path("outcome").asString() + " " + json.path("changes"));
     }
 
     @Test
@@ -198,7 +201,7 @@ class JsonOutputTest {
         process.toHandle().destroy(); // leaves its streams open
         assertEquals(
                 "interrupted",
-                ONE.readTree(process.getInputStream()).path("code").asText());
+                ONE.readTree(process.getInputStream()).path("code").asString());
         assertEquals(143, process.waitFor());
     }
 
@@ -210,12 +213,12 @@ class JsonOutputTest {
         fleet.hosts().forEach(fleet::crash);
         var all = fails("apply", "refused", ErrorCode.HOST_UNREACHABLE).path("diagnostics");
         var warning = all.findParents("where").stream()
-                .filter(it -> it.path("where").asText().startsWith("line 2"))
+                .filter(it -> it.path("where").asString().startsWith("line 2"))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(all));
         assertEquals(2, warning.path("line").asInt());
-        assertTrue(warning.path("where").asText().contains("column " + warning.path("column")), all::toString);
-        assertTrue(warning.path("source").asText().endsWith("cluster.yaml"), all::toString);
+        assertTrue(warning.path("where").asString().contains("column " + warning.path("column")), all::toString);
+        assertTrue(warning.path("source").asString().endsWith("cluster.yaml"), all::toString);
         Files.writeString(folder.resolve("plan.json"), kha(1, "plan").toString());
         fails("apply ./plan.json", "refused", ErrorCode.STALE_PLAN);
     }

@@ -1,6 +1,5 @@
 package io.kha.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -9,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Makes docs/reference/keys.md from the schema. */
 final class KeysPage {
@@ -74,7 +74,7 @@ final class KeysPage {
             if (!forms(node).isEmpty()) {
                 page.append(section(
                         "## " + key.getKey(),
-                        node.path("description").asText(),
+                        node.path("description").asString(),
                         within(key.getKey(), node),
                         forms(node)));
             }
@@ -113,7 +113,7 @@ final class KeysPage {
             var name = key.getKey();
             var node = key.getValue();
             var described = Markdown.Described.of(
-                    prefix + name, node.path("description").asText());
+                    prefix + name, node.path("description").asString());
             boolean choice = forms.size() > 1 && firstKey(having.get(0)).equals(name);
             boolean required = !choice
                     && having.stream()
@@ -150,7 +150,7 @@ final class KeysPage {
     private Stream<String> types(JsonNode node) {
         var shared = sharedByKeys.get(node.path("properties"));
         var types = texts(node.path("type"));
-        var pattern = node.path("pattern").asText();
+        var pattern = node.path("pattern").asString();
         if (shared != null) {
             return Stream.of("[" + shared.name() + "](#" + shared.name() + ")");
         } else if (node.has("enum")) {
@@ -188,7 +188,7 @@ final class KeysPage {
     }
 
     private static String firstKey(JsonNode form) {
-        return form.get("properties").fieldNames().next();
+        return form.get("properties").propertyNames().iterator().next();
     }
 
     /** Two forms of a chart begin with the same key. */
@@ -199,9 +199,9 @@ final class KeysPage {
     }
 
     private static List<String> texts(JsonNode node) {
-        return node.isTextual()
-                ? List.of(node.asText())
-                : node.valueStream().map(JsonNode::asText).toList();
+        return node.isString()
+                ? List.of(node.asString())
+                : node.valueStream().map(JsonNode::asString).toList();
     }
 
     private static String or(Stream<String> words) {

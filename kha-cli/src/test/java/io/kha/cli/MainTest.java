@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.kha.Definition;
 import io.kha.Hosts;
@@ -43,6 +41,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The commands as a user types them, on simulated hosts that outlast each command. bin/test also starts the jar. */
 class MainTest {
@@ -139,7 +139,7 @@ class MainTest {
                                 + kha(0, "snapshots --json")
                                         .json()
                                         .at("/0/name")
-                                        .asText())
+                                        .asString())
                 .says("passed");
         kha(1, "rehearse - --encryption-key /dev/zero").says("more than 16 MiB");
         kha(1, "rehearse").says("name one thing");
@@ -231,7 +231,7 @@ class MainTest {
         kha(2, apply + hour).says("stopped after 0 changes", "is not open");
         assertEquals(
                 "maintenance window",
-                kha(2, apply + hour + " --json").json().at("/problems/0/where").asText());
+                kha(2, apply + hour + " --json").json().at("/problems/0/where").asString());
         kha(0, apply + hour.plusHours(2));
     }
 
@@ -300,7 +300,7 @@ class MainTest {
         fleet.crash(fleet.host("ip-10-0-0-22"));
         assertEquals(
                 "ip-10-0-0-22",
-                kha(2, "check --json").json().at("/findings/0/host").asText());
+                kha(2, "check --json").json().at("/findings/0/host").asString());
         assertEquals(List.of(), fleet.log());
     }
 
@@ -311,7 +311,7 @@ class MainTest {
         assertEquals(List.of(), fleet.log());
         assertEquals("", kha(0, "metrics --out ./kha.prom").out());
         var first = kha(0, "metrics --out ./kha.prom --no-plan --json").json().at("/samples/0");
-        assertEquals("prod", first.at("/labels/cluster").asText());
+        assertEquals("prod", first.at("/labels/cluster").asString());
         var written = Files.readString(folder.resolve("kha.prom"));
         assertTrue(written.contains("kha_healthy") && !written.contains("kha_plan"), written);
 
@@ -362,7 +362,7 @@ class MainTest {
                 kha(0, "apply ./plan.json --json", "yes\n")
                         .json()
                         .path("outcome")
-                        .asText());
+                        .asString());
         assertEquals(
                 0,
                 kha(0, "apply ./plan.json --yes --json").json().path("changes").asInt(-1));
@@ -375,7 +375,7 @@ class MainTest {
         assertEquals(0, kha(0, "apply --json").json().path("changes").asInt(-1));
         var verified = kha(0, "verify --json").json();
         assertTrue(verified.path("healthy").asBoolean());
-        assertEquals("HEALTHY", verified.at("/health/state").asText());
+        assertEquals("HEALTHY", verified.at("/health/state").asString());
         assertTrue(
                 kha(0, "verify --deep --json").json().path("checks").toString().contains("deep/network"));
         assertEquals(5, kha(0, "status --json").json().path("hosts").size());
@@ -396,7 +396,7 @@ class MainTest {
         kha(1, "restore ./backup --confirm prod").says("encrypted");
         kha(1, "restore ./backup --encryption-key ./key --yes").says("--confirm prod");
         kha(0, "restore ./backup --encryption-key ./key", "prod\n");
-        var kept = kha(0, "snapshots --json").json().at("/0/name").asText();
+        var kept = kha(0, "snapshots --json").json().at("/0/name").asString();
         kha(1, "backup ./copy --survivor 10.0.0.11 --snapshot " + kept).says("one source");
         kha(1, "backup ./copy --snapshot m:none").says("kha snapshots");
         kha(0, "backup ./copy --snapshot " + kept);
@@ -408,7 +408,7 @@ class MainTest {
         fleet.crash(fleet.host("ip-10-0-0-22"));
         kha(2, "verify").says("ip-10-0-0-22");
         assertEquals(
-                "refused", kha(1, "apply --yes --json").json().path("outcome").asText());
+                "refused", kha(1, "apply --yes --json").json().path("outcome").asString());
         kha(0, "diagnose ./ticket.zip").says("ip-10-0-0-22");
         kha(1, "reset --cluster --absent ip-10-0-0-22 --confirm test").says("the definition is for the cluster prod");
         kha(0, "reset --cluster --absent ip-10-0-0-22 --confirm prod");
@@ -451,7 +451,7 @@ class MainTest {
         fleet.advance(Duration.ofDays(1));
         var ran = kha(0, "init --json -f ./later.yaml")
                 .says("over half a year old", Init.DEFAULTS.toString(), "downloads.versions");
-        assertEquals("outdated-defaults", ran.json().at("/problems/0/code").asText());
+        assertEquals("outdated-defaults", ran.json().at("/problems/0/code").asString());
         assertEquals(-1, Files.mismatch(folder.resolve("cluster.yaml"), folder.resolve("later.yaml")));
     }
 
@@ -467,7 +467,7 @@ class MainTest {
         fleet.advance(Duration.ofDays(1));
         kha(0, "status").says("Kubernetes v1.36.2 reached its end of life on 2027-06-28");
         var after = kha(0, "status --json").json();
-        assertEquals("2027-06-28T00:00:00Z", after.at("/endOfLife").asText());
+        assertEquals("2027-06-28T00:00:00Z", after.at("/endOfLife").asString());
         assertEquals(before.get("health"), after.get("health"));
         assertFalse(after.has("diagnostics"));
         kha(0, "verify");
@@ -611,7 +611,7 @@ class MainTest {
                 kha(0, "history 10.0.0.11 --revision 1 --json")
                         .json()
                         .path("definition")
-                        .asText());
+                        .asString());
         assertFalse((recorded + text).contains("opensesame"));
         kha(1, "history --revision 2").says("only [1]");
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.KhaException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /** Every command and all YAML of the manual is parsed. docs/contributing/manual.md has the conventions. */
 class ManualExamplesTest {
@@ -94,7 +95,7 @@ class ManualExamplesTest {
         for (var example : Example.in(page)) {
             try {
                 check(example, report);
-            } catch (IOException | KhaException e) {
+            } catch (IOException | JacksonException | KhaException e) {
                 report.accept(example.line(), e.getMessage());
             }
         }

@@ -1,15 +1,15 @@
 package io.kha.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.networknt.schema.JsonSchemaFactory;
-import com.networknt.schema.SpecVersion;
-import com.networknt.schema.ValidationMessage;
+import com.networknt.schema.SchemaRegistry;
+import com.networknt.schema.SpecificationVersion;
 import io.kha.Definition;
 import io.kha.KhaException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Holds the YAML of the manual against the schemas, as an editor does. */
 final class SchemaExamples {
@@ -28,7 +28,7 @@ final class SchemaExamples {
             "image.tag",
             "operator.replicas");
 
-    private static final JsonSchemaFactory VALIDATORS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V7);
+    private static final SchemaRegistry VALIDATORS = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
 
     private final JsonNode whole;
     private final JsonNode partial;
@@ -53,7 +53,7 @@ final class SchemaExamples {
             return;
         }
         var written = YamlExamples.documents(text).get(0);
-        var key = written.fieldNames().next();
+        var key = written.propertyNames().iterator().next();
         if (OTHERS.contains(key) || key.contains("/")) { // a label or an annotation
             return;
         }
@@ -70,7 +70,9 @@ final class SchemaExamples {
                 schema.valueStream().flatMap(SchemaExamples::places));
     }
 
-    private static Set<ValidationMessage> errors(JsonNode schema, JsonNode value) {
-        return VALIDATORS.getSchema(schema).validate(value);
+    private static List<String> errors(JsonNode schema, JsonNode value) {
+        return VALIDATORS.getSchema(schema).validate(value).stream()
+                .map(Object::toString)
+                .toList();
     }
 }

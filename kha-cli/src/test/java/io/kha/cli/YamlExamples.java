@@ -1,9 +1,5 @@
 package io.kha.cli;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.kha.Definition;
 import io.kha.KhaException;
 import io.kha.Secret;
@@ -23,6 +19,11 @@ import java.util.Locale;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Reads the YAML of the manual, and supplies what it names. */
 final class YamlExamples {
@@ -46,7 +47,9 @@ final class YamlExamples {
     /** Fits as a password and as a key for encryption. */
     private static final String SECRET = "A".repeat(43) + "=";
 
-    private static final ObjectMapper YAML = new YAMLMapper().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+    private static final ObjectMapper YAML = YAMLMapper.builder()
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .build();
 
     private final Path temporary;
     private final JsonNode keys;
@@ -77,8 +80,8 @@ final class YamlExamples {
             return first.lookingAt()
                     && (keys.has(first.group(1))
                             || first.group(1).matches("apiVersion|kind")
-                            || YAML.readTree(example.text()).valueStream().anyMatch(JsonNode::isContainerNode));
-        } catch (IOException e) {
+                            || YAML.readTree(example.text()).valueStream().anyMatch(JsonNode::isContainer));
+        } catch (JacksonException e) {
             return false;
         }
     }
@@ -115,7 +118,7 @@ final class YamlExamples {
         var text = written.replaceAll("\\{env: (\\w+)}", "{file: $1}").replace("~/", "home/");
         // The reader would download a manifest's URL.
         for (var key : List.of("manifest", "manifests", "controller", "job")) {
-            for (var value : YAML.readTree(text).findValuesAsText(key)) {
+            for (var value : YAML.readTree(text).findValuesAsString(key)) {
                 text = value.matches("(?i)https?://\\S+")
                         ? text.replace(value, value.replace("://", "/") + ".yaml")
                         : text;
@@ -126,8 +129,8 @@ final class YamlExamples {
         var folder = Files.createTempDirectory(temporary, "example");
         var given = YAML.readTree(text);
         var folders = List.of(
-                given.at("/etcd/programs").asText(),
-                given.at("/programs/folder").asText());
+                given.at("/etcd/programs").asString(),
+                given.at("/programs/folder").asString());
         for (var name : names.descendingSet()) {
             var file = folder.resolve(name.replace("{arch}", "amd64"));
             Files.createDirectories(file.getParent());
@@ -145,10 +148,10 @@ final class YamlExamples {
 
     /** Every value that could be a path within the folder. A file too many does no harm. */
     private static Stream<String> possiblePaths(JsonNode node) {
-        if (node.isContainerNode()) {
+        if (node.isContainer()) {
             return node.valueStream().flatMap(YamlExamples::possiblePaths);
         }
-        return Stream.of(node.asText()).filter(it -> it.matches("[\\w.][\\w{}./-]*") && !it.contains(".."));
+        return Stream.of(node.asString()).filter(it -> it.matches("[\\w.][\\w{}./-]*") && !it.contains(".."));
     }
 
     private String content(String name) throws IOException {

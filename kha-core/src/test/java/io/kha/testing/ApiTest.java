@@ -115,7 +115,7 @@ class ApiTest {
         var names = new java.util.ArrayList<String>();
         Json.read(list.body())
                 .path("items")
-                .forEach(i -> names.add(i.at("/metadata/name").asText()));
+                .forEach(i -> names.add(i.at("/metadata/name").asString()));
         return names;
     }
 

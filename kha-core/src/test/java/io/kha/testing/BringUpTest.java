@@ -64,7 +64,7 @@ class BringUpTest {
         assertEquals(List.of(), ApiVerbs.lacking(Json.read(body(answers.get(nodes))), ready));
         assertEquals(
                 "ip-10-0-0-1_kube-scheduler",
-                Json.read(body(answers.get(lease))).at("/spec/holderIdentity").asText());
+                Json.read(body(answers.get(lease))).at("/spec/holderIdentity").asString());
         assertEquals("ok", body(answers.get(vip)));
 
         lab.fleet.crash(lab.fleet.host("ip-10-0-0-1"));
@@ -73,7 +73,7 @@ class BringUpTest {
         assertEquals(List.of("ip-10-0-0-1: not Ready"), ApiVerbs.lacking(Json.read(body(answers.get(nodes))), ready));
         assertEquals(
                 "ip-10-0-0-2_kube-scheduler",
-                Json.read(body(answers.get(lease))).at("/spec/holderIdentity").asText());
+                Json.read(body(answers.get(lease))).at("/spec/holderIdentity").asString());
         assertEquals("ok", body(answers.get(vip)));
         assertTrue(Vips.in(lab.fleet).holder("10.0.0.80").orElseThrow().name().equals("ip-10-0-0-2"));
     }

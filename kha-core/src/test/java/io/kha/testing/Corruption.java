@@ -1,19 +1,19 @@
 package io.kha.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.base.Json;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Ways in which a recording would be wrong: each changes one thing in a good one. */
 enum Corruption {
     ANOTHER_EXIT_STATUS {
         @Override
         boolean change(ObjectNode line) {
-            return line.at("/op/kind").asText().equals("Unit") && put(line.get("result"), "exit", 1);
+            return line.at("/op/kind").asString().equals("Unit") && put(line.get("result"), "exit", 1);
         }
     },
     A_FILE_THAT_IS_MISSING {
@@ -52,7 +52,7 @@ enum Corruption {
             if (!path(read, "/api/v1/nodes") || !is(answer, "status", "200")) {
                 return false;
             }
-            var list = Json.read(answer.get("body").asText());
+            var list = Json.read(answer.get("body").asString());
             list.withArray("/items").remove(0);
             return put(answer, "body", list.toString());
         }
@@ -75,10 +75,10 @@ enum Corruption {
         @Override
         boolean change(ObjectNode line) {
             var answers = line.path("answers");
-            if (!line.path("host").asText().endsWith("1") || answers.size() < 2) {
+            if (!line.path("host").asString().endsWith("1") || answers.size() < 2) {
                 return false;
             }
-            var number = answers.fieldNames().next();
+            var number = answers.propertyNames().iterator().next();
             ((ObjectNode) answers).remove(number);
             line.withArray("/unanswered").add(Integer.parseInt(number));
             return true;
@@ -88,8 +88,8 @@ enum Corruption {
         @Override
         List<JsonNode> in(List<JsonNode> recording) {
             var lines = new ArrayList<>(recording);
-            int init = first(lines, l -> l.at("/op/run").asText().equals("kubeadm-init"));
-            int config = first(lines, l -> l.at("/op/path").asText().equals("/etc/kubernetes/kha-init.yaml"));
+            int init = first(lines, l -> l.at("/op/run").asString().equals("kubeadm-init"));
+            int config = first(lines, l -> l.at("/op/path").asString().equals("/etc/kubernetes/kha-init.yaml"));
             var line = lines.remove(init);
             lines.add(config, line);
             return lines;
@@ -104,7 +104,7 @@ enum Corruption {
         for (var line : recording) {
             var changed = (ObjectNode) line.deepCopy();
             if (line.has("question")) {
-                questions.put(line.get("question").asText(), line.get("read"));
+                questions.put(line.get("question").asString(), line.get("read"));
             }
             if (!done) {
                 done = change(changed);
@@ -133,7 +133,7 @@ enum Corruption {
     }
 
     private static boolean is(JsonNode node, String field, String value) {
-        return node.path(field).asText().equals(value);
+        return node.path(field).asString().equals(value);
     }
 
     private static boolean put(JsonNode node, String field, String value) {

@@ -39,7 +39,7 @@ class EtcdServersTest {
         var built = Lab.built();
         var objects = ApiServers.objects(built.fleet.host("ip-10-0-0-1"));
         var path = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
-        var right = objects.get(path).at("/data/ClusterConfiguration").asText();
+        var right = objects.get(path).at("/data/ClusterConfiguration").asString();
         var stale = objects.get(path).deepCopy();
         stale.withObject("/data").put("ClusterConfiguration", right.replace("10.0.0.3:2379", "10.0.0.9:2379"));
         assertNotEquals(objects.get(path), stale);
@@ -51,6 +51,6 @@ class EtcdServersTest {
         built.apply().orThrow();
         assertEquals(
                 Json.read(right),
-                Json.read(objects.get(path).at("/data/ClusterConfiguration").asText()));
+                Json.read(objects.get(path).at("/data/ClusterConfiguration").asString()));
     }
 }

@@ -2,7 +2,6 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.internal.simulation.base.Json;
 import io.kha.transport.CommandAnswer;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 class EtcdTest {
     private final SimulatedFleet fleet = SimulatedFleet.of(
@@ -107,7 +107,7 @@ class EtcdTest {
                 fleet.host("e3").unit("etcd.service").active(),
                 "a known member does not come back empty");
         var old = List.of(list(1).get(0), list(1).get(1), list(1).get(2)).stream()
-                .filter(m -> m.path("name").asText().equals("e3"))
+                .filter(m -> m.path("name").asString().equals("e3"))
                 .findFirst()
                 .orElseThrow();
         assertTrue(etcdctl(1, "member", "remove", hex(old)).ok());

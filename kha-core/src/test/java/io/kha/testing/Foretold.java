@@ -1,12 +1,12 @@
 package io.kha.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One operation as a reader of a plan's document has it, commands taken apart as a shell would.
@@ -20,17 +20,17 @@ record Foretold(String place, Map<String, Object> facts, boolean later) {
 
     static Foretold read(String place, JsonNode op) {
         var facts = new TreeMap<String, Object>();
-        facts.put("kind", op.get("kind").asText());
-        facts.put("what", op.get("what").asText());
-        op.get("with").fields().forEachRemaining(f -> {
-            var text = f.getValue().asText();
+        facts.put("kind", op.get("kind").asString());
+        facts.put("what", op.get("what").asString());
+        op.get("with").properties().forEach(f -> {
+            var text = f.getValue().asString();
             var words = COMMANDS.contains(f.getKey()) && text.startsWith("'");
             facts.put(f.getKey(), words ? words(text) : text);
         });
-        var later = !op.get("later").asText().isEmpty();
+        var later = !op.get("later").asString().isEmpty();
         if (!later) {
             facts.put("size", op.get("size").asLong());
-            facts.put("sha256", op.get("sha256").asText());
+            facts.put("sha256", op.get("sha256").asString());
         }
         return new Foretold(place, facts, later);
     }

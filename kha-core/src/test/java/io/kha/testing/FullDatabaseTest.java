@@ -158,12 +158,12 @@ class FullDatabaseTest {
         isMended();
         if (kind.startsWith("stacked")) {
             var stored = Objects.requireNonNull(etcd().objects.get("configmaps", "kube-system", "kubeadm-config"));
-            var flags = Json.readAll(stored.at("/data/ClusterConfiguration").asText())
+            var flags = Json.readAll(stored.at("/data/ClusterConfiguration").asString())
                     .get(0)
                     .at("/etcd/local/extraArgs");
             assertEquals(
                     String.valueOf(4 * GIB),
-                    flags.at(kind.equals("stacked") ? "/0/value" : "/" + QUOTA).asText());
+                    flags.at(kind.equals("stacked") ? "/0/value" : "/" + QUOTA).asString());
         }
     }
 

@@ -35,11 +35,11 @@ class JoinCommandTest {
 
             var path = "/api/v1/namespaces/kube-system/secrets/bootstrap-token-" + token[0];
             var secret = Json.read(lab.fleet.ask("GET", path, "", "").body());
-            assertEquals("bootstrap.kubernetes.io/token", secret.path("type").asText());
-            assertEquals(token[1], data(secret.at("/data/token-secret").asText()));
+            assertEquals("bootstrap.kubernetes.io/token", secret.path("type").asString());
+            assertEquals(token[1], data(secret.at("/data/token-secret").asString()));
             assertEquals(
                     command.ends().toString(),
-                    data(secret.at("/data/expiration").asText()));
+                    data(secret.at("/data/expiration").asString()));
             assertTrue(kha.plan(lab.cluster, "ip-10-0-0-1").isEmpty());
         }
     }

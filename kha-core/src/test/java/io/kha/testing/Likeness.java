@@ -1,7 +1,5 @@
 package io.kha.testing;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState;
@@ -16,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Whether a simulated answer is the recorded one. They are to be the same; what can not be is here and nowhere else, see
@@ -180,7 +180,7 @@ final class Likeness {
                 return same ? List.of() : List.of(both(recorded, simulated));
             }
             return Trees.lacking("", JSON.readTree(recorded.body()), JSON.readTree(simulated.body()));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return List.of(both(recorded, simulated));
         }
     }

@@ -63,7 +63,7 @@ record MapsApi(ClusterApi nodes) implements ClusterApi, Step {
                 MAPS.stream()
                         .filter(path -> !Json.read(seen.api(path).body())
                                 .at("/data/wanted")
-                                .asText()
+                                .asString()
                                 .equals(wanted))
                         .map(path -> apply(path, wanted))
                         .toList());

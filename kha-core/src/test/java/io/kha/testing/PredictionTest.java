@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * From the document of a bare fleet's plan alone a reader can tell every command and the digest of every file of the run, but for what is
@@ -101,17 +101,17 @@ class PredictionTest {
         var foretold = new ArrayList<Foretold>();
         for (var step : new ObjectMapper().readTree(json).get("steps")) {
             assertFalse(step.get("ops").isEmpty(), step.toString());
-            var id = step.get("id").asText();
+            var id = step.get("id").asString();
             if (step.get("open").asBoolean()) {
                 open.add(id);
             }
             for (var op : step.get("ops")) {
-                var one = Foretold.read(step.get("host").asText(), op);
+                var one = Foretold.read(step.get("host").asString(), op);
                 foretold.add(one);
                 if (one.later()) {
                     later.merge(
-                            id + ", " + op.get("what").asText() + ": "
-                                    + op.get("later").asText(),
+                            id + ", " + op.get("what").asString() + ": "
+                                    + op.get("later").asString(),
                             1,
                             Integer::sum);
                 }

@@ -1,6 +1,5 @@
 package io.kha.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.FileState;
@@ -14,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A simulated fleet of the hosts that a recording is of, as they were when it began: what a host answered before anything was done to it
@@ -30,14 +30,14 @@ final class RealHosts {
                 .get(0)
                 .get("hosts")
                 .properties()
-                .forEach(h -> hosts.add(Host.of(h.getKey(), h.getValue().asText())));
+                .forEach(h -> hosts.add(Host.of(h.getKey(), h.getValue().asString())));
         fleet = SimulatedFleet.of(hosts);
         var questions = new HashMap<String, Read<?>>();
         var changed = new HashSet<String>();
         for (var line : recording) {
-            var name = line.path("host").asText();
+            var name = line.path("host").asString();
             if (line.has("question")) {
-                questions.put(line.get("question").asText(), values.read(line.get("read")));
+                questions.put(line.get("question").asString(), values.read(line.get("read")));
             } else if (line.has("op")) {
                 changed.add(name);
             } else if (line.has("answers")
@@ -126,13 +126,13 @@ final class RealHosts {
 
     /** What was done on a host by hand. */
     void byHand(JsonNode line) {
-        var host = fleet.host(line.get("host").asText());
+        var host = fleet.host(line.get("host").asString());
         var arguments = line.get("arguments");
-        var first = arguments.get(0).asText();
-        switch (line.get("hand").asText()) {
+        var first = arguments.get(0).asString();
+        switch (line.get("hand").asString()) {
             case "write" -> {
                 var mode = host.file(first).mode();
-                host.write(first, mode, "root:root", arguments.get(1).asText().getBytes(StandardCharsets.UTF_8));
+                host.write(first, mode, "root:root", arguments.get(1).asString().getBytes(StandardCharsets.UTF_8));
             }
             case "delete" -> host.delete(first);
             case "stop" -> host.stop(first);

@@ -1,6 +1,5 @@
 package io.kha.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.zip.GZIPInputStream;
+import tools.jackson.databind.JsonNode;
 
 /** The recordings of real hosts among the resources. */
 final class Recorded {

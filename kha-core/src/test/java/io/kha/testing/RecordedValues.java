@@ -1,6 +1,5 @@
 package io.kha.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Secret;
 import io.kha.transport.Content;
 import io.kha.transport.Digests;
@@ -21,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Makes operations, reads and answers of a recording's JSON. Where the recording has only size and digest of a content, something else
@@ -71,7 +71,7 @@ final class RecordedValues {
 
     private static Class<?> kind(Class<?> family, JsonNode json) {
         return Stream.of(family.getDeclaredClasses())
-                .filter(c -> c.getSimpleName().equals(json.path("kind").asText()))
+                .filter(c -> c.getSimpleName().equals(json.path("kind").asString()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("no " + family.getSimpleName() + ": " + json));
     }
@@ -94,7 +94,7 @@ final class RecordedValues {
     @SuppressWarnings({"unchecked", "rawtypes"})
     private Object value(JsonNode json, Class<?> type, Type whole) {
         if (type == String.class) {
-            return json.asText();
+            return json.asString();
         } else if (type == boolean.class) {
             return json.asBoolean();
         } else if (type == int.class) {
@@ -102,9 +102,9 @@ final class RecordedValues {
         } else if (type == long.class) {
             return json.asLong();
         } else if (type == Duration.class) {
-            return Duration.parse(json.asText());
+            return Duration.parse(json.asString());
         } else if (type.isEnum()) {
-            return Enum.valueOf((Class<Enum>) type, json.asText());
+            return Enum.valueOf((Class<Enum>) type, json.asString());
         } else if (type == Secret.class) {
             return Secret.of("x".repeat(json.path("secret").asInt()));
         } else if (Content.class.isAssignableFrom(type)) {
@@ -139,16 +139,16 @@ final class RecordedValues {
 
     private Content content(JsonNode json) {
         if (json.has("text")) {
-            return Content.of(json.get("text").asText());
+            return Content.of(json.get("text").asString());
         }
-        var real = new Real(json.get("size").asLong(), json.get("sha256").asText());
+        var real = new Real(json.get("size").asLong(), json.get("sha256").asString());
         if (json.has("hidden")) {
-            var other = json.get("hidden").asText().replaceFirst("x{64}", real.sha256()); // no two are the same
+            var other = json.get("hidden").asString().replaceFirst("x{64}", real.sha256()); // no two are the same
             var secret = Secret.of(other);
             stood.put(Digests.sha256(secret.reveal()), real);
             return Content.of(secret);
         }
-        var text = json.get("file").asText() + " v" + version + " " + real.sha256() + "\n";
+        var text = json.get("file").asString() + " v" + version + " " + real.sha256() + "\n";
         var bytes = text.getBytes(StandardCharsets.UTF_8);
         var sha256 = Digests.sha256(bytes);
         stood.put(sha256, real);

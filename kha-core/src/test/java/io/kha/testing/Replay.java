@@ -1,7 +1,5 @@
 package io.kha.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Host;
 import io.kha.step.Fleet;
 import io.kha.transport.Batch;
@@ -11,13 +9,13 @@ import io.kha.transport.OpResult;
 import io.kha.transport.Read;
 import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Asks of a simulated fleet what a recording asked of real hosts, in the order in which it came to its end there, and holds each answer
@@ -48,15 +46,11 @@ final class Replay {
 
     /** The lines of a recording. */
     static List<JsonNode> lines(String text) {
-        try {
-            var lines = new ArrayList<JsonNode>();
-            for (var line : text.lines().toList()) {
-                lines.add(JSON.readTree(line));
-            }
-            return lines;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        var lines = new ArrayList<JsonNode>();
+        for (var line : text.lines().toList()) {
+            lines.add(JSON.readTree(line));
         }
+        return lines;
     }
 
     /** How many answers and results were held against each other. */
@@ -76,7 +70,7 @@ final class Replay {
                 try {
                     asked(line);
                 } catch (TransportException e) {
-                    differ(line.get("host").asText(), "anything", "simulated " + e.getMessage());
+                    differ(line.get("host").asString(), "anything", "simulated " + e.getMessage());
                 }
             }
         }
@@ -96,7 +90,7 @@ final class Replay {
     }
 
     private Way way(JsonNode line) {
-        return ways.get(line.get("host").asText());
+        return ways.get(line.get("host").asString());
     }
 
     private Connection connection(String host) throws InterruptedException {
@@ -110,10 +104,10 @@ final class Replay {
     }
 
     private void leased(JsonNode line) throws InterruptedException {
-        var host = line.get("host").asText();
+        var host = line.get("host").asString();
         var connection = connection(host);
         var lease = connection.lease(
-                line.get("lease").asText(), line.get("breaking").asBoolean());
+                line.get("lease").asString(), line.get("breaking").asBoolean());
         ways.put(host, new Way(connection, lease));
         if (!host.equals(Fleet.API.name())) {
             compare(host, "lease", line.get("again").asBoolean(), lease.again());
@@ -121,7 +115,7 @@ final class Replay {
     }
 
     private void done(JsonNode line) throws InterruptedException {
-        var host = line.get("host").asText();
+        var host = line.get("host").asString();
         var op = values.op(line.get("op"));
         var way = way(line);
         long epoch = way.lease().epoch() - line.path("late").asInt();
@@ -138,7 +132,7 @@ final class Replay {
     }
 
     private void answered(JsonNode line) throws InterruptedException {
-        var host = line.get("host").asText();
+        var host = line.get("host").asString();
         var before = last.computeIfAbsent(host, h -> new HashMap<>());
         line.path("answers").properties().forEach(e -> before.put(Integer.valueOf(e.getKey()), e.getValue()));
         var asked = new LinkedHashMap<Read<?>, Object>();
@@ -147,7 +141,7 @@ final class Replay {
             asked.put(questions.get(number.asInt()), Likeness.UNANSWERED);
         }
         line.path("same").forEach(number -> ask(number.asInt(), before, asked));
-        line.path("answers").fieldNames().forEachRemaining(number -> ask(Integer.parseInt(number), before, asked));
+        line.path("answers").propertyNames().forEach(number -> ask(Integer.parseInt(number), before, asked));
         var answers = connection(host)
                 .execute(Batch.reading(List.copyOf(asked.keySet())), Watch.NONE)
                 .answers();

@@ -1,6 +1,5 @@
 package io.kha.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What kubeadm and etcdctl say: for each the verbs and the names of the flags that they were called with, the exit status, and a line of
@@ -34,7 +34,7 @@ final class Sayings {
         var questions = new HashMap<String, Read<?>>();
         for (var line : recording) {
             if (line.has("question")) {
-                questions.put(line.get("question").asText(), values.read(line.get("read")));
+                questions.put(line.get("question").asString(), values.read(line.get("read")));
             } else if (line.has("op") && values.op(line.get("op")) instanceof Op.Exec exec) {
                 sayings.add(exec.argv(), values.value(line.get("result"), CommandAnswer.class));
             }

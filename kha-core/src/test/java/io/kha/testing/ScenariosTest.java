@@ -440,7 +440,7 @@ class ScenariosTest {
         var etcdctl = List.of("etcdctl", "--endpoints=https://127.0.0.1:2379", "member");
         var list = Json.read(run(lab, by, etcdctl, "list", "-w", "json"));
         var id = java.util.stream.StreamSupport.stream(list.path("members").spliterator(), false)
-                .filter(m -> m.path("name").asText().equals(host.name()))
+                .filter(m -> m.path("name").asString().equals(host.name()))
                 .findFirst()
                 .orElseThrow()
                 .path("ID")

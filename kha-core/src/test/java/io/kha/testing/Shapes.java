@@ -1,12 +1,12 @@
 package io.kha.testing;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What programs say without what is different each time: see {@link Likeness.Differs}. */
 final class Shapes {
@@ -96,17 +96,17 @@ final class Shapes {
             node.forEach(e -> fields(at, e, all));
         } else if (node.isNumber()) {
             all.add(at + " " + (node.asLong() == 0 ? "0" : "<number>"));
-        } else if (node.asText().isEmpty()) {
+        } else if (node.asString().isEmpty()) {
             all.add(at + " nothing");
         } else {
-            all.add(at + " " + node.asText().replaceAll("[0-9]+[.][0-9]+[.][0-9]+$", "<version>"));
+            all.add(at + " " + node.asString().replaceAll("[0-9]+[.][0-9]+[.][0-9]+$", "<version>"));
         }
     }
 
     private static JsonNode json(String text) {
         try {
             return JSON.readTree(text);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new IllegalArgumentException("not JSON: " + text, e);
         }
     }

@@ -38,7 +38,7 @@ class SimulatedKubeadmTest {
         var node = etcd.objects.get(new ApiPath("v1", "", "nodes", "ip-10-0-0-1", "", Map.of()));
         assertEquals(
                 List.of(taints.split(" ")),
-                node.at("/spec/taints").findValuesAsText("key").stream()
+                node.at("/spec/taints").findValuesAsString("key").stream()
                         .map(key -> key.replace("node-role.kubernetes.io/", ""))
                         .toList());
     }

@@ -135,7 +135,7 @@ final class Site {
 
     static Set<String> names(ApiObjects objects) {
         return objects.list("configmaps", "default").stream()
-                .map(map -> map.at("/metadata/name").asText())
+                .map(map -> map.at("/metadata/name").asString())
                 .filter(name -> !name.equals("kube-root-ca.crt")) // which every namespace has
                 .collect(Collectors.toCollection(TreeSet::new));
     }

@@ -1,6 +1,5 @@
 package io.kha.testing;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.fixtures.HistoryWrites;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.simulation.kubernetes.ApiServers;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What a fleet has come to, line by line: what must be the same whatever went wrong on the way. */
 final class State {

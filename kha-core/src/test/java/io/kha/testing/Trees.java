@@ -1,12 +1,12 @@
 package io.kha.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.base.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What a simulated object of the API has and the recorded one has not; see {@link Likeness.Differs}. */
 final class Trees {
@@ -75,15 +75,15 @@ final class Trees {
 
     /** What an element is known by; of a pod that a controller has made with its node. */
     private static String name(JsonNode element) {
-        if (element.path("kind").asText().equals("ReplicaSet") && element.has("name")) {
+        if (element.path("kind").asString().equals("ReplicaSet") && element.has("name")) {
             return element.path("name")
-                    .asText()
+                    .asString()
                     .replaceFirst("-[^-]+$", "-*"); // an owner, whose name ends in the template's hash
         }
-        var name = element.at("/metadata/name").asText();
+        var name = element.at("/metadata/name").asString();
         if (name.isEmpty()) {
             return List.of("name", "type", "key").stream()
-                    .map(field -> element.path(field).asText())
+                    .map(field -> element.path(field).asString())
                     .filter(text -> !text.isEmpty())
                     .findFirst()
                     .orElse("");
@@ -91,11 +91,11 @@ final class Trees {
         var fixed = RANDOM.matcher(name).replaceFirst("");
         return fixed.equals(name) || fixed.equals("coredns")
                 ? fixed.equals(name) ? name : "coredns-*"
-                : fixed + "-* of " + element.at("/spec/nodeName").asText();
+                : fixed + "-* of " + element.at("/spec/nodeName").asString();
     }
 
     /** The document that a text of an object holds; null when it holds none. */
     private static @Nullable ObjectNode tree(JsonNode text) {
-        return text.asText().contains("apiVersion: ") ? Json.read(text.asText()) : null;
+        return text.asString().contains("apiVersion: ") ? Json.read(text.asString()) : null;
     }
 }

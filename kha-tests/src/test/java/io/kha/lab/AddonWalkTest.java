@@ -3,8 +3,6 @@ package io.kha.lab;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Addon;
 import io.kha.Chart;
 import io.kha.Cluster;
@@ -19,6 +17,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Seeded changes, failures and reverts of a chart and of manifests. Whenever the plan is empty, their objects are those that a first
@@ -117,8 +117,8 @@ class AddonWalkTest extends WithAddons {
     private static Map<String, JsonNode> contents(String list) {
         var contents = new TreeMap<String, JsonNode>();
         for (var object : JsonTrees.orMissing(list).required("items")) {
-            var name = object.path("kind").asText() + "/"
-                    + object.at("/metadata/name").asText();
+            var name = object.path("kind").asString() + "/"
+                    + object.at("/metadata/name").asString();
             if (object.path("spec") instanceof ObjectNode spec) {
                 spec.remove(List.of("clusterIP", "clusterIPs"));
             }

@@ -3,8 +3,6 @@ package io.kha.lab;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Host;
 import io.kha.Inventory;
 import java.io.IOException;
@@ -21,6 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * kha finds the hosts and logins in an inventory that {@code ansible-inventory} finds, or names what it does not take. {@code KHA_INVENTORIES}
@@ -75,8 +75,8 @@ class AnsibleAgreesTest {
 
     private static Set<String> members(JsonNode judge, String group) {
         var members = new TreeSet<String>();
-        judge.path(group).path("hosts").forEach(host -> members.add(host.asText()));
-        judge.path(group).path("children").forEach(child -> members.addAll(members(judge, child.asText())));
+        judge.path(group).path("hosts").forEach(host -> members.add(host.asString()));
+        judge.path(group).path("children").forEach(child -> members.addAll(members(judge, child.asString())));
         return members;
     }
 
@@ -111,7 +111,7 @@ class AnsibleAgreesTest {
 
     private static String value(JsonNode variables, Inventory inventory, String otherwise, String... names) {
         var name = Stream.of(names).filter(variables::has).findFirst().orElse("");
-        var value = variables.path(name).asText(otherwise);
+        var value = variables.path(name).asString(otherwise);
         if (value.contains("{{")) {
             assertTrue(inventory.warnings().toString().contains(name + " is not imported"), name);
             return otherwise;

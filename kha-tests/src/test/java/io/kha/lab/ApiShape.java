@@ -1,11 +1,11 @@
 package io.kha.lab;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Set;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What is kept of an object of the Kubernetes API in a recording: what says which it is, how it is, and what it shall be. */
 final class ApiShape {
@@ -57,7 +57,7 @@ final class ApiShape {
                 return object.toString();
             }
             return body;
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return body;
         }
     }
@@ -65,7 +65,7 @@ final class ApiShape {
     private static void reduce(JsonNode node) {
         if (node instanceof ObjectNode object) {
             object.remove(LEFT_OUT);
-            if (object.path("kind").asText().equals("Secret")) {
+            if (object.path("kind").asString().equals("Secret")) {
                 object.remove("data");
             }
             object.forEach(ApiShape::reduce);

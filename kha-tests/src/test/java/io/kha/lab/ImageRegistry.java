@@ -1,7 +1,5 @@
 package io.kha.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.Authenticator;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
@@ -25,6 +23,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** A mirror of registries with the images of the lab's archives. An image is found by the end of its name, {@code nginx:1}. */
 final class ImageRegistry implements AutoCloseable {
@@ -83,12 +83,12 @@ final class ImageRegistry implements AutoCloseable {
             }
             var bytes = JSON.writeValueAsBytes(manifest);
             manifests.put(digest(bytes), bytes);
-            image.path("RepoTags").forEach(name -> manifests.put(name.asText().replaceFirst(".*/", ""), bytes));
+            image.path("RepoTags").forEach(name -> manifests.put(name.asString().replaceFirst(".*/", ""), bytes));
         }
     }
 
     private JsonNode blob(String type, Map<String, String> digests, JsonNode name) throws IOException {
-        var digest = digests.get(name.asText());
+        var digest = digests.get(name.asString());
         return JSON.createObjectNode()
                 .put("mediaType", type)
                 .put("size", Files.size(folder.resolve(digest)))

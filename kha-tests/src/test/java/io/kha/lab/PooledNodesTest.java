@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Outcome;
 import io.kha.Pool;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import tools.jackson.databind.JsonNode;
 
 /** One master and two workers in pools, through changes, an upgrade to {@code KHA_LAB_UPGRADES} and a reset. Each node is asked itself. */
 @Tag("proof")
@@ -74,7 +74,7 @@ class PooledNodesTest extends OnTheLab {
         var found = get(node, "");
         var has = List.of(
                 found.at("/metadata/labels").properties().stream()
-                        .map(label -> label.getKey() + "=" + label.getValue().asText())
+                        .map(label -> label.getKey() + "=" + label.getValue().asString())
                         .filter(label -> label.matches("example.org/.*|.*/gpu="))
                         .sorted()
                         .collect(Collectors.joining(" ")),
@@ -98,8 +98,8 @@ class PooledNodesTest extends OnTheLab {
         is("worker-2", "example.org/tier=web", "web:PreferNoSchedule", 50);
         var web = get("worker-2", "/proxy/configz").path("kubeletconfig");
         assertEquals(99, web.path("podsPerCore").asInt());
-        assertEquals("50Mi", web.at("/evictionHard/memory.available").asText());
-        assertEquals("10%", web.at("/evictionHard/nodefs.available").asText(), "the other signals stay");
+        assertEquals("50Mi", web.at("/evictionHard/memory.available").asString());
+        assertEquals("10%", web.at("/evictionHard/nodefs.available").asString(), "the other signals stay");
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Definition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * Eighteen widely used add-ons in one definition, on one master, by the command with 256 MiB of heap. {@code KHA_LAB_ADDONS} names
@@ -88,7 +88,7 @@ class PopularAddonsTest extends OnTheLab {
     void theHistoryAndTheDiagnosisHaveNoMarker() throws IOException, InterruptedException {
         var history = new ObjectMapper().readTree(run("history --json").orFail("history"));
         var recorded = new StringBuilder();
-        for (var revision : history.findValuesAsText("number")) {
+        for (var revision : history.findValuesAsString("number")) {
             recorded.append(run("history --revision " + revision).orFail("history"));
         }
         assertTrue(recorded.toString().contains("routing_key"));
@@ -198,8 +198,8 @@ class PopularAddonsTest extends OnTheLab {
                         """.formatted(Instant.now());
                 persistently(
                         "patch",
-                        "job/" + job.at("/metadata/name").asText(),
-                        "--namespace=" + job.at("/metadata/namespace").asText(),
+                        "job/" + job.at("/metadata/name").asString(),
+                        "--namespace=" + job.at("/metadata/namespace").asString(),
                         "--subresource=status",
                         "--type=merge",
                         "--patch=" + status);

@@ -1,8 +1,5 @@
 package io.kha.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Secret;
 import io.kha.transport.Content;
 import java.lang.reflect.RecordComponent;
@@ -12,6 +9,9 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Operations, reads and answers as JSON: records by their components, with their type where it is one of several. Of secrets there is
@@ -34,7 +34,7 @@ final class RecordedJson {
         } else if (value instanceof Secret secret) {
             return JSON.objectNode().put("secret", secret.reveal().length);
         } else if (value instanceof String || value instanceof Enum || value instanceof Duration) {
-            return JSON.textNode(value.toString());
+            return JSON.stringNode(value.toString());
         } else if (value instanceof Boolean b) {
             return JSON.booleanNode(b);
         } else if (value instanceof Number n) {

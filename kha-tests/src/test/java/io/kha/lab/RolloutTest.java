@@ -17,7 +17,7 @@ import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.URL;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -179,7 +179,8 @@ class RolloutTest extends OnTheLab {
     /** Asks once, on a connection of its own. */
     private static String get(String address, int port) {
         try {
-            var connection = (HttpURLConnection) new URL("http://" + address + ":" + port + "/").openConnection();
+            var connection = (HttpURLConnection)
+                    URI.create("http://" + address + ":" + port + "/").toURL().openConnection();
             connection.setRequestProperty("Connection", "close");
             connection.setConnectTimeout(5000);
             connection.setReadTimeout(5000);

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -18,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The example service in a JVM of its own, and a client of its API. */
 final class ServiceProcess implements AutoCloseable {
@@ -73,7 +73,7 @@ final class ServiceProcess implements AutoCloseable {
     /** Returns the path of a new plan. */
     String plan(String definition) throws Exception {
         return "/plans/"
-                + expect(200, "POST", "/plans", definition).required("id").asText();
+                + expect(200, "POST", "/plans", definition).required("id").asString();
     }
 
     void approve(String plan) throws Exception {
@@ -89,7 +89,7 @@ final class ServiceProcess implements AutoCloseable {
     /** Follows a run to its end, and returns the outcome, which must be of this kind. */
     JsonNode await(String plan, String kind) throws Exception {
         var outcome = last(events(plan)).required("outcome");
-        assertEquals(kind, outcome.path("outcome").asText(), outcome::toString);
+        assertEquals(kind, outcome.path("outcome").asString(), outcome::toString);
         return outcome;
     }
 

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The example service over HTTP, on simulated hosts. */
 @Tag("slow")
@@ -91,7 +91,7 @@ class ServiceTest {
     void aPlanIsCancelled_survivesARestart_andIsAppliedOnlyAsApproved() throws Exception {
         var plan = service.plan(definition);
         var outdated = service.plan(definition.replace("1.36.2", "1.36.4"));
-        assertTrue(service.get(plan).required("diff").asText().contains("kubeadm/init"));
+        assertTrue(service.get(plan).required("diff").asString().contains("kubeadm/init"));
 
         service.approve(plan);
         awaitAStep(plan);
@@ -109,7 +109,7 @@ class ServiceTest {
 
         service.approve(outdated);
         assertEquals(
-                "stale-plan", service.await(outdated, "failed").required("code").asText());
+                "stale-plan", service.await(outdated, "failed").required("code").asString());
 
         var shrink = service.plan(definition.replace(", 192.168.60.75", "") + "leaving: [192.168.60.75]\n");
         refused(422, "unsafe-change", shrink + "/run", NO_LOSSES);
@@ -128,37 +128,37 @@ class ServiceTest {
 
             var proposal = own.expect(200, "POST", built + "/workers?address=192.168.60.76", "");
             var wanted = text.replace(".75]", ".75, 192.168.60.76]");
-            assertEquals(wanted, proposal.required("definition").asText());
+            assertEquals(wanted, proposal.required("definition").asString());
             assertEquals(
                     List.of(
                             "-workers: [192.168.60.74, 192.168.60.75] # rack 1",
                             "+workers: [192.168.60.74, 192.168.60.75, 192.168.60.76] # rack 1"),
                     proposal.required("diff")
-                            .asText()
+                            .asString()
                             .lines()
                             .filter(it -> it.matches("[-+]\\w.*"))
                             .toList());
             assertEquals(wanted, patched(other, text, proposal));
             var edit = proposal.at("/plan/highlights/0");
-            assertEquals("add [\"ip-192-168-60-76\"]", edit.path("action").asText() + " " + edit.path("hosts"));
+            assertEquals("add [\"ip-192-168-60-76\"]", edit.path("action").asString() + " " + edit.path("hosts"));
 
-            var grown = "/plans/" + proposal.at("/plan/id").asText();
+            var grown = "/plans/" + proposal.at("/plan/id").asString();
             own.approve(grown);
             own.await(grown, "applied");
             assertTrue(own.get(grown + "/status").at("/hosts/5/ready").asBoolean());
 
             var windows = wanted.replace("\n", "\r\n").strip();
             var named = own.expect(200, "POST", own.plan(windows) + "/workers?address=192.168.60.77&name=w4", "");
-            assertEquals("w4", named.at("/plan/highlights/0/hosts/0").asText());
-            assertEquals(named.required("definition").asText(), patched(other, windows, named));
+            assertEquals("w4", named.at("/plan/highlights/0/hosts/0").asString());
+            assertEquals(named.required("definition").asString(), patched(other, windows, named));
 
             for (var address : List.of("192.168.61.76", "w.example.org")) {
                 var error = own.expect(403, "POST", grown + "/workers?address=" + address, "");
-                assertEquals("not-allowed", error.path("code").asText());
+                assertEquals("not-allowed", error.path("code").asString());
             }
             for (var query : List.of("address=192.168.60.76", "address=", "address=192.168.60.77&name=a%0Ab:")) {
                 var error = own.expect(422, "POST", grown + "/workers?" + query, "");
-                assertEquals("invalid-definition", error.path("code").asText());
+                assertEquals("invalid-definition", error.path("code").asString());
             }
             own.expect(400, "POST", grown + "/workers", "");
             own.expect(404, "POST", "/plans/" + UUID.randomUUID() + "/workers?address=192.168.60.77", "");
@@ -167,7 +167,7 @@ class ServiceTest {
 
     private static String patched(Path folder, String text, JsonNode proposal) throws Exception {
         var file = Files.writeString(folder.resolve("cluster.yaml"), text);
-        Files.writeString(folder.resolve("patch"), proposal.required("diff").asText());
+        Files.writeString(folder.resolve("patch"), proposal.required("diff").asString());
         Command.run(List.of("git", "-C", folder.toString(), "apply", "patch")).orFail("git apply");
         return Files.readString(file);
     }
@@ -175,13 +175,14 @@ class ServiceTest {
     /** Leaves the stream early, which must not disturb the run. */
     private static void awaitAStep(String plan) throws Exception {
         try (var events = service.events(plan)) {
-            assertTrue(events.anyMatch(event -> event.at("/event/type").asText().equals("proven")));
+            assertTrue(
+                    events.anyMatch(event -> event.at("/event/type").asString().equals("proven")));
         }
     }
 
     private static JsonNode refused(int status, String code, String path, String body) throws Exception {
         var error = service.expect(status, "POST", path, body);
-        assertEquals(code, error.path("code").asText(), error::toString);
+        assertEquals(code, error.path("code").asString(), error::toString);
         return error;
     }
 }

@@ -1,10 +1,5 @@
 package io.kha.lab;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +7,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a writer could have changed, by name: every file outside of the programs' own data with its inode, mode, length and times to the
@@ -54,17 +52,12 @@ record Snapshot(Map<String, String> values) {
             argv.add("--show-managed-fields"); // before, it always does
         }
         var objects = test.persistently(argv.toArray(String[]::new));
-        try {
-            for (var object : new ObjectMapper().readTree(objects).path("items")) {
-                var metadata = object.path("metadata");
-                var name = object.path("kind").asText() + " "
-                        + metadata.path("namespace").asText() + "/"
-                        + metadata.path("name").asText();
-                values.put(
-                        "API " + name, withoutStatus(object, OWN.matcher(name).matches()));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(objects, e);
+        for (var object : new ObjectMapper().readTree(objects).path("items")) {
+            var metadata = object.path("metadata");
+            var name = object.path("kind").asString() + " "
+                    + metadata.path("namespace").asString() + "/"
+                    + metadata.path("name").asString();
+            values.put("API " + name, withoutStatus(object, OWN.matcher(name).matches()));
         }
         return new Snapshot(values);
     }
@@ -76,10 +69,10 @@ record Snapshot(Map<String, String> values) {
         if (!own) {
             metadata.remove("resourceVersion");
         }
-        for (var entries = metadata.path("managedFields").elements(); entries.hasNext(); ) {
+        for (var entries = metadata.path("managedFields").iterator(); entries.hasNext(); ) {
             var entry = entries.next();
             if (entry.has("subresource")
-                    || CONTROLLERS.contains(entry.path("manager").asText())) {
+                    || CONTROLLERS.contains(entry.path("manager").asString())) {
                 entries.remove();
             }
         }

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Access;
 import io.kha.Backup;
 import io.kha.Bundle;
@@ -78,6 +77,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.ObjectMapper;
 
 /** Holds docs/reference/json.md against every type that a call can give, as toJson() and both Jacksons write it. */
 class JsonFormsTest {
@@ -229,7 +229,7 @@ class JsonFormsTest {
         for (var sample : SAMPLES) {
             var json = JSON.valueToTree(sample);
             var written = new TreeSet<String>();
-            json.fieldNames().forEachRemaining(written::add);
+            json.propertyNames().forEach(written::add);
             var documented = new TreeSet<String>();
             types.stream().filter(type -> type.isInstance(sample)).forEach(type -> {
                 documented.addAll(words(rows.get(name(type))[2]));
@@ -239,7 +239,7 @@ class JsonFormsTest {
             assertEquals(documented, written, name);
             if (sample instanceof Event || sample instanceof Outcome) {
                 var kind = json.get(sample instanceof Event ? "type" : "outcome");
-                assertEquals(words(rows.get(name)[4]).get(0), kind.asText());
+                assertEquals(words(rows.get(name)[4]).get(0), kind.asString());
             }
         }
     }
@@ -254,7 +254,7 @@ class JsonFormsTest {
                 Stream.of(PASSWORD, "PRIVATE KEY", "client-key-data")
                         .forEach(secret -> assertFalse(text.contains(secret), secret + " in " + sample.getClass()));
                 if (sample instanceof JoinCommand) {
-                    assertEquals("******", JSON.readTree(text).get("text").asText());
+                    assertEquals("******", JSON.readTree(text).get("text").asString());
                 } else if (sample instanceof Plan plan) {
                     assertEquals(plan.steps(), Plan.read(plan.cluster(), text).steps());
                 } else if (sample instanceof RunEvent || sample instanceof Outcome || sample instanceof KhaException) {
@@ -303,9 +303,9 @@ class JsonFormsTest {
                                         .stopped("m2", at)
                                         .problem("nobody took over"))));
         Stream.of("/p99", "/longestOutage", "/acts/0/longestOutage", "/acts/0/slowest", "/acts/0/failovers/0/after")
-                .forEach(key -> assertEquals("1.234", json.at(key).asText(), key));
+                .forEach(key -> assertEquals("1.234", json.at(key).asString(), key));
         assertTrue(json.at("/acts/0/failovers/1/after").isNull());
-        assertEquals(List.of("etcd-problem", "control-plane-problem"), json.findValuesAsText("code"));
+        assertEquals(List.of("etcd-problem", "control-plane-problem"), json.findValuesAsString("code"));
     }
 
     public static final class Audited implements Event {

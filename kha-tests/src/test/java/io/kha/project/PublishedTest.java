@@ -30,6 +30,9 @@ class PublishedTest {
             published.put(
                     jar + "-jdk18on", texts(pom("."), "//bouncycastle.version").get(0));
         }
+        published.put(
+                "jackson-annotations",
+                texts(pom("."), "//jackson.annotations.version").getFirst());
         var bom = pom("kha-bom");
         var names = texts(bom, "//dependency/artifactId");
         var versions = texts(bom, "//dependency/version");

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.management.ThreadMXBean;
 import io.kha.Addon;
 import io.kha.Addons;
@@ -35,6 +33,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Where it is hard to tell how the objects of add-ons differ: after removals by hand, failed revisions, and errors of the API. */
 class AddonComparisonTest extends WithSnapshots {
@@ -132,7 +132,7 @@ class AddonComparisonTest extends WithSnapshots {
         tree.put("format", 2).remove(List.of("revision", "updatesHistory", "highlights", "origin"));
         assertEquals(
                 "addons/fields-noted",
-                tree.withArray("steps").remove(1).path("id").asText());
+                tree.withArray("steps").remove(1).path("id").asString());
 
         fleet.forget();
         var outcome = kha.apply(Plan.read(wanted, tree.toString()));

@@ -154,7 +154,8 @@ class AdoptionSeedsTest {
         for (var host : CrossingSite.without(site.definition.hosts(), CrossingSite.named("m1"))) {
             var node = without.fleet.host(host.name());
             var server = Json.read(node.text("/etc/kubernetes/kubelet.conf")).at("/clusters/0/cluster/server");
-            var reached = ApiServers.in(without.fleet).at(node, server.asText().replace("https://", ""));
+            var reached =
+                    ApiServers.in(without.fleet).at(node, server.asString().replace("https://", ""));
             assertTrue(reached.isPresent(), host + " needs the first master");
         }
     }

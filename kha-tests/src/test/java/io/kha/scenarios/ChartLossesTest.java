@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Addon;
 import io.kha.Addons;
 import io.kha.Chart;
@@ -29,6 +27,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What Helm and Kubernetes delete when charts change, and objects that move between add-ons. */
 class ChartLossesTest extends WithSnapshots {
@@ -335,10 +335,10 @@ class ChartLossesTest extends WithSnapshots {
     void aSavedPlanOfAnyFormatHasToNameTheObjectsOfADroppedChart() throws IOException {
         apply(kha.plan(with(chart("1.0.0", SECRET))));
         var tree = (ObjectNode) new ObjectMapper().readTree(kha.plan(with()).toJson());
-        tree.withArray("destroys").removeIf(loss -> loss.path("kind").asText().equals(Loss.OBJECT));
+        tree.withArray("destroys").removeIf(loss -> loss.path("kind").asString().equals(Loss.OBJECT));
         tree.path("steps")
                 .forEach(step -> step.withArrayProperty("ops")
-                        .removeIf(op -> op.at("/with/kind").asText().equals(Loss.OBJECT)));
+                        .removeIf(op -> op.at("/with/kind").asString().equals(Loss.OBJECT)));
         says("does not name: shop/Secret/key", kha.apply(Plan.read(with(), tree.toString())));
 
         tree.put("format", 2).remove(List.of("revision", "updatesHistory", "highlights", "origin"));

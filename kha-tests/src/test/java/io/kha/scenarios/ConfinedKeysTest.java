@@ -5,10 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import com.sun.net.httpserver.HttpServer;
 import io.kha.Bundle;
 import io.kha.Definition;
@@ -41,6 +37,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Gives every key of the schema a dummy file, folder and URL, and reads it with a confined reader. */
 class ConfinedKeysTest {
@@ -122,14 +122,14 @@ class ConfinedKeysTest {
         var beside = JSON.createObjectNode();
         var values = new HashMap<>(BESIDE);
         values.putAll(Map.of("repository", url, "url", url, "issuer", url.replace("http:", "https:")));
-        schema.path("required").forEach(it -> beside.put(it.asText(), values.getOrDefault(it.asText(), "a")));
+        schema.path("required").forEach(it -> beside.put(it.asString(), values.getOrDefault(it.asString(), "a")));
         fields.forEach((key, value) -> walk(
                 value, name + "." + key, it -> around.apply(beside.deepCopy().set(key, it)), keys));
     }
 
     private static String text(Key key, String value) throws IOException {
         var document = (ObjectNode) JSON.readTree(BASE);
-        document.setAll((ObjectNode) key.document.apply(TextNode.valueOf(value)));
+        document.setAll((ObjectNode) key.document.apply(StringNode.valueOf(value)));
         return document.toString();
     }
 
@@ -188,7 +188,7 @@ class ConfinedKeysTest {
                 var alone = text(key, value);
                 if (errors(READER, alone).isEmpty()) {
                     JsonNode more = JSON.readerForUpdating(JSON.readTree(together))
-                            .readValue(key.document.apply(TextNode.valueOf(value)));
+                            .readValue(key.document.apply(StringNode.valueOf(value)));
                     if (errors(READER, more.toString()).isEmpty()) {
                         together = more.toString();
                     } else {

@@ -34,7 +34,7 @@ record CrossingAdvice(Fix.Action action) {
     }
 
     private String value() {
-        return YamlTrees.ifReadable(argument("value")).get(0).asText();
+        return YamlTrees.ifReadable(argument("value")).get(0).asString();
     }
 
     List<Host> hosts() {

@@ -219,7 +219,7 @@ class CrossingTest {
                 .properties()
                 .stream()
                 .filter(entry -> keys.test(entry.getKey()))
-                .forEach(entry -> entry.getValue().forEach(id -> ids.add(id.asText())));
+                .forEach(entry -> entry.getValue().forEach(id -> ids.add(id.asString())));
         return ids;
     }
 }

@@ -103,8 +103,8 @@ final class CrossingTruth {
         YamlTrees.ifReadable(site.fleet.ask("GET", "/api/v1/nodes", "", "").body())
                 .get(0)
                 .path("items")
-                .forEach(node -> nodes.add(node.at("/metadata/name").asText() + " "
-                        + node.at("/status/nodeInfo/kubeletVersion").asText()
+                .forEach(node -> nodes.add(node.at("/metadata/name").asString() + " "
+                        + node.at("/status/nodeInfo/kubeletVersion").asString()
                         + (node.at("/spec/unschedulable").asBoolean() ? " cordoned" : "")));
         assertEquals(each(definition.hosts(), host -> host + version), nodes, "the nodes");
         var servers = ApiServers.in(site.fleet).all();

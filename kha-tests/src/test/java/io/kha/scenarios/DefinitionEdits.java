@@ -1,12 +1,12 @@
 package io.kha.scenarios;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.YamlTrees;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Carries out a remedy's edit on the text of a definition, as a program would that knows no key. */
 final class DefinitionEdits {

@@ -8,9 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -34,6 +31,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A plan names what it destroys, and an apply destroys nothing else. */
 class DestructivePlansTest {
@@ -144,7 +144,7 @@ class DestructivePlansTest {
                 plan::diff);
         assertEquals(
                 List.of("m2", "m3"),
-                JSON.readTree(plan.toJson()).path("destroys").findValuesAsText("name"));
+                JSON.readTree(plan.toJson()).path("destroys").findValuesAsString("name"));
         assertEquals(plan.destroys(), saved(plan).destroys());
         assertEquals(
                 plan.destroys(),
@@ -244,7 +244,7 @@ class DestructivePlansTest {
                         && point.op().describe().contains("script uncordon"),
                 Fault.exit(1, "stop here"));
         assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(updated)));
-        var nodes = JSON.readTree(fleet.ask("GET", PODS, "", "").body()).findValuesAsText("nodeName");
+        var nodes = JSON.readTree(fleet.ask("GET", PODS, "", "").body()).findValuesAsString("nodeName");
         assertEquals(3, nodes.size());
         assertFalse(nodes.contains("w1") || exists("debug"), nodes::toString);
     }
@@ -376,7 +376,7 @@ class DestructivePlansTest {
         tree.put("format", 1)
                 .remove(List.of("identity", "destroys", "revision", "updatesHistory", "highlights", "origin"));
         for (var ops : tree.findValues("ops")) {
-            ((ArrayNode) ops).removeIf(op -> op.path("kind").asText().equals("destroy"));
+            ((ArrayNode) ops).removeIf(op -> op.path("kind").asString().equals("destroy"));
         }
         return Plan.read(plan.cluster(), tree.toString());
     }

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -43,6 +41,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Edits of the control plane come into the definition, at an adoption and later. */
 class EditsImportedTest {
@@ -86,7 +86,7 @@ class EditsImportedTest {
         var pod = (ObjectNode) Documents.first(host.text(manifest(program)));
         var command = pod.withArray("/spec/containers/0/command");
         for (var flag : flags) {
-            command.removeIf(word -> word.asText().startsWith(flag.replaceFirst("=.*", "=")));
+            command.removeIf(word -> word.asString().startsWith(flag.replaceFirst("=.*", "=")));
             command.add(flag);
             if (flag.endsWith(KEYS)) {
                 var path = "/etc/kubernetes/enc";
@@ -114,7 +114,7 @@ class EditsImportedTest {
     private void editStored(UnaryOperator<String> edit) {
         var stored = Documents.first(fleet.ask("GET", CONFIG, "", "").body())
                 .at("/data/ClusterConfiguration")
-                .asText();
+                .asString();
         var patch = Map.of("data", Map.of("ClusterConfiguration", edit.apply(stored)));
         var body = JsonTrees.JSON.valueToTree(patch).toString();
         assertTrue(
@@ -147,7 +147,7 @@ class EditsImportedTest {
         var container = Documents.first(master.text(manifest("etcd"))).at("/spec/containers/0");
         return Stream.of("command", "args")
                 .flatMap(field -> Lists.stream(container.path(field)))
-                .map(JsonNode::asText)
+                .map(JsonNode::asString)
                 .filter(word -> word.startsWith(flag))
                 .reduce("", (earlier, last) -> last);
     }
@@ -155,7 +155,7 @@ class EditsImportedTest {
     /** The last address in the command, where kubeadm too looks for it. */
     private static String bound(SimulatedHost master, String program) {
         return Lists.stream(Documents.first(master.text(manifest(program))).at("/spec/containers/0/command"))
-                .map(word -> word.asText().split("=", 2))
+                .map(word -> word.asString().split("=", 2))
                 .filter(flag -> flag[0].equals("--bind-address"))
                 .map(flag -> flag[1])
                 .reduce("", (earlier, last) -> last);

@@ -3,8 +3,6 @@ package io.kha.scenarios;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.pki.Profile;
@@ -19,6 +17,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A change that public guides have people make to a cluster of kubeadm. Whether it holds is read from a simulated host.
@@ -304,7 +304,7 @@ record GuideEdit(
     }
 
     private static void change(SimulatedHost host, String map, String key, Consumer<ObjectNode> change) {
-        var document = Json.read(data(host, map).path(key).asText());
+        var document = Json.read(data(host, map).path(key).asString());
         change.accept(document);
         var patch = Json.object();
         patch.putObject("data").put(key, Json.yaml(document));
@@ -329,7 +329,7 @@ record GuideEdit(
                 Scope.MASTERS,
                 "",
                 host -> change(host, map, key, it -> it.setAll(Json.read(yaml))),
-                host -> has(data(host, map).path(key).asText(), yaml));
+                host -> has(data(host, map).path(key).asString(), yaml));
     }
 
     private static boolean has(String document, String yaml) {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Cni;
@@ -42,6 +41,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** Clusters as kubespray, KubeKey and kubeone leave them, on simulated hosts. */
 class OtherInstallersTest {
@@ -118,7 +118,7 @@ class OtherInstallersTest {
                     .forEach(file -> host.write(
                             file.getKey(),
                             file.getValue()
-                                    .asText()
+                                    .asString()
                                     .replace("@ADDRESS@", node.address())
                                     .replace("@NAME@", node.name())));
             for (var name : PROGRAMS) {

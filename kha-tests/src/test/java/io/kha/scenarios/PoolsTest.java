@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.Definition;
@@ -42,6 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 /** Pools of nodes and masters that run pods, on simulated hosts with the whole recipe. */
 class PoolsTest {
@@ -114,7 +114,7 @@ class PoolsTest {
 
     private void isGpu(Host node) {
         assertEquals(Set.of("gpu=yes:NoSchedule", "slow:PreferNoSchedule"), taints(node));
-        assertEquals("a100", labels(node).path("example.org/gpu").asText());
+        assertEquals("a100", labels(node).path("example.org/gpu").asString());
         assertEquals(30, maxPods(node));
     }
 
@@ -141,7 +141,7 @@ class PoolsTest {
         var relabelled = GPUS.labels(Map.of("example.org/gpu", "h100"));
         var plan = Converged.to(kha, cluster.with(c -> c.pools(relabelled)));
         assertTrue(plan.steps().stream().allMatch(step -> step.host().equals(Fleet.API.name())), plan::diff);
-        assertEquals("h100", labels(GPU).path("example.org/gpu").asText());
+        assertEquals("h100", labels(GPU).path("example.org/gpu").asString());
         assertFalse(
                 labels(GPU).has("node-role.kubernetes.io/gpu") || labels(MASTER).has("tier"));
 

@@ -1,8 +1,5 @@
 package io.kha.testing;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.objects.ApiPath;
@@ -21,6 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Hosts as a released kha left them, with what their API has: recorded on the lab by HostsRecordingTest. */
 public final class ReleasedHosts {
@@ -43,11 +43,11 @@ public final class ReleasedHosts {
     /** What the controller had to send. */
     public Inventory inventory() {
         var programs = new HashMap<String, Content.Local>();
-        facts.at("/inventory/programs").fields().forEachRemaining(p -> programs.put(p.getKey(), local(p.getValue())));
+        facts.at("/inventory/programs").properties().forEach(p -> programs.put(p.getKey(), local(p.getValue())));
         var machines = new HashMap<String, String>();
         facts.at("/inventory/machines")
-                .fields()
-                .forEachRemaining(m -> machines.put(m.getKey(), m.getValue().asText()));
+                .properties()
+                .forEach(m -> machines.put(m.getKey(), m.getValue().asString()));
         var archives = new ArrayList<Inventory.Archive>();
         facts.at("/inventory/archives")
                 .forEach(a -> archives.add(new Inventory.Archive(local(a.path("file")), texts(a.path("images")))));
@@ -56,21 +56,21 @@ public final class ReleasedHosts {
 
     private static Content.Local local(JsonNode file) {
         return new Content.Local(
-                Path.of(file.path("file").asText()),
+                Path.of(file.path("file").asString()),
                 file.path("size").asLong(),
-                file.path("sha256").asText());
+                file.path("sha256").asString());
     }
 
     private static List<String> texts(JsonNode list) {
         var texts = new ArrayList<String>();
-        list.forEach(t -> texts.add(t.asText()));
+        list.forEach(t -> texts.add(t.asString()));
         return texts;
     }
 
     /** The hosts, booted from their recorded disks. */
     public SimulatedFleet fleet() throws IOException {
         var fleet = SimulatedFleet.of(cluster);
-        var recorded = Instant.parse(facts.path("recorded").asText());
+        var recorded = Instant.parse(facts.path("recorded").asString());
         fleet.advance(Duration.between(fleet.clock().instant(), recorded));
         for (var host : fleet.hosts()) {
             host.parts().dockerDriver = "cgroupfs"; // Docker's own choice on the lab
@@ -146,14 +146,14 @@ public final class ReleasedHosts {
             mounts.put(bind.substring(0, colon), bind.substring(colon + 1));
         }
         Map<String, String> labels = new HashMap<>();
-        container.at("/Config/Labels").fields().forEachRemaining(l -> {
+        container.at("/Config/Labels").properties().forEach(l -> {
             if (l.getKey().startsWith("io.kha.")) {
-                labels.put(l.getKey(), l.getValue().asText());
+                labels.put(l.getKey(), l.getValue().asString());
             }
         });
         return new ContainerSpec(
-                container.path("Name").asText().substring(1),
-                container.at("/Config/Image").asText(),
+                container.path("Name").asString().substring(1),
+                container.at("/Config/Image").asString(),
                 texts(container.at("/Config/Cmd")),
                 mounts,
                 labels);
@@ -165,10 +165,10 @@ public final class ReleasedHosts {
             var object = (ObjectNode) each.path("object").deepCopy();
             etcd.objects.put(
                     new ApiPath(
-                            object.path("apiVersion").asText(),
-                            object.at("/metadata/namespace").asText(),
-                            each.path("resource").asText(),
-                            object.at("/metadata/name").asText(),
+                            object.path("apiVersion").asString(),
+                            object.at("/metadata/namespace").asString(),
+                            each.path("resource").asString(),
+                            object.at("/metadata/name").asString(),
                             "",
                             Map.of()),
                     object);

@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.releases.Release;
 import io.kha.internal.util.Lists;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** What somebody has changed in kube-proxy or CoreDNS, and loses when kubeadm writes the add-on anew. */
 public final class AddonEdits {
@@ -27,7 +29,7 @@ public final class AddonEdits {
                 .filter(leaf -> !KubeadmsOwn.has("addon", leaf))
                 .filter(leaf -> !leaf.startsWith("replicas=") || !release.upgradeKeepsDnsReplicas())
                 .forEach(leaf -> FIELD.matcher(leaf).results().limit(1).forEach(found -> names.add(found.group(1))));
-        configMap.map(map -> map.at("/data/Corefile").asText()).ifPresent(corefile -> {
+        configMap.map(map -> asText(map.at("/data/Corefile"))).ifPresent(corefile -> {
             if (UPSTREAM.matcher(corefile).find()) {
                 names.add("the Corefile's upstream server (unless the Corefile has other changes too)");
             }
@@ -43,6 +45,6 @@ public final class AddonEdits {
         }
         return node.isArray()
                 ? Lists.stream(node).flatMap(item -> leaves(path, item))
-                : node.isValueNode() && !node.isNull() ? Stream.of(path + "=" + node.asText()) : Stream.empty();
+                : node.isValueNode() && !node.isNull() ? Stream.of(path + "=" + asText(node)) : Stream.empty();
     }
 }

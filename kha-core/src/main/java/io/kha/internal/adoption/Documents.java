@@ -2,7 +2,6 @@ package io.kha.internal.adoption;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
@@ -10,7 +9,6 @@ import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +16,8 @@ import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the documents that kubeadm keeps in a cluster and on its hosts. */
 public final class Documents {
@@ -44,7 +44,7 @@ public final class Documents {
         }
         try {
             return answer.found() ? JSON.readTree(answer.body()) : JSON.missingNode();
-        } catch (IOException e) {
+        } catch (JacksonException e) {
             throw new UnknownRead(Fleet.API, read, UnknownRead.Why.UNANSWERED, "the answer is not JSON");
         }
     }

@@ -1,5 +1,7 @@
 package io.kha.internal.adoption;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.render.UnitFiles;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -69,9 +71,7 @@ public record ForeignKubelet(Seen seen) {
 
     /** kubespray binds each kubelet to its node's address, by a field that no file for several nodes can have. */
     private Optional<String> address() {
-        return Optional.of(Documents.first(seen.text(CONFIG.path()))
-                        .path("address")
-                        .asText())
+        return Optional.of(asText(Documents.first(seen.text(CONFIG.path())).path("address")))
                 .filter(address -> hasOwnConfig() && address.equals(seen.host().address()));
     }
 

@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Dns;
@@ -22,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** What a cluster has recorded of the add-ons and the settings of the DNS that kha gave it. */
 public final class FoundAddons {
@@ -48,11 +50,11 @@ public final class FoundAddons {
 
     private static Stream<JsonNode> record(Seen api, String name) {
         return Lists.stream(Documents.object(api, RECORDS).path("items"))
-                .filter(map -> map.at("/metadata/name").asText().equals("kha-" + name));
+                .filter(map -> asText(map.at("/metadata/name")).equals("kha-" + name));
     }
 
     private static Stream<String> lines(Seen api, String name) {
-        return record(api, name).flatMap(map -> map.at("/data/lines").asText().lines());
+        return record(api, name).flatMap(map -> asText(map.at("/data/lines")).lines());
     }
 
     public static Stream<Installed> objects(Seen api) {
@@ -61,14 +63,13 @@ public final class FoundAddons {
 
     /** Whether an object of manifests was there before kha. */
     public static boolean isTakenOver(JsonNode live, Seen api) {
-        var recorded = record(api, "manifests")
-                .map(map -> map.at("/metadata/creationTimestamp").asText());
+        var recorded = record(api, "manifests").map(map -> asText(map.at("/metadata/creationTimestamp")));
         return Lists.stream(Documents.object(api, COPIES).path("data"))
-                .map(copy -> new String(Base64.getDecoder().decode(copy.asText()), StandardCharsets.UTF_8))
+                .map(copy -> new String(Base64.getDecoder().decode(asText(copy)), StandardCharsets.UTF_8))
                 .map(Documents::first)
                 .filter(copy -> LiveObjects.uid(copy).equals(LiveObjects.uid(live)))
                 .findFirst()
-                .map(copy -> !copy.path("chart").asText().equals("made"))
+                .map(copy -> !asText(copy.path("chart")).equals("made"))
                 .orElseGet(() ->
                         TakenOver.shows(new Doc(live), recorded.findFirst().orElse("")));
     }
@@ -79,8 +80,7 @@ public final class FoundAddons {
         if (charts) {
             Documents.object(api, RELEASES)
                     .path("items")
-                    .forEach(secret ->
-                            names.add(secret.at("/metadata/labels/name").asText()));
+                    .forEach(secret -> names.add(asText(secret.at("/metadata/labels/name"))));
         }
         return names;
     }
@@ -106,11 +106,10 @@ public final class FoundAddons {
         var dns = Dns.defaults();
         var noted = lines(api, "dns").toList();
         var replicas = Documents.object(api, DNS).at("/spec/replicas");
-        if (noted.contains("replicas") && replicas.asInt() > 0) {
-            dns = dns.replicas(replicas.asInt());
+        if (noted.contains("replicas") && replicas.asInt(0) > 0) {
+            dns = dns.replicas(replicas.asInt(0));
         }
-        var corefile = new Corefile(
-                Documents.object(api, COREFILE).at("/data/Corefile").asText());
+        var corefile = new Corefile(asText(Documents.object(api, COREFILE).at("/data/Corefile")));
         if (noted.contains("upstream")) {
             dns = dns.upstream(servers(corefile, Corefile.ROOT));
         }
@@ -133,11 +132,10 @@ public final class FoundAddons {
     private static Map<String, String> amounts(Seen api, String kind, List<String> noted) {
         var amounts = new TreeMap<String, String>();
         Lists.stream(Documents.object(api, DNS).at("/spec/template/spec/containers"))
-                .filter(container -> container.path("name").asText().equals("coredns"))
+                .filter(container -> asText(container.path("name")).equals("coredns"))
                 .flatMap(container -> container.at("/resources/" + kind).properties().stream())
                 .filter(amount -> noted.contains(kind + "." + amount.getKey()))
-                .forEach(
-                        amount -> amounts.put(amount.getKey(), amount.getValue().asText()));
+                .forEach(amount -> amounts.put(amount.getKey(), asText(amount.getValue())));
         return amounts;
     }
 }

@@ -1,5 +1,7 @@
 package io.kha.internal.adoption;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
@@ -57,10 +59,8 @@ public final class FoundChoices {
     private static CloudProvider provider(FoundCluster found) {
         var cloud = CloudProvider.external();
         for (var node : found.nodes()) {
-            var id = node.at("/spec/providerID").asText();
-            cloud = id.isEmpty()
-                    ? cloud
-                    : cloud.providerId(node.at("/metadata/name").asText(), id);
+            var id = asText(node.at("/spec/providerID"));
+            cloud = id.isEmpty() ? cloud : cloud.providerId(asText(node.at("/metadata/name")), id);
         }
         return cloud;
     }

@@ -1,15 +1,18 @@
 package io.kha.internal.adoption;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Host;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.Ip;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What the API of a cluster of kubeadm says of its settings and nodes.
@@ -49,24 +52,24 @@ public record FoundCluster(
         var settings = document(api, KUBEADM, "ClusterConfiguration");
         var kubelet = document(api, KUBELET, "kubelet");
         var versioned = configMap(
-                "kubelet-config-" + settings.path("kubernetesVersion").asText().replaceAll("^v|\\.\\d+$", ""));
+                "kubelet-config-" + asText(settings.path("kubernetesVersion")).replaceAll("^v|\\.\\d+$", ""));
         var nodes = Lists.stream(Documents.object(api, NODES).path("items")).toList();
         return new FoundCluster(
                 settings,
                 kubelet.isMissingNode() && READS.contains(versioned) ? document(api, versioned, "kubelet") : kubelet,
                 document(api, KUBE_PROXY, "config.conf"),
                 Documents.object(api, FoundChoices.KUBE_PROXY).isObject(),
-                Documents.object(api, KUBE_PROXY).at("/data/kubeconfig.conf").asText(),
+                asText(Documents.object(api, KUBE_PROXY).at("/data/kubeconfig.conf")),
                 nodes.stream().filter(node -> !isMachine(node)).toList(),
                 nodes.stream()
                         .filter(FoundCluster::isMachine)
-                        .map(node -> node.at("/metadata/name").asText())
+                        .map(node -> asText(node.at("/metadata/name")))
                         .toList());
     }
 
     private static JsonNode document(Seen api, Read.Api configMap, String key) {
         return Documents.first(
-                Documents.object(api, configMap).path("data").path(key).asText());
+                asText(Documents.object(api, configMap).path("data").path(key)));
     }
 
     /** The masters or the workers, with SSH at port 22. */
@@ -87,22 +90,21 @@ public record FoundCluster(
 
     static Host host(JsonNode node) {
         return Host.of(
-                node.at("/metadata/name").asText(),
+                asText(node.at("/metadata/name")),
                 addresses(node).stream().findFirst().orElse(""));
     }
 
     public static List<String> addresses(JsonNode node) {
         return Lists.stream(node.at("/status/addresses"))
-                .filter(address -> address.path("type").asText().equals("InternalIP"))
-                .map(address -> Ip.canonical(address.path("address").asText()))
+                .filter(address -> asText(address.path("type")).equals("InternalIP"))
+                .map(address -> Ip.canonical(asText(address.path("address"))))
                 .toList();
     }
 
     /** The nodes' container runtimes by name. */
     List<String> runtimes() {
         return nodes.stream()
-                .map(node -> node.at("/status/nodeInfo/containerRuntimeVersion")
-                        .asText()
+                .map(node -> asText(node.at("/status/nodeInfo/containerRuntimeVersion"))
                         .replaceFirst(":.*", ""))
                 .filter(name -> !name.isEmpty())
                 .distinct()
@@ -116,23 +118,23 @@ public record FoundCluster(
     }
 
     String name() {
-        return settings.path("clusterName").asText("kubernetes");
+        return settings.path("clusterName").asString("kubernetes");
     }
 
     String version() {
-        return settings.path("kubernetesVersion").asText().replaceFirst("^v", "");
+        return asText(settings.path("kubernetesVersion")).replaceFirst("^v", "");
     }
 
     String certificatesDir() {
-        return settings.path("certificatesDir").asText(PkiFiles.USUAL).replaceFirst("/$", "");
+        return settings.path("certificatesDir").asString(PkiFiles.USUAL).replaceFirst("/$", "");
     }
 
     String repository() {
-        return settings.path("imageRepository").asText("registry.k8s.io");
+        return settings.path("imageRepository").asString("registry.k8s.io");
     }
 
     String network(String field) {
-        return settings.path("networking").path(field).asText();
+        return asText(settings.path("networking").path(field));
     }
 
     /** The ClusterConfiguration's part on an etcd that kubeadm does not run; a missing node for a stacked one. */
@@ -142,7 +144,7 @@ public record FoundCluster(
 
     List<String> etcdEndpoints() {
         return Lists.stream(externalEtcd().path("endpoints"))
-                .map(JsonNode::asText)
+                .map(JsonTrees::asText)
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
@@ -16,6 +17,7 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.render.ApiNames;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.OwnUrls;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Locale;
@@ -80,7 +82,7 @@ public final class FoundDefinition {
                 .forEach(runtime -> builder.runtime(
                         runtime.equals("docker") ? ContainerRuntime.docker() : ContainerRuntime.containerd()));
         localProxy(found, nodes.get(0), port)
-                .or(() -> endpoint(found.settings().path("controlPlaneEndpoint").asText(), port))
+                .or(() -> endpoint(asText(found.settings().path("controlPlaneEndpoint")), port))
                 .map(endpoint -> nodes.get(0)
                         .proxy()
                         .filter(proxy -> proxy.hostPort().equals(endpoint.hostPort()))
@@ -97,11 +99,11 @@ public final class FoundDefinition {
         var external = found.externalEtcd();
         return external.isObject()
                 ? Etcd.existing(e -> e.endpoints(found.etcdEndpoints().toArray(String[]::new))
-                        .caFile(external.path("caFile").asText())
-                        .certFile(external.path("certFile").asText())
-                        .keyFile(external.path("keyFile").asText()))
+                        .caFile(asText(external.path("caFile")))
+                        .certFile(asText(external.path("certFile")))
+                        .keyFile(asText(external.path("keyFile"))))
                 : Etcd.stacked()
-                        .dataDir(found.section("etcd").path("dataDir").asText("/var/lib/etcd"))
+                        .dataDir(found.section("etcd").path("dataDir").asString("/var/lib/etcd"))
                         .extraArgs(flags(found, "etcd"));
     }
 
@@ -117,9 +119,9 @@ public final class FoundDefinition {
     private static List<Kubeadm.Volume> volumes(FoundCluster found, String program) {
         return Lists.stream(found.section(program).path("extraVolumes"))
                 .map(volume -> new Kubeadm.Volume(
-                        volume.path("hostPath").asText(),
-                        volume.path("mountPath").asText(),
-                        volume.path("readOnly").asBoolean()))
+                        asText(volume.path("hostPath")),
+                        asText(volume.path("mountPath")),
+                        volume.path("readOnly").asBoolean(false)))
                 .toList();
     }
 
@@ -153,8 +155,7 @@ public final class FoundDefinition {
     /** kubespray tells kubeadm of the first master, and afterwards points kube-proxy and the kubeconfigs at a proxy on each node. */
     private static Optional<Endpoint> localProxy(FoundCluster found, NodeFiles master, int bindPort) {
         var kubeconfig = found.kubeProxyLogin().isEmpty() ? master.adminKubeconfig() : found.kubeProxyLogin();
-        var server =
-                Documents.first(kubeconfig).at("/clusters/0/cluster/server").asText();
+        var server = asText(Documents.first(kubeconfig).at("/clusters/0/cluster/server"));
         return endpoint(server.replaceFirst("^https://", ""), bindPort).filter(Endpoint::isLocal);
     }
 
@@ -169,7 +170,7 @@ public final class FoundDefinition {
     /** Adds the names and fields that do not follow from the rest. */
     private static Cluster withFields(Cluster cluster, FoundCluster found) {
         var names = Lists.stream(found.settings().at("/apiServer/certSANs"))
-                .map(JsonNode::asText)
+                .map(JsonTrees::asText)
                 .filter(name -> !ApiNames.of(cluster).contains(name))
                 .toArray(String[]::new);
         var kubelet = KubeadmsOwn.chosen("KubeletConfiguration", found.kubelet());

@@ -1,6 +1,5 @@
 package io.kha.internal.adoption;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Diagnostic;
 import io.kha.DualStack;
 import io.kha.ErrorCode;
@@ -10,6 +9,7 @@ import io.kha.internal.util.Shown;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** The networks of pods and services that a running cluster has: one of each, or one of each family of addresses. */
 record FoundFamilies(List<String> pods, List<String> services, List<JsonNode> nodes) {

@@ -1,7 +1,7 @@
 package io.kha.internal.adoption;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Diagnostic;
@@ -15,6 +15,7 @@ import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Patches;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.FileState;
@@ -30,6 +31,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
 
 /**
  * Reads back the files that kha has written on a master, as the settings that they came from: files, configurations, patches, an issuer,
@@ -218,17 +221,16 @@ public final class FoundFiles {
     }
 
     private static boolean isPodSecurity(JsonNode plugin) {
-        return plugin.path("name").asText().equals("PodSecurity");
+        return asText(plugin.path("name")).equals("PodSecurity");
     }
 
     private static Hardening hardening(JsonNode admission) {
         return Lists.stream(admission.path("plugins"))
                 .filter(FoundFiles::isPodSecurity)
                 .map(plugin -> Hardening.cis()
-                        .podSecurity(
-                                plugin.at("/configuration/defaults/enforce").asText())
+                        .podSecurity(asText(plugin.at("/configuration/defaults/enforce")))
                         .exempt(Lists.stream(plugin.at("/configuration/exemptions/namespaces"))
-                                .map(JsonNode::asText)
+                                .map(JsonTrees::asText)
                                 .filter(name -> !name.equals("kube-system"))
                                 .toArray(String[]::new)))
                 .findFirst()

@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Reads pools from a cluster: nodes of one role with the same labels, taints and differences of the kubelet are one pool. */
 public final class FoundPools {
@@ -54,7 +56,7 @@ public final class FoundPools {
     public static Cluster added(Cluster plain, FoundCluster found, List<NodeFiles> nodes, Consumer<Diagnostic> warn) {
         var open = found.nodes().stream().filter(FoundCluster::isMaster).noneMatch(NodeRoles::isTaintedMaster);
         var objects = found.nodes().stream()
-                .collect(Collectors.toMap(node -> node.at("/metadata/name").asText(), node -> node, (a, b) -> a));
+                .collect(Collectors.toMap(node -> asText(node.at("/metadata/name")), node -> node, (a, b) -> a));
         var files = nodes.stream().collect(Collectors.toMap(node -> node.seen().host(), node -> node));
         var pools = new ArrayList<Pool>();
         for (var masters : List.of(true, false)) {
@@ -102,9 +104,7 @@ public final class FoundPools {
     /** @param closedMaster whether the label against load balancers comes with the node's role */
     private static Pool marks(JsonNode node, boolean closedMaster) {
         var labels = new TreeMap<String, String>();
-        node.at("/metadata/labels")
-                .properties()
-                .forEach(label -> labels.put(label.getKey(), label.getValue().asText()));
+        node.at("/metadata/labels").properties().forEach(label -> labels.put(label.getKey(), asText(label.getValue())));
         labels.keySet()
                 .removeIf(key -> NodeRoles.KEYS.contains(key)
                         || LABELS_OF_OTHERS.matcher(key).matches()

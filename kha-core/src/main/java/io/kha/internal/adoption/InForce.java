@@ -1,7 +1,7 @@
 package io.kha.internal.adoption;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
 import io.kha.Kubeadm.Volume;
@@ -20,6 +20,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The definition's own settings that some nodes all have in their files, whoever put them there. They need no restart.
@@ -120,20 +122,20 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
                     KubeadmSettings.arguments(stored.at(path + "/extraArgs")).get(flag))) {
                 return;
             }
-            if (stored.path("apiVersion").asText().matches(".*/v1beta[123]")) {
+            if (asText(stored.path("apiVersion")).matches(".*/v1beta[123]")) {
                 stored.withObject(path + "/extraArgs").put(flag, value);
             } else {
                 var list = stored.withArray(path + "/extraArgs");
-                list.removeIf(it -> it.path("name").asText().equals(flag));
+                list.removeIf(it -> asText(it.path("name")).equals(flag));
                 list.addObject().put("name", flag).put("value", value);
             }
         });
         for (var volume : volumes(program)) {
             if (!StaticPod.given(program, stored).has(volume)) {
                 var list = stored.withArray(path + "/extraVolumes");
-                list.removeIf(it -> it.path("mountPath").asText().equals(volume.mountPath()));
+                list.removeIf(it -> asText(it.path("mountPath")).equals(volume.mountPath()));
                 int free = 0;
-                while (list.findValuesAsText("name").contains("extra-" + free)) {
+                while (list.findValuesAsString("name").contains("extra-" + free)) {
                     free++;
                 }
                 list.addObject()

@@ -1,13 +1,16 @@
 package io.kha.internal.adoption;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.render.Templates;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** What kubeadm writes without being told, by the lists of {@code kubeadm-own.yaml}. */
 final class KubeadmsOwn {
@@ -16,7 +19,7 @@ final class KubeadmsOwn {
                     .collect(Collectors.toUnmodifiableMap(
                             Map.Entry::getKey,
                             list -> Pattern.compile(Lists.stream(list.getValue())
-                                    .map(JsonNode::asText)
+                                    .map(JsonTrees::asText)
                                     .collect(Collectors.joining("|")))));
 
     private KubeadmsOwn() {}
@@ -36,6 +39,6 @@ final class KubeadmsOwn {
     static Map<String, Object> chosen(String kind, JsonNode document) {
         return Documents.without(
                 document,
-                (path, value) -> has(kind, path + "=" + (value.isValueNode() ? value.asText() : value.toString())));
+                (path, value) -> has(kind, path + "=" + (value.isValueNode() ? asText(value) : value.toString())));
     }
 }

@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Warns of what a cluster has and its definition has not. Names settings without their values, which may be secret. */
 public final class Losses {
@@ -113,14 +115,14 @@ public final class Losses {
 
     private void settings() {
         var lost = new ArrayList<>(unsaid(found.settings()));
-        if (found.settings().findValuesAsText("pathType").contains("FileOrCreate")) {
+        if (found.settings().findValuesAsString("pathType").contains("FileOrCreate")) {
             lost.add("pathType FileOrCreate");
         } // without a type, a missing path becomes a folder
         if (!found.name().equals(cluster.name())) {
             lost.add("clusterName");
         }
         for (var program : found.programs()) {
-            var flags = found.section(program).path("extraArgs").findValuesAsText("name");
+            var flags = found.section(program).path("extraArgs").findValuesAsString("name");
             flags.stream()
                     .filter(flag -> Collections.frequency(flags, flag) > 1)
                     .distinct()
@@ -137,7 +139,7 @@ public final class Losses {
                 Statement.of("these volumes and flags name files that kha does not send to new masters"),
                 files(),
                 "keep copies, and give them to a new master before it joins");
-        if (found.settings().path("controlPlaneEndpoint").asText().isEmpty()
+        if (asText(found.settings().path("controlPlaneEndpoint")).isEmpty()
                 && cluster.masters().size() == 1) {
             all.add(
                     Statement.of("the cluster has no controlPlaneEndpoint, so all nodes depend on its only master")
@@ -166,7 +168,7 @@ public final class Losses {
                         "a machine-controller creates and replaces these nodes, so they are not in the definition"),
                 found.machines(),
                 "upgrade them by their MachineDeployments, after the control plane");
-        if (found.kubelet().path("serverTLSBootstrap").asBoolean()) {
+        if (found.kubelet().path("serverTLSBootstrap").asBoolean(false)) {
             all.add(
                     Statement.of("the kubelets request their serving certificates (serverTLSBootstrap)")
                             .detail(". ", "kha does not approve these CSRs")

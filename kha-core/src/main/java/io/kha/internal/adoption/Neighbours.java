@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.internal.remedy.Statement;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** What others run on a host beside Kubernetes: static pods, kube-vip, keepalived and HAProxy. */
 public final class Neighbours {
@@ -67,7 +69,7 @@ public final class Neighbours {
     public List<String> mounting(String... paths) {
         return pods().stream()
                 .filter(pod -> Lists.stream(pod.at("/spec/volumes"))
-                        .map(volume -> volume.at("/hostPath/path").asText().replaceFirst("/+$", ""))
+                        .map(volume -> asText(volume.at("/hostPath/path")).replaceFirst("/+$", ""))
                         .anyMatch(List.of(paths)::contains))
                 .map(Neighbours::name)
                 .distinct()
@@ -95,7 +97,7 @@ public final class Neighbours {
     }
 
     private static String name(JsonNode pod) {
-        return pod.at("/metadata/name").asText();
+        return asText(pod.at("/metadata/name"));
     }
 
     /** What an adoption says of them. */

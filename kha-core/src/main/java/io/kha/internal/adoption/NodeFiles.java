@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Endpoint;
 import io.kha.Kubeadm;
@@ -25,6 +26,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The files in which kubeadm has left a node's own settings. */
 public record NodeFiles(Seen seen) {
@@ -114,7 +116,7 @@ public record NodeFiles(Seen seen) {
             all.putAll(leaves(path + "/" + i, node.get(i)));
         }
         if (node.isValueNode() && !node.isNull() && !path.isEmpty()) {
-            all.put(path.substring(1), node.asText());
+            all.put(path.substring(1), asText(node));
         }
         return all;
     }

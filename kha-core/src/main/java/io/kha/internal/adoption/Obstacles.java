@@ -1,5 +1,7 @@
 package io.kha.internal.adoption;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.internal.nodes.KubeletSkew;
@@ -62,8 +64,8 @@ public final class Obstacles {
         var all = new TreeMap<String, String>();
         found.nodes()
                 .forEach(node -> all.put(
-                        node.at("/metadata/name").asText(),
-                        node.at("/status/nodeInfo/kubeletVersion").asText().replaceFirst("^v", "")));
+                        asText(node.at("/metadata/name")),
+                        asText(node.at("/status/nodeInfo/kubeletVersion")).replaceFirst("^v", "")));
         all.values().removeAll(List.of(found.version(), ""));
         return all;
     }

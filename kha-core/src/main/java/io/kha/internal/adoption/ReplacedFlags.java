@@ -1,5 +1,7 @@
 package io.kha.internal.adoption;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.render.PoolKubelet;
 import io.kha.step.Seen;
 import java.util.List;
@@ -18,8 +20,7 @@ public record ReplacedFlags(Seen seen) {
         var now = KubeletCommand.of(seen);
         var later = now.replaced();
         var kept = later.flags(later.line());
-        kept.putIfAbsent(
-                "cgroup-driver", node.kubeletDocument().path("cgroupDriver").asText());
+        kept.putIfAbsent("cgroup-driver", asText(node.kubeletDocument().path("cgroupDriver")));
         var flags = now.flags(now.line());
         flags.entrySet()
                 .removeIf(flag -> kept.containsKey(flag.getKey())

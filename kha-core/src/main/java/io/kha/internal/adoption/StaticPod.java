@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Kubeadm.Volume;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.OwnUrls;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The manifest of a program of the control plane, or of etcd. */
 public record StaticPod(String program, JsonNode spec) {
@@ -46,38 +48,39 @@ public record StaticPod(String program, JsonNode spec) {
     /** The program's container. A patch puts a further one before it. */
     public JsonNode container() {
         return Lists.stream(spec.path("containers"))
-                .filter(container -> container.path("name").asText().equals(program))
+                .filter(container -> asText(container.path("name")).equals(program))
                 .findFirst()
                 .orElse(spec.at("/containers/0"));
     }
 
     private String image() {
-        return container().path("image").asText();
+        return asText(container().path("image"));
     }
 
     /** The folder of the host that is mounted at a path. */
     public Optional<String> hostPath(String mountPath) {
         var names = Lists.stream(container().path("volumeMounts"))
-                .filter(mount -> mount.path("mountPath").asText().equals(mountPath))
+                .filter(mount -> asText(mount.path("mountPath")).equals(mountPath))
                 .map(mount -> mount.path("name"))
                 .toList();
         return Lists.stream(spec.path("volumes"))
                 .filter(volume -> names.contains(volume.path("name")))
-                .map(volume -> volume.at("/hostPath/path").asText())
+                .map(volume -> asText(volume.at("/hostPath/path")))
                 .findFirst();
     }
 
     boolean has(Volume volume) {
         return hostPath(volume.mountPath()).equals(Optional.of(volume.hostPath()))
                 && Lists.stream(container().path("volumeMounts"))
-                        .filter(mount -> mount.path("mountPath").asText().equals(volume.mountPath()))
-                        .allMatch(it -> it.path("readOnly").asBoolean() == volume.readOnly() && !it.has("subPath"));
+                        .filter(mount -> asText(mount.path("mountPath")).equals(volume.mountPath()))
+                        .allMatch(
+                                it -> it.path("readOnly").asBoolean(false) == volume.readOnly() && !it.has("subPath"));
     }
 
     /** Where the host has a file of the container; the same path if no volume holds it. */
     public String onHost(String path) {
         return Lists.stream(container().path("volumeMounts"))
-                .map(mount -> mount.path("mountPath").asText())
+                .map(mount -> asText(mount.path("mountPath")))
                 .filter(mount -> (path + "/").startsWith(folder(mount) + "/"))
                 .max(Comparator.comparing(String::length))
                 .flatMap(mount -> hostPath(mount)
@@ -92,7 +95,7 @@ public record StaticPod(String program, JsonNode spec) {
     private List<String> words() {
         return Stream.of("command", "args")
                 .flatMap(field -> Lists.stream(container().path(field)))
-                .map(JsonNode::asText)
+                .map(JsonTrees::asText)
                 .toList();
     }
 
@@ -108,8 +111,7 @@ public record StaticPod(String program, JsonNode spec) {
         var command = container.putArray("command");
         var flags = section.path("extraArgs");
         if (flags.isArray()) {
-            flags.forEach(flag -> command.add(
-                    "--" + flag.path("name").asText() + "=" + flag.path("value").asText()));
+            flags.forEach(flag -> command.add("--" + asText(flag.path("name")) + "=" + asText(flag.path("value"))));
         } else {
             KubeadmSettings.arguments(flags).forEach((name, value) -> command.add("--" + name + "=" + value));
         }
@@ -117,17 +119,15 @@ public record StaticPod(String program, JsonNode spec) {
             var path = configuration.at("/etcd/external/" + file + "File");
             var flag = "etcd-" + file + "file";
             if (program.equals("kube-apiserver")
-                    && path.isTextual()
+                    && path.isString()
                     && !KubeadmSettings.arguments(flags).containsKey(flag)) {
-                command.add("--" + flag + "=" + path.asText());
+                command.add("--" + flag + "=" + asText(path));
             }
         }
         container.set("env", section.path("extraEnvs"));
         container.set("volumeMounts", section.path("extraVolumes"));
         for (var volume : section.path("extraVolumes")) {
-            var added = spec.withArray("/volumes")
-                    .addObject()
-                    .put("name", volume.path("name").asText());
+            var added = spec.withArray("/volumes").addObject().put("name", asText(volume.path("name")));
             added.putObject("hostPath").set("path", volume.path("hostPath"));
         }
         return new StaticPod(program, spec);
@@ -159,23 +159,18 @@ public record StaticPod(String program, JsonNode spec) {
             }
         });
         for (var mount : container().path("volumeMounts")) {
-            var path = mount.path("mountPath").asText();
+            var path = asText(mount.path("mountPath"));
             values.put(VOLUME + path, hostPath(path).orElse(""));
-            if (KubeadmsOwn.has("volumes", mount.path("name").asText())) {
+            if (KubeadmsOwn.has("volumes", asText(mount.path("name")))) {
                 own.add(VOLUME + path);
             }
         }
-        container()
-                .path("env")
-                .forEach(it -> values.put(
-                        VARIABLE + it.path("name").asText(), it.path("value").asText()));
+        container().path("env").forEach(it -> values.put(VARIABLE + asText(it.path("name")), asText(it.path("value"))));
         for (var kind : List.of("requests", "limits")) {
             for (var amount : container().path("resources").path(kind).properties()) {
                 var name = RESOURCES + kind + "." + amount.getKey();
-                values.put(name, amount.getValue().asText());
-                if (kind.equals("requests")
-                        && KubeadmsOwn.has(
-                                kind, program + " " + amount.getValue().asText())) {
+                values.put(name, asText(amount.getValue()));
+                if (kind.equals("requests") && KubeadmsOwn.has(kind, program + " " + asText(amount.getValue()))) {
                     own.add(name);
                 }
             }
@@ -187,7 +182,7 @@ public record StaticPod(String program, JsonNode spec) {
         }
         Lists.stream(spec.path("containers"))
                 .filter(other -> !other.equals(container()))
-                .forEach(other -> values.put(CONTAINER + other.path("name").asText(), ""));
+                .forEach(other -> values.put(CONTAINER + asText(other.path("name")), ""));
         spec.properties().stream()
                 .filter(field -> !KubeadmsOwn.has("spec", field.getKey()))
                 .forEach(field -> values.put(FIELD + field.getKey(), ""));
@@ -197,7 +192,7 @@ public record StaticPod(String program, JsonNode spec) {
     /** The lists hold for the releases that give their pods this priority. */
     private Set<String> lacking(Set<String> names) {
         return KubeadmsOwn.always(program)
-                .filter(flag -> spec.path("priorityClassName").asText().equals("system-node-critical"))
+                .filter(flag -> asText(spec.path("priorityClassName")).equals("system-node-critical"))
                 .filter(flag -> !flag.equals("authorization-mode") || !names.contains("--authorization-config"))
                 .map("--"::concat)
                 .filter(flag -> !names.contains(flag))

@@ -1,6 +1,5 @@
 package io.kha.internal.bundle;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.shell.Sha256;
@@ -29,6 +28,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
+import tools.jackson.core.JacksonException;
 
 /**
  * A bundle's file: a ZIP archive of {@code bundle.json} and of each file under its digest. Opening it reads only that list, and no name in
@@ -150,7 +150,7 @@ public final class BundleFile implements AutoCloseable {
                 throw damaged(path, "its list of files has changed");
             }
             var root = Index.tree(bytes);
-            int format = root.path("format").asInt();
+            int format = root.path("format").asInt(0);
             if (format > Index.FORMAT) {
                 throw ErrorCode.INVALID_FILE.exception(
                         "the bundle " + path + " has the format " + format + ", but this kha reads only "
@@ -161,7 +161,7 @@ public final class BundleFile implements AutoCloseable {
                 throw foreign(path);
             }
             return Index.of(root);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw foreign(path);
         } catch (ZipException | EOFException | IllegalArgumentException e) {
             throw damaged(

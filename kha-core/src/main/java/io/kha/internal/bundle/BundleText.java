@@ -1,6 +1,5 @@
 package io.kha.internal.bundle;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.DownloadReport;
 import io.kha.Problem;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The texts of a bundle and of a probe. */
 public final class BundleText {

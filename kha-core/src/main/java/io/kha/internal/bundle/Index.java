@@ -1,14 +1,13 @@
 package io.kha.internal.bundle;
 
 import static io.kha.internal.util.JsonTrees.JSON;
+import static io.kha.internal.util.JsonTrees.asText;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Problem;
 import io.kha.Version;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What a bundle has, as its {@code bundle.json} says.
@@ -76,7 +76,7 @@ public record Index(
         return root.toPrettyString().replace("\r\n", "\n") + "\n";
     }
 
-    static JsonNode tree(byte[] json) throws IOException {
+    static JsonNode tree(byte[] json) {
         return JSON.readTree(new String(json, StandardCharsets.UTF_8));
     }
 
@@ -129,15 +129,15 @@ public record Index(
 
     private static <T> T among(T[] known, JsonNode word) {
         return Stream.of(known)
-                .filter(each -> String.valueOf(each).equals(word.asText()))
+                .filter(each -> String.valueOf(each).equals(asText(word)))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(Shown.quoted(word.asText()) + " is unknown"));
+                .orElseThrow(() -> new IllegalArgumentException(Shown.quoted(asText(word)) + " is unknown"));
     }
 
     private static String text(JsonNode value) {
-        if (!value.isTextual()) {
+        if (!value.isString()) {
             throw new IllegalArgumentException("a field is missing");
         }
-        return Shown.visible(value.asText());
+        return Shown.visible(asText(value));
     }
 }

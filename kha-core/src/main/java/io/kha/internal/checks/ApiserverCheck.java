@@ -1,6 +1,7 @@
 package io.kha.internal.checks;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Secret;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.MissingNode;
 
 /** Checks the audit policy, the keys for Secrets, and the volumes of the control plane. */
 final class ApiserverCheck implements Check {
@@ -63,8 +65,8 @@ final class ApiserverCheck implements Check {
         GivenDocuments.all(POLICY, "policy", text, findings).ifPresent(documents -> {
             var policy = documents.isEmpty() ? MissingNode.getInstance() : documents.get(0);
             var rules = policy.path("rules");
-            if (!policy.path("kind").asText().equals("Policy")
-                    || !policy.path("apiVersion").asText().equals("audit.k8s.io/v1")
+            if (!asText(policy.path("kind")).equals("Policy")
+                    || !asText(policy.path("apiVersion")).equals("audit.k8s.io/v1")
                     || rules.isEmpty()) {
                 findings.error(
                         POLICY,
@@ -72,7 +74,7 @@ final class ApiserverCheck implements Check {
                         "give a document with apiVersion audit.k8s.io/v1, kind Policy, and at least one rule");
             }
             for (int i = 0; i < rules.size(); i++) {
-                var level = rules.path(i).path("level").asText();
+                var level = asText(rules.path(i).path("level"));
                 if (!LEVELS.contains(level)) {
                     findings.error(
                             POLICY,

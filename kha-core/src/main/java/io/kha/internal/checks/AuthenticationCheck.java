@@ -1,6 +1,7 @@
 package io.kha.internal.checks;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Kubeadm.Component;
 import io.kha.Oidc;
 import io.kha.internal.model.Draft;
@@ -17,6 +18,7 @@ import java.security.cert.CertificateFactory;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /** Refuses the settings for logins with which an apiserver would not start, or kubeadm's probes and joins would fail. */
 final class AuthenticationCheck implements Check {
@@ -121,12 +123,12 @@ final class AuthenticationCheck implements Check {
                 issuer,
                 "url discoveryURL certificateAuthority audiences audienceMatchPolicy egressSelectorType",
                 findings);
-        var url = issuer.path("url").asText("");
+        var url = issuer.path("url").asString("");
         issuer(where + ".url", url, draft, findings);
         if (!urls.add(url)) {
             findings.error(where + ".url", "the issuer is listed twice", "give it once, with all its audiences");
         }
-        var discovery = issuer.path("discoveryURL").asText("");
+        var discovery = issuer.path("discoveryURL").asString("");
         if (!discovery.isEmpty()) {
             https(where + ".discoveryURL", discovery, findings);
             if (discovery.replaceFirst("/+$", "").equals(url.replaceFirst("/+$", "")) || !urls.add("at " + discovery)) {
@@ -137,9 +139,9 @@ final class AuthenticationCheck implements Check {
             }
         }
         var audiences = Lists.stream(issuer.path("audiences"))
-                .map(each -> each.asText(""))
+                .map(each -> each.asString(""))
                 .toList();
-        var policy = issuer.path("audienceMatchPolicy").asText("");
+        var policy = issuer.path("audienceMatchPolicy").asString("");
         if (audiences.isEmpty()
                 || audiences.contains("")
                 || Set.copyOf(audiences).size() < audiences.size()) {
@@ -153,18 +155,15 @@ final class AuthenticationCheck implements Check {
                     "several audiences need the policy MatchAny, and there is no other policy",
                     "set audienceMatchPolicy: MatchAny");
         }
-        if (!issuer.path("certificateAuthority").asText("").isEmpty()) {
-            authority(
-                    where + ".certificateAuthority",
-                    issuer.path("certificateAuthority").asText(),
-                    findings);
+        if (!issuer.path("certificateAuthority").asString("").isEmpty()) {
+            authority(where + ".certificateAuthority", asText(issuer.path("certificateAuthority")), findings);
         }
     }
 
     private static void mapping(String where, JsonNode mapping, boolean needed, Findings findings) {
         fields(where, mapping, "claim prefix expression", findings);
-        var claim = !mapping.path("claim").asText("").isEmpty();
-        var expression = !mapping.path("expression").asText("").isEmpty();
+        var claim = !mapping.path("claim").asString("").isEmpty();
+        var expression = !mapping.path("expression").asString("").isEmpty();
         if (claim ? expression : needed && !expression) {
             findings.error(
                     where, "this JWT claim mapping needs either a claim or an expression", "give one of the two");
@@ -184,8 +183,8 @@ final class AuthenticationCheck implements Check {
     private static void anonymous(JsonNode anonymous, AcceptedSettings accepted, Draft draft, Findings findings) {
         var where = CONFIG + ".anonymous";
         fields(where, anonymous, "enabled conditions", findings);
-        var paths = anonymous.path("conditions").findValuesAsText("path");
-        var enabled = anonymous.path("enabled").asBoolean();
+        var paths = anonymous.path("conditions").findValuesAsString("path");
+        var enabled = anonymous.path("enabled").asBoolean(false);
         if (!accepted.limitsAnonymous()) {
             findings.error(where, "the field needs Kubernetes 1.32 or later", "remove the field");
         } else if (draft.kubeadm().extraArgs(Component.APISERVER).containsKey(ANONYMOUS)) {

@@ -2,7 +2,6 @@ package io.kha.internal.checks;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.util.NameForms;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** Checks one chart. */
 final class ChartCheck {

@@ -1,6 +1,7 @@
 package io.kha.internal.checks;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.Draft;
@@ -8,6 +9,7 @@ import io.kha.internal.releases.AcceptedSettings;
 import io.kha.internal.util.Shown;
 import java.util.HashSet;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** Checks the configurations of admission and of the scheduler. */
 final class ConfigurationCheck implements Check {
@@ -55,10 +57,10 @@ final class ConfigurationCheck implements Check {
         var names = new HashSet<String>();
         var enabled = kubeadm.extraArgs(Component.APISERVER).getOrDefault("enable-admission-plugins", "");
         for (var plugin : plugins) {
-            var name = plugin.path("name").asText();
+            var name = asText(plugin.path("name"));
             if (name.isEmpty()
                     || (!plugin.path("configuration").isObject()
-                            && plugin.path("path").asText("").isEmpty())) {
+                            && plugin.path("path").asString("").isEmpty())) {
                 findings.error(
                         ADMISSION,
                         "a plugin lacks its name or its configuration",

@@ -1,12 +1,14 @@
 package io.kha.internal.checks;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.util.NoBreakSpaces;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlTrees;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the YAML or JSON that a setting has as its text. Problems quote nothing of it. */
 final class GivenDocuments {
@@ -34,11 +36,11 @@ final class GivenDocuments {
             String where, String text, String kind, List<String> versions, Findings findings) {
         return all(where, "configuration", text, findings).flatMap(documents -> {
             var remedy = "give one document with apiVersion " + versions.get(0) + " and kind " + kind;
-            if (documents.size() != 1 || !documents.get(0).path("kind").asText().equals(kind)) {
+            if (documents.size() != 1 || !asText(documents.get(0).path("kind")).equals(kind)) {
                 findings.error(where, "the text is not one " + kind, remedy);
                 return Optional.empty();
             }
-            var version = documents.get(0).path("apiVersion").asText();
+            var version = asText(documents.get(0).path("apiVersion"));
             if (!versions.contains(version)) {
                 findings.error(
                         where,

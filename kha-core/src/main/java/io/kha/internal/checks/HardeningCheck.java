@@ -1,5 +1,7 @@
 package io.kha.internal.checks;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Hardening;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.Draft;
@@ -80,7 +82,7 @@ final class HardeningCheck implements Check {
                     "remove the flag, and give the file's text as kubeadm.admissionConfig");
         }
         for (var plugin : PodSecurity.given(draft).path("plugins")) {
-            if (plugin.path("name").asText().equals(PodSecurity.PLUGIN)) {
+            if (asText(plugin.path("name")).equals(PodSecurity.PLUGIN)) {
                 findings.error(
                         "kubeadm.admissionConfig",
                         "the definition's `hardening` setting configures the admission plugin " + PodSecurity.PLUGIN

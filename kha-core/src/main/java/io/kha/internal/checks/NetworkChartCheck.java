@@ -1,6 +1,7 @@
 package io.kha.internal.checks;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Chart;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -15,6 +16,7 @@ import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Holds the values of Cilium's and Calico's charts against the definition. What contradicts it is refused for a network that is given by
@@ -57,7 +59,7 @@ final class NetworkChartCheck implements Check {
                         : NetworkValues.effective(values, wanted.path());
                 if (!wanted.setting().isEmpty()
                         && !(isNamed() && given.isMissingNode())
-                        && !given.asText().equals(wanted.value().asText())) {
+                        && !asText(given).equals(asText(wanted.value()))) {
                     report(
                             wanted.path() + " is " + (given.isMissingNode() ? "not set" : Shown.plain(given.toString()))
                                     + ", but the definition's " + wanted.setting() + " needs " + wanted.value(),
@@ -155,8 +157,7 @@ final class NetworkChartCheck implements Check {
                                 + " before it in network.install; or " + byName());
             }
             boolean direct = !draft.serviceProxy().isKubeProxy()
-                    || !ChartValues.at(values, NetworkValues.CALICO_ENDPOINT)
-                            .asText()
+                    || !asText(ChartValues.at(values, NetworkValues.CALICO_ENDPOINT))
                             .isEmpty()
                     || (isNamed() && NetworkValues.replacesKubeProxy(values));
             var trouble = endpoint instanceof NodeProxy

@@ -1,11 +1,13 @@
 package io.kha.internal.checks;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.Patches;
 import io.kha.internal.util.Shown;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** Checks kubeadm's patches. kubeadm skips a file whose name it does not understand, without failing. */
 final class PatchCheck implements Check {
@@ -55,20 +57,20 @@ final class PatchCheck implements Check {
                     "correct the patch or its name: only a name with +json takes a list of operations");
         } else if (type.equals("json")) {
             for (var operation : patch) {
-                if (!operation.path("op").asText().matches("add|remove|replace|move|copy|test")
-                        || !operation.path("path").asText().startsWith("/")) {
+                if (!asText(operation.path("op")).matches("add|remove|replace|move|copy|test")
+                        || !asText(operation.path("path")).startsWith("/")) {
                     findings.error(
                             where,
                             "a JSON Patch operation lacks a known op, or its path",
                             "write each like {op: add, path: /spec/priority, value: 1}");
-                } else if (!operation.path("op").asText().equals("test")
-                        && operation.path("path").asText().matches("/spec(/containers(/0(/command|/image)?)?)?")) {
+                } else if (!asText(operation.path("op")).equals("test")
+                        && asText(operation.path("path")).matches("/spec(/containers(/0(/command|/image)?)?)?")) {
                     replaces(where, findings);
                 }
             }
         } else {
             for (var container : patch.at("/spec/containers")) {
-                var own = container.path("name").asText().equals(target);
+                var own = asText(container.path("name")).equals(target);
                 if (type.equals("merge") || (own && (container.has("command") || container.has("image")))) {
                     replaces(where, findings);
                     return;

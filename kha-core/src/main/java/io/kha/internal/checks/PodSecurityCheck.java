@@ -1,5 +1,7 @@
 package io.kha.internal.checks;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Addon;
 import io.kha.Manifests;
 import io.kha.internal.model.Draft;
@@ -80,8 +82,7 @@ final class PodSecurityCheck {
             ManifestSecrets.eachObject(
                     given.text(),
                     object -> PodSecurity.ofNamespace(object)
-                            .filter(level ->
-                                    object.at("/metadata/name").asText().equals(namespace))
+                            .filter(level -> asText(object.at("/metadata/name")).equals(namespace))
                             .ifPresent(levels::add));
         }
         return levels;

@@ -1,9 +1,7 @@
 package io.kha.internal.definition;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,10 +17,11 @@ import org.yaml.snakeyaml.nodes.NodeTuple;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
 /** Writes maps, lists and scalars as YAML or JSON. */
 final class DocumentWriter {
-    private static final JsonMapper JSON = new JsonMapper();
 
     /** Is written as an escape, because reading may take the character itself for a blank. */
     private static final String NO_BREAK = "\u00a0";
@@ -45,11 +44,7 @@ final class DocumentWriter {
     static String json(Map<String, Object> document) {
         var indent = new DefaultIndenter("  ", "\n");
         var printer = new DefaultPrettyPrinter().withObjectIndenter(indent).withArrayIndenter(indent);
-        try {
-            return JSON.writer(printer).writeValueAsString(document).replace(NO_BREAK, "\\u00a0") + "\n";
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("maps, lists and scalars are JSON", e);
-        }
+        return JSON.writer().with(printer).writeValueAsString(document).replace(NO_BREAK, "\\u00a0") + "\n";
     }
 
     private static Node node(Object value, int depth) {

@@ -1,6 +1,7 @@
 package io.kha.internal.definition;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Host;
 import io.kha.internal.util.Lists;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Tells which hosts and components the settings of one definition in normal form belong to. */
 final class EditScope {
@@ -41,7 +43,7 @@ final class EditScope {
         Stream.concat(listed, pooled()).forEach(host -> {
             var name = name(host);
             names.putIfAbsent(name, name);
-            names.putIfAbsent(host.path("address").asText(name), name);
+            names.putIfAbsent(host.path("address").asString(name), name);
         });
     }
 
@@ -63,7 +65,7 @@ final class EditScope {
             return HOSTS.matcher(list).matches() ? List.of(name(entry)) : List.of();
         }
         var own = Lists.stream(entry.path("hosts")).map(this::name);
-        if (!entry.path("name").asText().equals("masters")) {
+        if (!asText(entry.path("name")).equals("masters")) {
             return own.toList();
         }
         var taken = pooled().map(this::name).collect(Collectors.toSet());
@@ -76,9 +78,9 @@ final class EditScope {
     }
 
     private String name(JsonNode host) {
-        var word = host.path("address").asText(host.asText());
+        var word = host.path("address").asString(asText(host));
         return host.has("name")
-                ? host.path("name").asText()
+                ? asText(host.path("name"))
                 : names.getOrDefault(word, Host.of(word).name());
     }
 }

@@ -1,7 +1,7 @@
 package io.kha.internal.definition;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Highlight;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** The difference of two definitions in normal form, in the user's words. It goes by their shape, so a new key needs nothing here. */
 public final class Edits {
@@ -48,9 +50,7 @@ public final class Edits {
         /** This place, as that of an entry in a list. A host of a pool stands only for itself. */
         Place of(Place list, JsonNode entry, EditScope scope) {
             var own = scope.hosts(list.path, entry);
-            var addon = list.path.matches("(addons|network)\\.install")
-                    ? List.of(entry.path("name").asText())
-                    : addons;
+            var addon = list.path.matches("(addons|network)\\.install") ? List.of(asText(entry.path("name"))) : addons;
             return new Place(path, words, own.isEmpty() ? hosts : own, addon);
         }
 
@@ -108,10 +108,10 @@ public final class Edits {
                         List.of(),
                         List.of(own))
                 : plain(
-                        network.at("/chart/name").asText().equals(own)
+                        asText(network.at("/chart/name")).equals(own)
                                 ? name.replaceFirst("[^.]*", "network.chart")
                                 : network.has(own)
-                                                || network.path("name").asText().equals(own)
+                                                || asText(network.path("name")).equals(own)
                                         ? name.replaceFirst("[^.]*", "network")
                                         : setting);
         var shown = Pattern.compile(Pattern.quote(place.path())
@@ -129,8 +129,8 @@ public final class Edits {
 
     private void fields(Place place, JsonNode before, JsonNode after) {
         var keys = new LinkedHashSet<String>();
-        after.fieldNames().forEachRemaining(keys::add);
-        before.fieldNames().forEachRemaining(keys::add);
+        after.propertyNames().forEach(keys::add);
+        before.propertyNames().forEach(keys::add);
         keys.forEach(key -> field(place, key, before.path(key), after.path(key)));
     }
 
@@ -190,7 +190,7 @@ public final class Edits {
     private static String hold(Place parent, JsonNode after) {
         boolean pool = parent.path().startsWith("pools.");
         var workers = pool ? "workers of " + parent.words() : "workers";
-        if (after.asBoolean()) {
+        if (after.asBoolean(false)) {
             return workers + " keep their current version for now";
         }
         return workers
@@ -200,7 +200,7 @@ public final class Edits {
     }
 
     private static String typed(Place place, JsonNode value) {
-        boolean misleads = value.isTextual() && value.asText().matches("true|false|null|-?\\d+(\\.\\d+)?");
+        boolean misleads = value.isString() && asText(value).matches("true|false|null|-?\\d+(\\.\\d+)?");
         return misleads && TYPED.matcher(place.path()).matches() ? '"' + shown(value) + '"' : shown(value);
     }
 
@@ -245,8 +245,8 @@ public final class Edits {
         var entries = new LinkedHashMap<String, JsonNode>();
         for (var item : list) {
             var id = item.isValueNode()
-                    ? item.asText()
-                    : item.path("name").asText(item.path("address").asText(item.toString()));
+                    ? asText(item)
+                    : item.path("name").asString(item.path("address").asString(item.toString()));
             entries.put(entries.containsKey(id) ? id + " #" + entries.size() : id, item);
         }
         return entries;
@@ -258,8 +258,8 @@ public final class Edits {
 
     private static String entry(JsonNode item) {
         if (!item.has("name")) {
-            return item.path("command").isTextual()
-                    ? "command: " + beginning(item.get("command").asText())
+            return item.path("command").isString()
+                    ? "command: " + beginning(asText(item.get("command")))
                     : item.isObject() ? beginning(flow(item)) : listed(item);
         }
         var hosts = item.has("hosts")
@@ -277,15 +277,15 @@ public final class Edits {
 
     /** Of a long path, the file's name tells the entries apart. */
     private static String listed(JsonNode item) {
-        var file = FILE.matcher(item.asText());
-        return item.asText().length() > LONGEST && file.matches() ? HIDDEN + file.group(1) : shown(item);
+        var file = FILE.matcher(asText(item));
+        return asText(item).length() > LONGEST && file.matches() ? HIDDEN + file.group(1) : shown(item);
     }
 
     private static String shown(JsonNode value) {
-        var text = value.isContainerNode() ? flow(value) : value.asText();
+        var text = value.isContainer() ? flow(value) : asText(value);
         return text.length() > LONGEST || text.contains("\n")
                 ? HIDDEN
-                : text.isEmpty() && value.isTextual() ? "\"\"" : text;
+                : text.isEmpty() && value.isString() ? "\"\"" : text;
     }
 
     private static String flow(JsonNode container) {

@@ -1,6 +1,7 @@
 package io.kha.internal.definition;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Fix;
 import io.kha.Fix.Action;
 import io.kha.Host;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Takes the edit actions of a fix on the tree of a cluster. {@link Null} stands for a key that is missing or removed. */
 final class FixEdits {
@@ -264,7 +266,7 @@ final class FixEdits {
         if (node.isNumber()) {
             return node.decimalValue();
         }
-        return node.isNull() ? Null.NULL : node.isBoolean() ? node.booleanValue() : node.asText();
+        return node.isNull() ? Null.NULL : node.isBoolean() ? node.booleanValue() : asText(node);
     }
 
     private static String argument(Action action, String name) {

@@ -2,7 +2,6 @@ package io.kha.internal.definition;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Host;
@@ -28,6 +27,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A definition as a cluster's history has it. Equal definitions have equal forms, whatever their layout, logins and download proxy, and wherever their folder is.

@@ -1,10 +1,10 @@
 package io.kha.internal.definition;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.util.Lists;
 import java.util.HashSet;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A pool's host is a worker whether or not {@code workers} lists it too, so that listing it there is no edit. */
 final class PooledWorkers {

@@ -1,10 +1,10 @@
 package io.kha.internal.definition;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
+import io.kha.internal.util.JsonTrees;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonToken;
 
 /** Takes the output named kha from what {@code output -json} of Terraform or OpenTofu prints. The others may be secret. */
 final class TerraformOutput {
@@ -27,9 +27,9 @@ final class TerraformOutput {
     /** Returns that output's value alone, at its line and column. */
     static Optional<String> settings(String text, ReadContext context) {
         Optional<String> settings = Optional.empty();
-        try (var json = new JsonFactory().createParser(text.toCharArray())) {
+        try (var json = JsonTrees.JSON.createParser(text.toCharArray())) {
             for (var token = json.nextToken(); token != null; token = json.nextToken()) {
-                var path = json.getParsingContext().pathAsPointer().toString();
+                var path = json.streamReadContext().pathAsPointer().toString();
                 if (token == JsonToken.VALUE_TRUE && path.equals("/kha/sensitive")) {
                     return refused(
                             "the Terraform output \"kha\" is sensitive, but kha's plans would show its hosts and settings",
@@ -44,7 +44,7 @@ final class TerraformOutput {
                             + text.substring((int) start.getCharOffset(), (int) end.getCharOffset()));
                 }
             }
-        } catch (IOException e) { // its message quotes the text
+        } catch (JacksonException e) { // its message quotes the text
             return refused(
                     "the Terraform outputs are cut off, or are not JSON",
                     "write the file again with `terraform output -json`",

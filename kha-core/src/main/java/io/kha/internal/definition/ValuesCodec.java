@@ -1,10 +1,8 @@
 package io.kha.internal.definition;
 
 import static io.kha.internal.util.JsonTrees.JSON;
+import static io.kha.internal.util.JsonTrees.asText;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.util.SecretRule;
@@ -16,6 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Reads and writes the values of a chart: a mapping, one or more files, or the text of a file. Only a file or a text can have null. */
 final class ValuesCodec implements Codec<ValuesCodec.Values> {
@@ -117,13 +118,12 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
             var value = field.getValue();
             if (!field.getKey().equals("values") || where.endsWith(".secretValue")) {
                 withhold(place, value, plain, needs);
-            } else if (value.isObject() || value.asText().contains("\n")) {
-                var tree = YamlTrees.ifReadable(value.asText()).stream()
-                        .findFirst()
-                        .orElse(value);
+            } else if (value.isObject() || asText(value).contains("\n")) {
+                var tree =
+                        YamlTrees.ifReadable(asText(value)).stream().findFirst().orElse(value);
                 var masked = ChartValues.masked(tree, NormalForm.WITHHELD, plain);
                 if (!masked.equals(tree)) {
-                    field.setValue(tree.equals(value) ? masked : TextNode.valueOf(ChartValues.json(masked) + "\n"));
+                    field.setValue(tree.equals(value) ? masked : StringNode.valueOf(ChartValues.json(masked) + "\n"));
                     needs.keySet().removeIf(key -> key.startsWith(place + "."));
                     needs.put(
                             place,

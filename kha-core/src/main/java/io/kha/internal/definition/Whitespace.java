@@ -1,7 +1,7 @@
 package io.kha.internal.definition;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.util.GivenText;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Tabs;
 import io.kha.internal.util.YamlTrees;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ final class Whitespace {
             return value;
         }
         return YamlTrees.ifReadable(source).stream()
-                .map(JsonNode::asText)
+                .map(JsonTrees::asText)
                 .filter(written -> breaking(written).startsWith(breaking(value))) // reading ends a last line
                 .map(written -> written.substring(0, value.length()))
                 .filter(written -> !written.contains("\n") || readsAlike(written))

@@ -1,6 +1,5 @@
 package io.kha.internal.document;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.kha.CertificateStatus;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
@@ -172,8 +171,10 @@ public final class Forms {
 
     /** A program's own subclass keeps the properties that Jackson finds in it. Their values are left to the program's mapper. */
     private static void addProperties(Object exception, Map<String, @Nullable Object> json) {
-        var config = JsonTrees.JSON.getSerializationConfig();
-        var bean = config.introspect(config.constructType(exception.getClass()));
+        var config = JsonTrees.JSON.serializationConfig();
+        var type = config.constructType(exception.getClass());
+        var introspector = config.classIntrospectorInstance();
+        var bean = introspector.introspectForSerialization(type, introspector.introspectClassAnnotations(type));
         var ignored = config.getDefaultPropertyIgnorals(exception.getClass(), bean.getClassInfo());
         for (var property : bean.findProperties()) {
             var accessor = property.getAccessor();
@@ -192,11 +193,7 @@ public final class Forms {
 
     /** For a result whose JSON is the format of a file, with a writer of its own. */
     public static Map<String, @Nullable Object> parsed(String json) {
-        try {
-            return JsonTrees.JSON.readerForMapOf(Object.class).readValue(json);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
+        return JsonTrees.JSON.readerForMapOf(Object.class).readValue(json);
     }
 
     private static Map<String, @Nullable Object> plainValues(Map<?, ?> map) {

@@ -1,14 +1,5 @@
 package io.kha.internal.document;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.ErrorCode;
 import io.kha.Highlight;
 import io.kha.KhaException;
@@ -19,10 +10,9 @@ import io.kha.internal.step.Agenda;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.JsonSize;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.Shown;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +21,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A plan as JSON. Reading refuses documents with unknown, missing, null or duplicate fields: a reader must have seen everything that is
@@ -69,15 +66,13 @@ public record PlanDocument(
 
     private static final String MORE_HEAP = ": check that it is the right file, or give the JVM more heap with -Xmx";
     static final String TOO_LARGE = "the plan cannot be read: it needs more memory than the JVM has" + MORE_HEAP;
-    private static final ObjectMapper JSON = JsonMapper.builder()
+    private static final ObjectMapper JSON = JsonTrees.mapper(JsonTrees.factory())
             .enable(SerializationFeature.INDENT_OUTPUT)
             .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
-            .defaultPropertyInclusion(
-                    JsonInclude.Value.construct(JsonInclude.Include.ALWAYS, JsonInclude.Include.ALWAYS))
             .build();
 
     /** The fields of a highlight. The action and the components came with format 5, and are optional. */
@@ -140,24 +135,19 @@ public record PlanDocument(
 
     /** Writes the plan in its format, so that a plan of an earlier version is still known as such. */
     public String write() {
-        try {
-            ObjectNode tree = JSON.valueToTree(with(List.of()));
-            var written = format == 1
-                    ? withSteps(step -> StepLosses.with(step, List.of())).steps
-                    : SimilarSteps.shortened(steps);
-            tree.putPOJO("destroys", destroys).putPOJO("steps", written); // a tree of them would be ten times as large
-            lacking(format).fieldNames().forEachRemaining(tree::remove);
-            tree.path("problems").forEach(it -> ((ObjectNode) it).remove(SavedProblem.lacking(format)));
-            if (format < 5) {
-                tree.path("highlights").forEach(it -> ((ObjectNode) it).remove(List.of("action", "components")));
-            }
-            if (addresses.isEmpty()) {
-                tree.remove("addresses");
-            }
-            return LineEndings.toLf(JSON.writeValueAsString(tree)) + "\n";
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
+        ObjectNode tree = JSON.valueToTree(with(List.of()));
+        var written =
+                format == 1 ? withSteps(step -> StepLosses.with(step, List.of())).steps : SimilarSteps.shortened(steps);
+        tree.putPOJO("destroys", destroys).putPOJO("steps", written); // a tree of them would be ten times as large
+        lacking(format).propertyNames().forEach(tree::remove);
+        tree.path("problems").forEach(it -> ((ObjectNode) it).remove(SavedProblem.lacking(format)));
+        if (format < 5) {
+            tree.path("highlights").forEach(it -> ((ObjectNode) it).remove(List.of("action", "components")));
         }
+        if (addresses.isEmpty()) {
+            tree.remove("addresses");
+        }
+        return LineEndings.toLf(JSON.writeValueAsString(tree)) + "\n";
     }
 
     /** The fields that came after a format, with the values that stand for them. */
@@ -206,14 +196,14 @@ public record PlanDocument(
                 throw ErrorCode.INVALID_FILE.exception(
                         "the text is not a saved plan: \"format\" is missing; save a plan with " + save);
             }
-            if (format.asInt() < 1 || format.asInt() > FORMAT) {
+            if (format.asInt(0) < 1 || format.asInt(0) > FORMAT) {
                 throw ErrorCode.INVALID_FILE.exception(
-                        "the plan has format " + format.asInt() + ", but this version of kha reads formats 1 to "
+                        "the plan has format " + format.asInt(0) + ", but this version of kha reads formats 1 to "
                                 + FORMAT,
                         "plan again with this version");
             }
             whole(tree, "", remedy);
-            for (var field : lacking(format.asInt()).properties()) {
+            for (var field : lacking(format.asInt(0)).properties()) {
                 if (((ObjectNode) tree).replace(field.getKey(), field.getValue()) != null) {
                     throw ErrorCode.INVALID_FILE.exception("the plan cannot be read: format " + format
                             + " does not have the field \"" + field.getKey() + "\"" + remedy);
@@ -226,13 +216,13 @@ public record PlanDocument(
                 origin.putIfAbsent("agenda", JSON.valueToTree(Agenda.AS_IN_RECIPE));
             }
             for (var problem : tree.path("problems")) {
-                if (format.asInt() < 5 && problem instanceof ObjectNode fields) {
+                if (format.asInt(0) < 5 && problem instanceof ObjectNode fields) {
                     SavedProblem.complete(fields);
                 }
             }
             for (var highlight : tree.path("highlights")) {
                 if (highlight instanceof ObjectNode fields) {
-                    fields.putIfAbsent("action", fields.textNode(""));
+                    fields.putIfAbsent("action", fields.stringNode(""));
                     fields.putIfAbsent("components", fields.arrayNode());
                 }
             }
@@ -246,15 +236,16 @@ public record PlanDocument(
                     ? document.withSteps(StepLosses::inferred)
                     : document.with(SimilarSteps.whole(
                             document.steps, Runtime.getRuntime().maxMemory() / 16, remedy));
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             var at = e.getLocation();
             throw ErrorCode.INVALID_FILE.exception(
                     "the plan cannot be read"
                             + (at == null || at.getLineNr() < 1 ? "" : " (line " + at.getLineNr() + ")") + ": "
-                            + (e instanceof JsonEOFException ? "the text is cut off" : e.getOriginalMessage()) + remedy,
+                            + (e instanceof UnexpectedEndOfInputException
+                                    ? "the text is cut off"
+                                    : e.getOriginalMessage())
+                            + remedy,
                     e);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.kha.internal.document;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Fix;
@@ -10,6 +9,7 @@ import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A {@link Diagnostic} in a saved plan. Format 4 has only the first six fields, and earlier ones the first four. */
 public record SavedProblem(

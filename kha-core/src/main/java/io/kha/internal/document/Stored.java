@@ -1,8 +1,5 @@
 package io.kha.internal.document;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.io.JsonEOFException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.util.GivenText;
@@ -21,6 +18,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.databind.DeserializationFeature;
 
 /**
  * A value in JSON that {@link Forms} has written and a program has stored. Keys that nobody asks for are ignored, and a missing key is
@@ -43,10 +43,11 @@ public record Stored(String document, String path, @Nullable Object value) {
         try {
             var reader = JsonTrees.JSON.readerFor(Object.class).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
             return new Stored(document, "", reader.readValue(text));
-        } catch (JsonProcessingException e) { // its message would quote the text
+        } catch (JacksonException e) { // its message would quote the text
             var line =
                     e.getLocation() == null ? "" : " (line " + e.getLocation().getLineNr() + ")";
-            throw whole.wrong((e instanceof JsonEOFException ? "is cut off" : "is not one JSON document") + line);
+            throw whole.wrong(
+                    (e instanceof UnexpectedEndOfInputException ? "is cut off" : "is not one JSON document") + line);
         }
     }
 

@@ -3,6 +3,7 @@ package io.kha.internal.download;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.remedy.Statement;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.TextDigest;
 import java.io.IOException;
 import java.net.URI;
@@ -204,8 +205,8 @@ public final class ImageCache {
                         "name an image from the nested index");
             }
             if (!top.isIndex()) { // then only its configuration tells
-                var platform = Manifest.platform(Manifest.JSON.readTree(
-                        folder.resolve(Layout.hex(image.config())).toFile()));
+                var platform = Manifest.platform(
+                        JsonTrees.read(Files.readAllBytes(folder.resolve(Layout.hex(image.config())))));
                 if (!platform.equals("linux/" + architecture)) {
                     throw lacks(architecture, platform);
                 }

@@ -1,5 +1,7 @@
 package io.kha.internal.download;
 
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +53,7 @@ final class Layout {
     }
 
     private static byte[] index(Reference name, Manifest top) throws IOException {
-        var index = Manifest.JSON.createObjectNode();
+        var index = JSON.createObjectNode();
         var annotations = index.put("schemaVersion", 2)
                 .put("mediaType", "application/vnd.oci.image.index.v1+json")
                 .putArray("manifests")
@@ -64,11 +66,11 @@ final class Layout {
         if (name.digest().isEmpty()) {
             annotations.put("org.opencontainers.image.ref.name", name.tag());
         }
-        return Manifest.JSON.writeValueAsBytes(index);
+        return JSON.writeValueAsBytes(index);
     }
 
     private static byte[] forDocker(Reference name, Manifest image) throws IOException {
-        var all = Manifest.JSON.createArrayNode();
+        var all = JSON.createArrayNode();
         var entry = all.addObject().put("Config", path(image.config()));
         var tags = entry.putArray("RepoTags");
         if (name.digest().isEmpty()) { // Docker refuses an archive with a digest here
@@ -76,7 +78,7 @@ final class Layout {
         }
         var layers = entry.putArray("Layers");
         image.layers().forEach(layer -> layers.add(path(layer)));
-        return Manifest.JSON.writeValueAsBytes(all);
+        return JSON.writeValueAsBytes(all);
     }
 
     private static TarArchiveEntry entry(String name, long size) {

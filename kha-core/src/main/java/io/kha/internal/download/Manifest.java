@@ -1,7 +1,8 @@
 package io.kha.internal.download;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.kha.internal.util.JsonTrees.asText;
+
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Shown;
 import io.kha.transport.Digests;
 import java.io.IOException;
@@ -11,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /** An index or the manifest of an image, in the form of the OCI image specification or of Docker's schema 2. */
 final class Manifest {
-    static final ObjectMapper JSON = new ObjectMapper();
 
     /** What containerd's {@code platforms.Only} takes besides. Its import fails if the index names one and the archive lacks it. */
     private static final Map<String, String> ALSO_RUNS = Map.of("amd64", "386", "arm64", "arm");
@@ -25,12 +26,12 @@ final class Manifest {
     Manifest(byte[] bytes) throws Failed {
         this.bytes = bytes;
         try {
-            json = JSON.readTree(bytes);
+            json = JsonTrees.read(bytes);
         } catch (IOException e) {
             throw Failed.lasting(
                     "the server's answer is not an image manifest", "check that the address belongs to a registry");
         }
-        if (json.path("schemaVersion").asInt() != 2) {
+        if (json.path("schemaVersion").asInt(0) != 2) {
             throw Failed.lasting("the image manifest does not use schema 2, which runtimes need", "use a newer image");
         }
     }
@@ -50,7 +51,7 @@ final class Manifest {
     /** The field is optional in OCI's documents. */
     String mediaType() {
         return json.path("mediaType")
-                .asText("application/vnd.oci.image." + (isIndex() ? "index" : "manifest") + ".v1+json");
+                .asString("application/vnd.oci.image." + (isIndex() ? "index" : "manifest") + ".v1+json");
     }
 
     /** The digests of an index's images that a Linux machine can run, the one that all such machines run first; empty if there is none. */
@@ -65,12 +66,12 @@ final class Manifest {
     private List<JsonNode> entries(String architecture) {
         var found = new ArrayList<JsonNode>();
         for (var entry : json.path("manifests")) {
-            if (entry.at("/platform/os").asText().equals("linux")
-                    && entry.at("/platform/architecture").asText().equals(architecture)) {
+            if (asText(entry.at("/platform/os")).equals("linux")
+                    && asText(entry.at("/platform/architecture")).equals(architecture)) {
                 found.add(entry);
             }
         }
-        found.sort(Comparator.comparing(entry -> entry.at("/platform/variant").asText()));
+        found.sort(Comparator.comparing(entry -> asText(entry.at("/platform/variant"))));
         return found;
     }
 
@@ -83,8 +84,8 @@ final class Manifest {
     }
 
     static String platform(JsonNode node) {
-        return Shown.plain(node.path("os").asText("unknown") + "/"
-                + node.path("architecture").asText("unknown"));
+        return Shown.plain(node.path("os").asString("unknown") + "/"
+                + node.path("architecture").asString("unknown"));
     }
 
     String config() throws Failed {
@@ -99,7 +100,7 @@ final class Manifest {
     long size() {
         var sum = 0L;
         for (var layer : json.path("layers")) {
-            sum += layer.path("size").asLong();
+            sum += layer.path("size").asLong(0);
         }
         return sum;
     }
@@ -108,7 +109,7 @@ final class Manifest {
     private static List<String> digests(Iterable<JsonNode> descriptors) throws Failed {
         var all = new ArrayList<String>();
         for (var descriptor : descriptors) {
-            var digest = descriptor.path("digest").asText();
+            var digest = asText(descriptor.path("digest"));
             if (!digest.matches("sha256:[0-9a-f]{64}")) {
                 throw Failed.lasting(
                         "the image manifest has " + Shown.quoted(digest) + " in the place of a SHA-256",

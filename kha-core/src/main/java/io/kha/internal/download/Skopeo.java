@@ -1,6 +1,7 @@
 package io.kha.internal.download;
 
 import io.kha.ErrorCode;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
@@ -39,7 +40,7 @@ final class Skopeo {
 
     /** Returns the platform that an image's configuration names. No layer is fetched. */
     String platform(Reference image, String digest) throws IOException, InterruptedException {
-        return Manifest.platform(Manifest.JSON.readTree(inspect(image.repository() + "@" + digest, "--config")));
+        return Manifest.platform(JsonTrees.read(inspect(image.repository() + "@" + digest, "--config")));
     }
 
     private byte[] inspect(String path, String option) throws IOException, InterruptedException {
@@ -75,7 +76,7 @@ final class Skopeo {
         var words = new ArrayList<String>();
         var login = network.loginFor(server);
         if (login.isPresent()) {
-            var file = Manifest.JSON.createObjectNode();
+            var file = JsonTrees.JSON.createObjectNode();
             file.putObject("auths")
                     .putObject(server.getRawAuthority())
                     .put("auth", Get.basic(login.get().user(), login.get().password()));

@@ -1,9 +1,8 @@
 package io.kha.internal.drill;
 
 import static io.kha.internal.util.JsonTrees.JSON;
+import static io.kha.internal.util.JsonTrees.asText;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.step.ApiRequests;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
@@ -13,6 +12,8 @@ import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** A number in the Kubernetes API that only grows. A read of less than was confirmed before means that a write was lost. Thread-safe. */
 final class Counter {
@@ -92,17 +93,17 @@ final class Counter {
     }
 
     private static int number(String body) {
-        return at(body, "/data/writes").asInt();
+        return at(body, "/data/writes").asInt(0);
     }
 
     private static String version(String body) {
-        return at(body, "/metadata/resourceVersion").asText();
+        return asText(at(body, "/metadata/resourceVersion"));
     }
 
     private static JsonNode at(String body, String pointer) {
         try {
             return JSON.readTree(body).at(pointer);
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw new TransportException(
                     TransportException.Kind.PROTOCOL, "kubernetes-api", "the answer is not JSON", e);
         }

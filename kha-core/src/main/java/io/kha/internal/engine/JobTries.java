@@ -1,6 +1,7 @@
 package io.kha.internal.engine;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.model.GateJob;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.objects.Doc;
@@ -16,6 +17,7 @@ import io.kha.transport.Read;
 import io.kha.transport.Reply;
 import io.kha.transport.Watch;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** Runs the Job of a gate for one node, and runs it anew after it has failed. Its pieces of work run one after the other. */
 final class JobTries {
@@ -82,19 +84,18 @@ final class JobTries {
     /** The ends of the logs of the Job's pod, or why there are none. */
     private String output(Tasks.Work<Reply> api, JsonNode found) throws InterruptedException {
         var namespace = "/api/v1/namespaces/" + job.namespace();
-        var uid = found.at("/metadata/uid").asText();
+        var uid = asText(found.at("/metadata/uid"));
         var pod = JsonTrees.orMissing(get(api, namespace + "/pods?labelSelector=controller-uid%3D" + uid))
                 .at("/items/0");
         if (pod.isMissingNode()) {
             var events = get(api, namespace + "/events?fieldSelector=type%3DWarning,involvedObject.uid%3D" + uid);
-            return ", and has no pod\n"
-                    + JsonTrees.orMissing(events).at("/items/0/message").asText();
+            return ", and has no pod\n" + asText(JsonTrees.orMissing(events).at("/items/0/message"));
         }
         var logs = new StringBuilder();
         for (var container : Lists.concat(names(pod, "initContainers"), names(pod, "containers"))) {
             logs.append(get(
                     api,
-                    namespace + "/pods/" + pod.at("/metadata/name").asText()
+                    namespace + "/pods/" + asText(pod.at("/metadata/name"))
                             + "/log?tailLines=20&limitBytes=16384&container=" + container));
         }
         return logs.isEmpty() && !ReadyWorkloads.isReady(pod)
@@ -104,7 +105,7 @@ final class JobTries {
 
     private static List<String> names(JsonNode pod, String containers) {
         return Lists.stream(pod.at("/spec/" + containers))
-                .map(each -> each.path("name").asText())
+                .map(each -> asText(each.path("name")))
                 .toList();
     }
 

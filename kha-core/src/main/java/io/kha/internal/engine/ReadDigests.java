@@ -3,9 +3,6 @@ package io.kha.internal.engine;
 import static io.kha.internal.util.JsonTrees.JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.internal.shell.Sha256;
@@ -35,6 +32,9 @@ import java.util.WeakHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The reads that a decision used, as {@link PlannedStep#seen()} has them: for each host {@code NAME=DIGEST:READ:READ..}, separated by
@@ -205,7 +205,7 @@ final class ReadDigests {
             var tree = JSON.readTree(body);
             strip(tree);
             return tree.toString();
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return body;
         }
     }

@@ -1,10 +1,9 @@
 package io.kha.internal.engine;
 
+import static io.kha.internal.util.JsonTrees.asText;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Downloads;
@@ -43,6 +42,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Masks secrets in what hosts and the API say: those of the definition, those that it was told of, and whatever {@link SecretRule} knows by
@@ -140,7 +141,7 @@ public final class Redactor {
         charts.forEach(chart -> ChartValues.passwords(chart).forEach(it -> learn(Secret.of(it))));
         Stream.of(Kubeadm.Component.values())
                 .flatMap(program -> cluster.kubeadm().extraArgs(program).entrySet().stream())
-                .flatMap(flag -> SecretRule.inTree(flag.getKey(), TextNode.valueOf(flag.getValue())).stream())
+                .flatMap(flag -> SecretRule.inTree(flag.getKey(), StringNode.valueOf(flag.getValue())).stream())
                 .forEach(this::lines);
         var pki = cluster.pki();
         Stream.of(pki.clusterCa(), pki.etcdCa(), pki.frontProxyCa())
@@ -157,7 +158,7 @@ public final class Redactor {
             }
         }
         // A field such as `secret` may only name another object, which messages have to name too.
-        objects.forEach(object -> names.add(object.at("/metadata/name").asText()));
+        objects.forEach(object -> names.add(asText(object.at("/metadata/name"))));
         objects.forEach(object -> SecretRule.inTree("", object).forEach(this::value));
     }
 
@@ -238,10 +239,10 @@ public final class Redactor {
     }
 
     private void values(JsonNode node) {
-        if (node.isContainerNode()) {
+        if (node.isContainer()) {
             node.forEach(this::values);
         } else {
-            value(node.asText());
+            value(asText(node));
         }
     }
 

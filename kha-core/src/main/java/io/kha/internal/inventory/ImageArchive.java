@@ -1,9 +1,8 @@
 package io.kha.internal.inventory;
 
 import static io.kha.internal.util.JsonTrees.JSON;
+import static io.kha.internal.util.JsonTrees.asText;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.download.Tar;
@@ -24,6 +23,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The content of an image archive in Docker's format.
@@ -49,8 +50,8 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
         var names = new ArrayList<String>();
         var machines = new HashMap<String, String>();
         for (var pair : JsonTrees.orMissing(note)) {
-            names.add(pair.path(0).asText());
-            machines.put(pair.path(0).asText(), pair.path(1).asText());
+            names.add(asText(pair.path(0)));
+            machines.put(asText(pair.path(0)), asText(pair.path(1)));
         }
         machines.values().removeIf(String::isEmpty);
         return new ImageArchive(List.copyOf(names), Map.copyOf(machines));
@@ -83,7 +84,7 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
                 var content = entry.isFile() && entry.getSize() <= LARGEST ? tar.readNBytes(LARGEST) : new byte[0];
                 var name = plain(entry.getName());
                 if (name.equals("manifest.json") && content.length > 0 && (content[0] == '[' || content[0] == '{')) {
-                    manifest = JSON.readTree(content);
+                    manifest = JsonTrees.read(content);
                 } else if (name.equals("index.json")) {
                     index = content;
                 } else {
@@ -110,16 +111,16 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
         var machines = new TreeMap<String, String>();
         for (var image : manifest) {
             for (var layer : image.path("Layers")) {
-                if (!entries.containsKey(plain(layer.asText()))) {
+                if (!entries.containsKey(plain(asText(layer)))) {
                     throw ErrorCode.INVALID_FILE.exception(
-                            path + " lacks the layer " + Shown.plain(layer.asText())
+                            path + " lacks the layer " + Shown.plain(asText(layer))
                                     + ", so it is cut off or incomplete",
                             "create the archive again");
                 }
             }
-            var machine = entries.getOrDefault(plain(image.path("Config").asText()), "");
+            var machine = entries.getOrDefault(plain(asText(image.path("Config"))), "");
             var tags = new ArrayList<String>();
-            image.path("RepoTags").forEach(tag -> tags.add(tag.asText()));
+            image.path("RepoTags").forEach(tag -> tags.add(asText(tag)));
             for (var name : tags.isEmpty() && manifest.size() == 1 ? pinned(index) : tags) {
                 names.add(name);
                 machines.merge(name, machine, (one, other) -> one.equals(other) ? one : "");
@@ -136,19 +137,18 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
 
     /** The names with a digest that containerd takes from an OCI layout. Docker's list has no place for them. */
     private static List<String> pinned(byte[] index) throws IOException {
-        return JSON.readTree(index).findValuesAsText("io.containerd.image.name").stream()
+        return JsonTrees.read(index).findValuesAsString("io.containerd.image.name").stream()
                 .filter(name -> name.contains("@sha256:"))
                 .toList();
     }
 
     /** The machine of an image; empty if its configuration does not say, or if other machines can also run the image. */
-    private static String machine(byte[] config) throws IOException {
+    private static String machine(byte[] config) {
         try {
             return config.length > 0 && config[0] == '{'
-                    ? MACHINES.getOrDefault(
-                            JSON.readTree(config).path("architecture").asText(), "")
+                    ? MACHINES.getOrDefault(asText(JSON.readTree(config).path("architecture")), "")
                     : "";
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return ""; // another file that begins with a brace
         }
     }

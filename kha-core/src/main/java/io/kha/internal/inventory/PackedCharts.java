@@ -1,5 +1,7 @@
 package io.kha.internal.inventory;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.ErrorCode;
 import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.model.Charts;
@@ -76,8 +78,7 @@ final class PackedCharts implements AutoCloseable {
             for (var entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
                 if (entry.getName().matches("[^/]+/Chart\\.yaml")) {
                     return YamlTrees.ifReadable(new String(tar.readNBytes(1 << 20), StandardCharsets.UTF_8)).stream()
-                            .map(chart -> chart.path("name").asText() + " "
-                                    + chart.path("version").asText())
+                            .map(chart -> asText(chart.path("name")) + " " + asText(chart.path("version")))
                             .findFirst();
                 }
             }

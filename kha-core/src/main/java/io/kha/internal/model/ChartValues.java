@@ -1,11 +1,8 @@
 package io.kha.internal.model;
 
 import static io.kha.internal.util.JsonTrees.JSON;
+import static io.kha.internal.util.JsonTrees.asText;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Endpoint;
@@ -20,6 +17,10 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The values that Helm gets for a chart. A template can put any of them into a Secret, and a plan cannot render templates, so all are
@@ -59,7 +60,7 @@ public final class ChartValues {
     /** All values of a chart, with the cluster's addresses in their places. */
     public static ObjectNode of(Chart chart, Cluster cluster) {
         var values = plain(chart, cluster);
-        chart.secretValues().forEach((path, secret) -> put(values, path, TextNode.valueOf(secret.revealText())));
+        chart.secretValues().forEach((path, secret) -> put(values, path, StringNode.valueOf(secret.revealText())));
         return values;
     }
 
@@ -76,7 +77,7 @@ public final class ChartValues {
         UnaryOperator<String> placed = text -> EndpointPlaced.in(text, endpoint).replace("{podSubnet}", podSubnet);
         return (ObjectNode) replace(
                 JSON.valueToTree(chart.values()),
-                value -> value.isTextual() ? TextNode.valueOf(placed.apply(value.asText())) : value);
+                value -> value.isString() ? StringNode.valueOf(placed.apply(asText(value))) : value);
     }
 
     /** The value at a path of {@link #keys}; a missing node if there is none. */
@@ -90,7 +91,7 @@ public final class ChartValues {
 
     /** Whether a value is more than a placeholder. */
     public static boolean isSet(JsonNode value) {
-        return value.isContainerNode() || !value.asText("").isEmpty();
+        return value.isContainer() || !value.asString("").isEmpty();
     }
 
     static void put(ObjectNode values, String path, JsonNode value) {
@@ -128,18 +129,18 @@ public final class ChartValues {
         var kept = plain.and(text -> !text.contains(SecretRule.MASK));
         return replace(
                 SecretRule.maskedTree(values),
-                it -> isHidden(it) && !kept.test(it.asText()) ? TextNode.valueOf(mask) : it);
+                it -> isHidden(it) && !kept.test(asText(it)) ? StringNode.valueOf(mask) : it);
     }
 
     static boolean isHidden(JsonNode value) {
-        return (value.isTextual() || value.isNumber()) && value.asText().length() > (value.isNumber() ? DIGITS : 0);
+        return (value.isString() || value.isNumber()) && asText(value).length() > (value.isNumber() ? DIGITS : 0);
     }
 
     /** The texts of the user's hidden values, by their paths. */
     public static Map<String, String> hidden(Chart chart) {
         return scalars(JSON.valueToTree(chart.values())).entrySet().stream()
                 .filter(it -> isHidden(it.getValue()))
-                .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().asText()));
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> asText(it.getValue())));
     }
 
     public static boolean hidesInline(Chart chart) {
@@ -153,7 +154,7 @@ public final class ChartValues {
 
     /** The same with the items of lists. */
     public static Map<String, JsonNode> scalars(JsonNode values) {
-        return collect("", values, JsonNode::isContainerNode, new TreeMap<>());
+        return collect("", values, JsonNode::isContainer, new TreeMap<>());
     }
 
     private static Map<String, JsonNode> collect(
@@ -178,7 +179,7 @@ public final class ChartValues {
         found.entrySet()
                 .removeIf(it -> it.getValue().equals(masked.get(it.getKey()))
                         || REFERENCE
-                                .matcher(it.getKey() + "=" + it.getValue().asText())
+                                .matcher(it.getKey() + "=" + asText(it.getValue()))
                                 .matches());
         return found;
     }
@@ -190,7 +191,7 @@ public final class ChartValues {
 
     /** The data of the Secrets among a chart's objects. */
     public static Stream<String> inSecrets(Stream<JsonNode> objects) {
-        return objects.filter(object -> object.path("kind").asText().equals("Secret"))
+        return objects.filter(object -> asText(object.path("kind")).equals("Secret"))
                 .flatMap(secret -> SecretRule.inTree("", secret).stream());
     }
 

@@ -1,7 +1,7 @@
 package io.kha.internal.model;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Gate;
 import io.kha.Host;
 import io.kha.internal.util.JsonTrees;
@@ -13,6 +13,8 @@ import io.kha.transport.Content;
 import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The Job of a gate. Its manifest is empty unless the gate has exactly one object. */
 public record GateJob(ObjectNode manifest) {
@@ -25,13 +27,13 @@ public record GateJob(ObjectNode manifest) {
     }
 
     public boolean isValid() {
-        return manifest.path("kind").asText().equals("Job")
-                && manifest.path("apiVersion").asText().equals("batch/v1")
+        return asText(manifest.path("kind")).equals("Job")
+                && asText(manifest.path("apiVersion")).equals("batch/v1")
                 && NameForms.label(name())
                 && NameForms.label(namespace())
                 && manifest.at("/spec/template/spec/containers").has(0)
                 && containers(manifest)
-                        .allMatch(container -> container.path("image").isTextual()
+                        .allMatch(container -> container.path("image").isString()
                                 && (!container.hasNonNull("env")
                                         || container.path("env").isArray()))
                 && (manifest.at("/metadata/labels").isObject()
@@ -44,11 +46,11 @@ public record GateJob(ObjectNode manifest) {
     }
 
     public String name() {
-        return manifest.at("/metadata/name").asText();
+        return asText(manifest.at("/metadata/name"));
     }
 
     public String namespace() {
-        return manifest.at("/metadata/namespace").asText("default");
+        return manifest.at("/metadata/namespace").asString("default");
     }
 
     public String title() {

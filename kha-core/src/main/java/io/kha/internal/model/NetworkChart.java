@@ -1,6 +1,5 @@
 package io.kha.internal.model;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Addon;
 import io.kha.Chart;
 import io.kha.Cni;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The networks that a definition can give by name, with their projects' charts. */
 public enum NetworkChart {
@@ -132,9 +132,9 @@ public enum NetworkChart {
     /** The images that Calico's operator starts, which its chart does not name; none for a release that kha does not know. */
     public static List<String> operatorImages(Chart chart, JsonNode values) {
         var given = values.path("installation");
-        var folder = given.path("registry").asText("quay.io").replaceFirst("/?$", "/")
-                + given.path("imagePath").asText("calico") + "/"
-                + given.path("imagePrefix").asText("");
+        var folder = given.path("registry").asString("quay.io").replaceFirst("/?$", "/")
+                + given.path("imagePath").asString("calico") + "/"
+                + given.path("imagePrefix").asString("");
         return version(chart)
                 .filter(it -> of(chart).equals(Optional.of(CALICO)) && it.compareTo(CALICO.oldest()) >= 0)
                 .stream()

@@ -1,13 +1,13 @@
 package io.kha.internal.model;
 
 import static io.kha.internal.util.JsonTrees.JSON;
+import static io.kha.internal.util.JsonTrees.asText;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.Endpoint;
 import io.kha.Kubeadm;
 import io.kha.internal.util.Ip;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The values that follow from a definition for the charts of Cilium and Calico. */
 public final class NetworkValues {
@@ -95,20 +97,20 @@ public final class NetworkValues {
                     CALICO_POOLS,
                     Lists.stream(ChartValues.at(values, CALICO_POOLS))
                             .filter(pool -> !pool.path("allowedUses").toString().contains("LoadBalancer"))
-                            .map(pool -> pool.path("cidr").asText())
+                            .map(pool -> asText(pool.path("cidr")))
                             .toList());
         }
         for (var family : List.of("4", "6")) {
             var path = POOL + "IPv" + family + "PodCIDRList";
             if (project == NetworkChart.CILIUM
                     && hasPool(values)
-                    && effective(values, "ipv" + family + ".enabled").asBoolean()) {
+                    && effective(values, "ipv" + family + ".enabled").asBoolean(false)) {
                 var list = effective(values, path); // the chart takes a text too
                 pools.put(
                         path,
                         list.isArray()
-                                ? Lists.stream(list).map(JsonNode::asText).toList()
-                                : List.of(list.asText()));
+                                ? Lists.stream(list).map(JsonTrees::asText).toList()
+                                : List.of(asText(list)));
             }
         }
         return pools;
@@ -123,27 +125,26 @@ public final class NetworkValues {
                     "the pools' encapsulation",
                     pools.isEmpty()
                             ? "the operator's choice"
-                            : pools.path(0).path("encapsulation").asText("IPIP"));
+                            : pools.path(0).path("encapsulation").asString("IPIP"));
         } else {
-            Stream.of("ipam.mode", "routingMode")
-                    .forEach(path -> all.put(path, effective(values, path).asText()));
+            Stream.of("ipam.mode", "routingMode").forEach(path -> all.put(path, asText(effective(values, path))));
             pools(project, values).keySet().stream()
                     .map(path -> path.replace("PodCIDRList", "MaskSize"))
-                    .forEach(path -> all.put(path, effective(values, path).asText()));
+                    .forEach(path -> all.put(path, asText(effective(values, path))));
         }
         return all;
     }
 
     /** Whether the values of either chart make the network serve Services. */
     public static boolean replacesKubeProxy(JsonNode values) {
-        return values.path(REPLACEMENT).asText().matches("true|strict")
-                || ChartValues.at(values, DATAPLANE).asText().equals("BPF");
+        return asText(values.path(REPLACEMENT)).matches("true|strict")
+                || asText(ChartValues.at(values, DATAPLANE)).equals("BPF");
     }
 
     private static boolean hasPool(JsonNode values) {
-        return effective(values, "ipam.mode").asText().equals("cluster-pool")
+        return asText(effective(values, "ipam.mode")).equals("cluster-pool")
                 && Stream.of("eni", "azure", "gke", "alibabacloud")
-                        .noneMatch(cloud -> values.at("/" + cloud + "/enabled").asBoolean())
+                        .noneMatch(cloud -> values.at("/" + cloud + "/enabled").asBoolean(false))
                 && !values.has("cilium") // a chart that wraps Cilium's
                 && ChartValues.at(values, POOL + "IPv4PodCIDR").isMissingNode(); // as before 1.14
     }
@@ -158,7 +159,7 @@ public final class NetworkValues {
                 add(POOL + version + "PodCIDRList", List.of(it.podSubnet()), "");
                 add(POOL + version + "MaskSize", it.nodePrefix(), "nodePrefix");
             });
-            family.filter(any -> given.path("routingMode").asText().equals("native"))
+            family.filter(any -> asText(given.path("routingMode")).equals("native"))
                     .ifPresent(it -> add("ipv" + version.charAt(3) + "NativeRoutingCIDR", it.podSubnet(), ""));
         }
         if (families.get(0).isV6()) {

@@ -1,7 +1,7 @@
 package io.kha.internal.model;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
 import java.time.Duration;
@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The wait until workloads of the pods' network have replaced their pods, also those that an operator has yet to make or change. */
 public final class NetworkWorkloads {
@@ -77,7 +79,7 @@ public final class NetworkWorkloads {
         }
         for (var workload : all) {
             if (workload.path("status") instanceof ObjectNode status && names.size() > 6) {
-                status.put(DESIRED, status.path(DESIRED).asInt() - Integer.parseInt(names.get(6)));
+                status.put(DESIRED, status.path(DESIRED).asInt(0) - Integer.parseInt(names.get(6)));
             }
             var outdated = outdated(workload, names.get(3), names.get(4), names.get(5));
             ReleaseWorkloads.line(names.get(0), workload, outdated).ifPresent(lines::add);
@@ -86,7 +88,7 @@ public final class NetworkWorkloads {
     }
 
     private static String name(JsonNode workload) {
-        return workload.at("/metadata/name").asText();
+        return asText(workload.at("/metadata/name"));
     }
 
     /** Whether the workload that a wait names is among these. */
@@ -99,16 +101,16 @@ public final class NetworkWorkloads {
     private static Optional<String> outdated(JsonNode workload, String host, String port, String version) {
         for (var container : workload.at("/spec/template/spec/containers")) {
             for (var variable : container.path("env")) {
-                var name = variable.path("name").asText();
+                var name = asText(variable.path("name"));
                 var wanted = name.equals("KUBERNETES_SERVICE_HOST")
                         ? host
                         : name.equals("KUBERNETES_SERVICE_PORT") ? port : "";
-                if (!wanted.isEmpty() && !variable.path("value").asText().equals(wanted)) {
+                if (!wanted.isEmpty() && !asText(variable.path("value")).equals(wanted)) {
                     return Optional.of("the operator has not given it the API's current address");
                 }
             }
-            var tag = container.path("image").asText().replaceFirst(".*:v(?=\\d)|.*", "");
-            if (container.path("name").asText().equals("calico-node")
+            var tag = asText(container.path("image")).replaceFirst(".*:v(?=\\d)|.*", "");
+            if (asText(container.path("name")).equals("calico-node")
                     && !version.isEmpty()
                     && !tag.isEmpty()
                     && !tag.startsWith(version)) {

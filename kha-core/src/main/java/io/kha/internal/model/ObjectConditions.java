@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.RolloutStatus;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** What kha waits for in the API although no object has it in {@code status.conditions}. */
 public final class ObjectConditions {
@@ -48,7 +50,7 @@ public final class ObjectConditions {
             Op.AwaitCondition wait, String answer, BiPredicate<String, JsonNode> excused) {
         var condition = wait.condition();
         if (condition.equals(SERVED)) {
-            var served = JsonTrees.orMissing(answer).findValuesAsText("kind");
+            var served = JsonTrees.orMissing(answer).findValuesAsString("kind");
             return Optional.of(wait.names().stream()
                     .filter(kind -> !served.contains(kind))
                     .map(kind -> wait.path() + " has no kind " + kind)
@@ -73,7 +75,7 @@ public final class ObjectConditions {
         if (condition.equals(ReadyWorkloads.CONDITION)) {
             return Optional.of(ReadyWorkloads.lacking(wait, list));
         }
-        var kind = list.path("kind").asText().replaceFirst("List$", "");
+        var kind = asText(list.path("kind")).replaceFirst("List$", "");
         if (condition.equals(ReleaseWorkloads.CONDITION)) {
             return Optional.of(ReleaseWorkloads.lacking(wait, Lists.stream(list.path("items")), excused));
         }
@@ -82,7 +84,7 @@ public final class ObjectConditions {
         }
         if (condition.equals(LISTED)) {
             var listed = Lists.stream(list.path("items"))
-                    .map(object -> object.at("/metadata/name").asText())
+                    .map(object -> asText(object.at("/metadata/name")))
                     .collect(Collectors.toSet());
             return Optional.of(wait.names().stream()
                     .filter(name -> !listed.contains(name))
@@ -96,9 +98,8 @@ public final class ObjectConditions {
         Function<JsonNode, String> lack = condition.equals(ROLLED_OUT)
                 ? object -> new RolloutStatus(kind, new Doc(object)).lack().orElse("")
                 : condition.equals(GONE)
-                        ? object -> uids.contains(object.at("/metadata/uid").asText()) ? "still exists" : ""
-                        : object -> condition.equals(
-                                        authority(object.at("/data/ca.crt").asText()))
+                        ? object -> uids.contains(asText(object.at("/metadata/uid"))) ? "still exists" : ""
+                        : object -> condition.equals(authority(asText(object.at("/data/ca.crt"))))
                                 ? ""
                                 : "has a different ca.crt";
         return Optional.of(Lists.stream(list.path("items"))
@@ -109,7 +110,6 @@ public final class ObjectConditions {
 
     /** The namespace and name of an object. */
     public static String name(JsonNode object) {
-        return object.at("/metadata/namespace").asText() + "/"
-                + object.at("/metadata/name").asText();
+        return asText(object.at("/metadata/namespace")) + "/" + asText(object.at("/metadata/name"));
     }
 }

@@ -1,15 +1,14 @@
 package io.kha.internal.model;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Chart;
 import io.kha.CloudProvider;
 import io.kha.Cni;
 import io.kha.Hardening;
 import io.kha.Manifests;
 import io.kha.internal.userfiles.ManifestSecrets;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.YamlTrees;
@@ -20,6 +19,10 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The defaults that hardening gives the admission plugin PodSecurity. */
 public final class PodSecurity {
@@ -70,16 +73,16 @@ public final class PodSecurity {
     public static Optional<String> ofNamespace(JsonNode object) {
         return Optional.ofNullable(object.at("/metadata/labels").get(LABEL))
                 .filter(label ->
-                        object.path("kind").asText("Namespace").equals("Namespace")) // items of a list have no kind
-                .map(JsonNode::asText);
+                        object.path("kind").asString("Namespace").equals("Namespace")) // items of a list have no kind
+                .map(JsonTrees::asText);
     }
 
     /** The namespaces of a manifest's workloads. */
     public static Set<String> ofWorkloads(String manifest, String otherwise) {
         var names = new TreeSet<String>();
         ManifestSecrets.eachObject(manifest, object -> {
-            if (WORKLOADS.contains(object.path("kind").asText())) {
-                var name = object.at("/metadata/namespace").asText("");
+            if (WORKLOADS.contains(asText(object.path("kind")))) {
+                var name = object.at("/metadata/namespace").asString("");
                 names.add(name.isEmpty() ? otherwise : name);
             }
         });

@@ -1,7 +1,7 @@
 package io.kha.internal.model;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Highlight;
@@ -16,13 +16,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * What a plan may show of one change of a chart: the values that are declared public, and those whose place and form together rule out
  * a secret. Neither is shown if a secret has the same text.
  */
 public final class PublicValues {
-    public static final JsonNode HIDDEN = TextNode.valueOf("(hidden)");
+    public static final JsonNode HIDDEN = StringNode.valueOf("(hidden)");
 
     private static final String SUFFIX = "([-+_][a-z0-9._-]{1,40})?";
     private static final String TAG = "(([a-z]{1,12}-)?(v?\\d{1,8}(\\.\\d{1,8}){0,3}" + SUFFIX
@@ -84,22 +86,22 @@ public final class PublicValues {
         suspected = Lists.concat(SecretRule.inTree("", former), SecretRule.inTree("", wanted));
         for (var key : Lists.concat(formerKeys, chart.secretValues().keySet())) {
             Stream.of(former, wanted)
-                    .forEach(
-                            it -> secrets.add(ChartValues.at(it, key).asText("").strip()));
+                    .forEach(it ->
+                            secrets.add(ChartValues.at(it, key).asString("").strip()));
         }
         secrets.removeIf(String::isEmpty);
         rendered = new ArrayList<>(ChartValues.decoded(ChartValues.inSecrets(objects)));
         // A template that puts a value into a Secret will put its successor there too.
         ChartValues.scalars(former).forEach((key, value) -> {
             var next = ChartValues.at(wanted, key);
-            if (!next.equals(value) && overlaps(value.asText(), rendered)) {
-                rendered.add(next.asText());
+            if (!next.equals(value) && overlaps(asText(value), rendered)) {
+                rendered.add(asText(next));
             }
         });
         for (var tree : chart.publicValues().isEmpty() ? List.<JsonNode>of() : List.of(former, wanted)) {
             values(tree).forEach((key, value) -> {
                 if (isDeclared(key) && ChartValues.isHidden(value) && !value.equals(HIDDEN)) {
-                    publicTexts.add(value.asText());
+                    publicTexts.add(asText(value));
                 }
             });
         }
@@ -113,16 +115,16 @@ public final class PublicValues {
     public Map<String, JsonNode> values(JsonNode values) {
         var all = scalars(values);
         all.replaceAll((key, value) ->
-                !ChartValues.isHidden(value) || isPublic(key, value.asText(), isDeclared(key)) ? value : HIDDEN);
+                !ChartValues.isHidden(value) || isPublic(key, asText(value), isDeclared(key)) ? value : HIDDEN);
         return all;
     }
 
     /** The same for an object of the chart. There even a small number may come from a secret. */
     public Map<String, JsonNode> fields(JsonNode object) {
-        var kind = object.path("kind").asText() + ".";
+        var kind = asText(object.path("kind")) + ".";
         var all = scalars(object);
         all.replaceAll((key, value) ->
-                isPublic(kind + key, value.asText(), publicTexts.contains(value.asText())) ? value : HIDDEN);
+                isPublic(kind + key, asText(value), publicTexts.contains(asText(value))) ? value : HIDDEN);
         return all;
     }
 
@@ -133,8 +135,8 @@ public final class PublicValues {
 
     /** One of these values for a line of a plan. A string has quotes if it could be taken for something else. */
     public static String text(JsonNode value) {
-        boolean bare = value.equals(HIDDEN) || value.asText().matches("(?!(true|false|null|[-\\d]+)$)[\\w./:@+-]+");
-        return Shown.plain(bare ? value.asText() : value.toString()).replaceAll(Shown.BREAK + "+", "; ");
+        boolean bare = value.equals(HIDDEN) || asText(value).matches("(?!(true|false|null|[-\\d]+)$)[\\w./:@+-]+");
+        return Shown.plain(bare ? asText(value) : value.toString()).replaceAll(Shown.BREAK + "+", "; ");
     }
 
     /** Without what looks secret. An argument may be the value of the flag before it. */
@@ -143,9 +145,8 @@ public final class PublicValues {
         all.replaceAll((key, value) -> {
             var item = ITEM.matcher(key);
             var flag = item.matches() ? item.group(1) + "[" + (Integer.parseInt(item.group(2)) - 1) + "]" : key;
-            return item.matches()
-                            && SecretRule.looksSecret(ChartValues.at(tree, flag).asText(), value.asText())
-                    ? TextNode.valueOf(SecretRule.MASK)
+            return item.matches() && SecretRule.looksSecret(asText(ChartValues.at(tree, flag)), asText(value))
+                    ? StringNode.valueOf(SecretRule.MASK)
                     : value;
         });
         return all;

@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Wording;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.objects.Doc;
@@ -23,6 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The wait until workloads have as many ready pods as before a drain, and the reasons why they do not. */
 public final class ReadyWorkloads {
@@ -48,10 +50,10 @@ public final class ReadyWorkloads {
     /** The kind and name of a pod's controller, in a form that outlasts a rollout of a Deployment and the next run of a CronJob. */
     public static Optional<String> controller(JsonNode pod) {
         for (var owner : pod.at("/metadata/ownerReferences")) {
-            if (owner.path("controller").asBoolean()) {
-                var kind = owner.path("kind").asText();
-                var name = owner.path("name").asText();
-                var hash = "-" + pod.at("/metadata/labels/pod-template-hash").asText();
+            if (owner.path("controller").asBoolean(false)) {
+                var kind = asText(owner.path("kind"));
+                var name = asText(owner.path("name"));
+                var hash = "-" + asText(pod.at("/metadata/labels/pod-template-hash"));
                 return Optional.of(
                         kind.equals("ReplicaSet") && name.endsWith(hash)
                                 ? "Deployment/" + name.substring(0, name.length() - hash.length())
@@ -64,7 +66,7 @@ public final class ReadyWorkloads {
     /** The workload of a pod as {@code namespace/Kind/name}; empty if its controller keeps no number of pods ready. */
     public static Optional<String> workload(JsonNode pod) {
         return controller(pod)
-                .map(controller -> pod.at("/metadata/namespace").asText() + "/" + controller)
+                .map(controller -> asText(pod.at("/metadata/namespace")) + "/" + controller)
                 .filter(workload -> !workload.contains(ReadyDaemons.KIND)
                         && ENTRY.matcher(workload + "=0").matches());
     }
@@ -121,7 +123,7 @@ public final class ReadyWorkloads {
                 return;
             }
             int wanted = Math.min(before, object.at("/spec/replicas").asInt(1));
-            int ready = object.at("/status/readyReplicas").asInt();
+            int ready = object.at("/status/readyReplicas").asInt(0);
             if (ready < wanted) {
                 lines.add(workload + ": " + ready + " of " + wanted + " pods are ready" + refusal(object));
             }
@@ -166,13 +168,12 @@ public final class ReadyWorkloads {
         return list.apply(namespace + "/pods")
                 .filter(pod ->
                         controller(pod).equals(Optional.of(workload.replaceFirst("[^/]*/", ""))) && !isReady(pod))
-                .filter(pod -> !pod.at("/status/phase").asText().matches("Succeeded|Failed"))
+                .filter(pod -> !asText(pod.at("/status/phase")).matches("Succeeded|Failed"))
                 .findFirst()
-                .map(pod -> "the pod " + pod.at("/metadata/name").asText() + " " + trouble(pod))
+                .map(pod -> "the pod " + asText(pod.at("/metadata/name")) + " " + trouble(pod))
                 .or(() -> list.apply(namespace + "/events?fieldSelector=reason%3DFailedCreate,involvedObject.name%3D"
                                 + part(workload, 2))
-                        .max(Comparator.comparing(
-                                event -> event.path("lastTimestamp").asText()))
+                        .max(Comparator.comparing(event -> asText(event.path("lastTimestamp"))))
                         .map(event -> said(new Doc(event)))); // a StatefulSet has no condition for it
     }
 
@@ -188,7 +189,7 @@ public final class ReadyWorkloads {
                 .filter(state -> state.has("reason"))
                 .findFirst();
         var why = said(waiting.orElseGet(() -> new Doc(pod).condition("Ready")));
-        return "on " + pod.at("/spec/nodeName").asText() + " is not ready" + (why.isEmpty() ? "" : ": " + why);
+        return "on " + asText(pod.at("/spec/nodeName")) + " is not ready" + (why.isEmpty() ? "" : ": " + why);
     }
 
     /** Whether a pod is ready and is not being deleted. */

@@ -1,6 +1,5 @@
 package io.kha.internal.model;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.RolloutStatus;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The wait until the workloads of a Helm release have replaced their pods. It knows them by the annotations that Helm gives them. */
 public final class ReleaseWorkloads {

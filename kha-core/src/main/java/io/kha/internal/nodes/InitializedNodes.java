@@ -1,10 +1,12 @@
 package io.kha.internal.nodes;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.remedy.Help;
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** The wait for a cloud's controller, which takes a taint from each node whose machine it has found. */
 public final class InitializedNodes {
@@ -19,14 +21,14 @@ public final class InitializedNodes {
     private InitializedNodes() {}
 
     public static boolean isWaiting(JsonNode node) {
-        return node.at("/spec/taints").findValuesAsText("key").contains(TAINT);
+        return node.at("/spec/taints").findValuesAsString("key").contains(TAINT);
     }
 
     /** A line for each of the named nodes that still waits for the controller. */
     public static List<String> lacking(List<String> names, JsonNode list) {
         var waiting = Lists.stream(list.path("items"))
                 .collect(Collectors.toMap(
-                        node -> node.at("/metadata/name").asText(), InitializedNodes::isWaiting, (a, b) -> a));
+                        node -> asText(node.at("/metadata/name")), InitializedNodes::isWaiting, (a, b) -> a));
         return names.stream()
                 .filter(name -> waiting.getOrDefault(name, true))
                 .map(

@@ -1,7 +1,9 @@
 package io.kha.internal.nodes;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.util.Lists;
+import tools.jackson.databind.JsonNode;
 
 /** Tells the objects that run the pods' network. */
 public final class NetworkAgents {
@@ -16,19 +18,19 @@ public final class NetworkAgents {
 
     /** An agent that writes a CNI configuration, or what Calico's operator makes one from. */
     public static boolean is(JsonNode object) {
-        return object.path("kind").asText().equals("DaemonSet")
+        return asText(object.path("kind")).equals("DaemonSet")
                 ? isAgent(object)
-                : object.path("apiVersion").asText().startsWith("operator.tigera.io/")
-                        && object.path("kind").asText().equals("Installation");
+                : asText(object.path("apiVersion")).startsWith("operator.tigera.io/")
+                        && asText(object.path("kind")).equals("Installation");
     }
 
     /** The same for an item of a list of DaemonSets, which has no kind. */
     public static boolean isAgent(JsonNode daemonSet) {
         var pod = daemonSet.at("/spec/template/spec");
-        return pod.path("hostNetwork").asBoolean()
+        return pod.path("hostNetwork").asBoolean(false)
                 && Lists.stream(pod.path("volumes"))
-                        .anyMatch(volume -> volume.at("/hostPath/path").asText().startsWith("/etc/cni"))
-                && !daemonSet.at("/metadata/name").asText().matches(".*(" + ADDITIONS + ").*");
+                        .anyMatch(volume -> asText(volume.at("/hostPath/path")).startsWith("/etc/cni"))
+                && !asText(daemonSet.at("/metadata/name")).matches(".*(" + ADDITIONS + ").*");
     }
 
     /** What a plan says of an agent that comes to a cluster with another. */

@@ -1,10 +1,12 @@
 package io.kha.internal.nodes;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Taint;
 import io.kha.Version;
 import io.kha.internal.util.Lists;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** The labels and taints that mark the node of a master, and the annotations that mark a node during drains and repairs. */
 public final class NodeRoles {
@@ -44,16 +46,13 @@ public final class NodeRoles {
 
     /** Reads a taint as the API has it. */
     public static Taint taint(JsonNode taint) {
-        return new Taint(
-                taint.path("key").asText(),
-                taint.path("value").asText(),
-                taint.path("effect").asText());
+        return new Taint(asText(taint.path("key")), asText(taint.path("value")), asText(taint.path("effect")));
     }
 
     /** Whether a node has a master's taint, which keeps ordinary pods away. */
     public static boolean isTaintedMaster(JsonNode node) {
         return Lists.stream(node.at("/spec/taints"))
-                .anyMatch(taint -> KEYS.contains(taint.path("key").asText())
-                        && !taint.path("effect").asText().equals("PreferNoSchedule"));
+                .anyMatch(taint -> KEYS.contains(asText(taint.path("key")))
+                        && !asText(taint.path("effect")).equals("PreferNoSchedule"));
     }
 }

@@ -1,8 +1,7 @@
 package io.kha.internal.objects;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Loss;
 import io.kha.internal.step.ParseCache;
 import io.kha.internal.util.JsonTrees;
@@ -17,6 +16,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What it means to give a CRD an add-on's version, whether that is from a folder {@code crds}, a template or a manifest.
@@ -37,13 +39,13 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
     }
 
     public static boolean isCrd(JsonNode object) {
-        return object.path("apiVersion").asText().equals("apiextensions.k8s.io/v1");
+        return asText(object.path("apiVersion")).equals("apiextensions.k8s.io/v1");
     }
 
     /** Tells whether an object is of a CRD's kind. */
     static Predicate<ObjectName> defines(JsonNode crd) {
-        var kind = crd.at("/spec/names/kind").asText();
-        var group = crd.at("/spec/group").asText();
+        var kind = asText(crd.at("/spec/names/kind"));
+        var group = asText(crd.at("/spec/group"));
         return object -> object.kind().equals(kind) && object.group().equals(group);
     }
 
@@ -54,7 +56,7 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
     }
 
     public String name() {
-        return given.at("/metadata/name").asText();
+        return asText(given.at("/metadata/name"));
     }
 
     /** Not in its conversion, into which operators write. */
@@ -103,7 +105,7 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
 
     private JsonNode version(String name) {
         return Lists.stream(given.at(VERSIONS))
-                .filter(it -> it.path("name").asText().equals(name))
+                .filter(it -> asText(it.path("name")).equals(name))
                 .findFirst()
                 .orElse(MissingNode.getInstance());
     }
@@ -113,19 +115,19 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
         return defines(given).test(object)
                 && !version(object.apiVersion().replaceFirst(".*/", ""))
                         .path("served")
-                        .asBoolean();
+                        .asBoolean(false);
     }
 
     /** Refuses to drop a version in which objects may be stored, as the API would. A manifest that only adjusts a CRD lists none. */
     public Optional<Decision> refusal(String addon, String source) {
         return Lists.stream(live.at("/status/storedVersions"))
                 .filter(stored ->
-                        given.at(VERSIONS).isArray() && version(stored.asText()).isMissingNode())
+                        given.at(VERSIONS).isArray() && version(asText(stored)).isMissingNode())
                 .findFirst()
                 .map(stored -> refused(
                         addon,
                         source,
-                        "the new CRD lacks the version " + stored.asText() + ", which is in status.storedVersions"));
+                        "the new CRD lacks the version " + asText(stored) + ", which is in status.storedVersions"));
     }
 
     public Decision refused(String addon, String source, String why) {
@@ -139,15 +141,16 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
     public List<Loss> losses(String source, String step) {
         var fields = new LinkedHashSet<String>();
         for (var before : live.at(VERSIONS)) {
-            var version = before.path("name").asText();
+            var version = asText(before.path("name"));
             var schema = version(version).at(SCHEMA);
-            if (before.path("storage").asBoolean()
-                    && before.path("served").asBoolean()
+            if (before.path("storage").asBoolean(false)
+                    && before.path("served").asBoolean(false)
                     && once("narrow", () -> narrows(before.at(SCHEMA), schema))) {
                 new LiveObjects(api)
                         .answers(List.of(objects(live, version))).values().stream()
                                 .flatMap(answer -> Lists.stream(answer.path("items")))
-                                .map(it -> it.<ObjectNode>deepCopy()
+                                .map(it -> ((ObjectNode) it)
+                                        .deepCopy()
                                         .remove(List.of("apiVersion", "kind", "metadata", "status")))
                                 .forEach(object -> undefined(object, schema, "", fields));
             }
@@ -170,9 +173,9 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
 
     private static boolean isOpen(JsonNode schema) {
         return schema.isMissingNode()
-                || schema.path("x-kubernetes-preserve-unknown-fields").asBoolean()
-                || schema.path("x-kubernetes-embedded-resource").asBoolean()
-                || schema.path("additionalProperties").asBoolean();
+                || schema.path("x-kubernetes-preserve-unknown-fields").asBoolean(false)
+                || schema.path("x-kubernetes-embedded-resource").asBoolean(false)
+                || schema.path("additionalProperties").asBoolean(false);
     }
 
     private static void undefined(JsonNode value, JsonNode schema, String place, Set<String> into) {

@@ -1,6 +1,7 @@
 package io.kha.internal.objects;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Loss;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
@@ -19,6 +20,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The rules for deleting objects of charts and manifests: in which order they go, and what is lost with them. */
 public record Deletion(Seen api, String step) {
@@ -111,7 +113,7 @@ public record Deletion(Seen api, String step) {
                     || (item.at("/metadata/ownerReferences").isEmpty()
                             && !item.at("/metadata/labels").has("io.kha/chart")
                             && !name(item).equals("kube-root-ca.crt")
-                            && !item.path("type").asText().equals("kubernetes.io/service-account-token"));
+                            && !asText(item.path("type")).equals("kubernetes.io/service-account-token"));
         }
     }
 
@@ -124,9 +126,9 @@ public record Deletion(Seen api, String step) {
         }
         return Lists.stream(live.at("/spec/versions"))
                 .filter(it ->
-                        ObjectName.of(live, "").isCrd() && it.path("served").asBoolean())
-                .max(Comparator.comparing(it -> it.path("storage").asBoolean())) // needs no conversion webhook
-                .map(it -> CrdChange.objects(live, it.path("name").asText()))
+                        ObjectName.of(live, "").isCrd() && it.path("served").asBoolean(false))
+                .max(Comparator.comparing(it -> it.path("storage").asBoolean(false))) // needs no conversion webhook
+                .map(it -> CrdChange.objects(live, asText(it.path("name"))))
                 .map(read -> new Contents("CRD " + name(live), new Doc(live).text("spec", "names", "kind"), read, true))
                 .stream();
     }
@@ -164,10 +166,10 @@ public record Deletion(Seen api, String step) {
     private static List<ObjectName> owners(JsonNode object) {
         return Lists.stream(object.at("/metadata/ownerReferences"))
                 .map(owner -> new ObjectName(
-                        owner.path("apiVersion").asText(),
-                        owner.path("kind").asText(),
-                        object.at("/metadata/namespace").asText(),
-                        owner.path("name").asText()))
+                        asText(owner.path("apiVersion")),
+                        asText(owner.path("kind")),
+                        asText(object.at("/metadata/namespace")),
+                        asText(owner.path("name"))))
                 .filter(owner -> !owner.kind().equals("Pod"))
                 .toList();
     }
@@ -181,7 +183,7 @@ public record Deletion(Seen api, String step) {
         Function<String, JsonNode> after =
                 field -> (wanted.at(field).isMissingNode() && !removed.test(field) ? live : wanted).at(field);
         var policy = "/spec/persistentVolumeClaimRetentionPolicy/whenScaled";
-        if (!isStatefulSet(live) || !after.apply(policy).asText().equals("Delete")) {
+        if (!isStatefulSet(live) || !asText(after.apply(policy)).equals("Delete")) {
             return List.of();
         }
         var going = ordinals(live::at).and(ordinals(after).negate());
@@ -190,7 +192,7 @@ public record Deletion(Seen api, String step) {
     }
 
     private static LongPredicate ordinals(Function<String, JsonNode> set) {
-        long first = set.apply("/spec/ordinals/start").asLong();
+        long first = set.apply("/spec/ordinals/start").asLong(0);
         long end = first + set.apply("/spec/replicas").asLong(1);
         return ordinal -> ordinal >= first && ordinal < end;
     }
@@ -204,17 +206,17 @@ public record Deletion(Seen api, String step) {
                 .flatMap(prefix -> new LiveObjects(api)
                         .claims().stream()
                                 .filter(it ->
-                                        it.at("/metadata/namespace").asText().equals(namespace))
+                                        asText(it.at("/metadata/namespace")).equals(namespace))
                                 .filter(it -> name(it).matches(Pattern.quote(prefix) + "[0-9]{1,10}"))
                                 .filter(it -> ordinals.test(Long.parseLong(name(it).substring(prefix.length())))));
     }
 
     private static boolean isStatefulSet(JsonNode object) {
-        return object.path("kind").asText().equals("StatefulSet");
+        return asText(object.path("kind")).equals("StatefulSet");
     }
 
     private static String name(JsonNode object) {
-        return object.at("/metadata/name").asText();
+        return asText(object.at("/metadata/name"));
     }
 
     private Loss claimLoss(JsonNode claim, String reason) {

@@ -1,43 +1,36 @@
 package io.kha.internal.objects;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonpCharacterEscapes;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.step.ParseCache;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.LazySchemas;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
-import java.io.UncheckedIOException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.json.JsonWriteFeature;
+import tools.jackson.core.util.JsonpCharacterEscapes;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A JSON document to look things up in: what is not there reads as empty, never as an error. */
 public record Doc(JsonNode node) {
     public static final Doc NOTHING = new Doc(NullNode.getInstance());
 
-    /** Running clusters have digests of texts with these escapes. No buffer is recycled, so that no secret stays with a thread. */
-    private static final ObjectMapper TEXT = new ObjectMapper(new JsonFactoryBuilder()
+    /** Running clusters have digests of texts with these escapes. */
+    private static final ObjectMapper TEXT = JsonTrees.mapper(JsonTrees.factory()
                     .characterEscapes(JsonpCharacterEscapes.instance())
-                    .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE)
-                    .disable(JsonFactory.Feature.USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING)
-                    .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxStringLength(Integer.MAX_VALUE)
-                            .build())
-                    .build())
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+                    .disable(JsonWriteFeature.WRITE_HEX_UPPER_CASE))
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .build();
 
     public Doc {
         node = node.isMissingNode() ? NullNode.getInstance() : node;
@@ -48,7 +41,7 @@ public record Doc(JsonNode node) {
         return new Doc(LazySchemas.json(text, part -> {
             try {
                 return TEXT.readTree(part);
-            } catch (JsonProcessingException e) {
+            } catch (JacksonException e) {
                 return NOTHING.node;
             }
         }));
@@ -128,12 +121,13 @@ public record Doc(JsonNode node) {
 
     /** The text under these keys, numbers and booleans too; empty when there is none. */
     public String text(String... keys) {
-        return at(keys).node.asText("");
+        return at(keys).node.asString("");
     }
 
     /** The number under these keys; 0 when there is none. */
     public long number(String... keys) {
-        return at(keys).node.longValue();
+        var value = at(keys).node;
+        return value.isNumber() ? value.asLong(0) : 0;
     }
 
     /** The elements of an array; none when it is not one. */
@@ -145,7 +139,7 @@ public record Doc(JsonNode node) {
     public Map<String, String> texts() {
         var texts = new LinkedHashMap<String, String>();
         node.properties()
-                .forEach(field -> texts.put(field.getKey(), field.getValue().asText("")));
+                .forEach(field -> texts.put(field.getKey(), field.getValue().asString("")));
         return texts;
     }
 
@@ -204,10 +198,6 @@ public record Doc(JsonNode node) {
 
     @Override
     public String toString() {
-        try {
-            return TEXT.writeValueAsString(node);
-        } catch (JsonProcessingException e) {
-            throw new UncheckedIOException(e);
-        }
+        return TEXT.writeValueAsString(node);
     }
 }

@@ -1,5 +1,6 @@
 package io.kha.internal.objects;
 
+import static io.kha.internal.util.JsonTrees.asText;
 import static io.kha.internal.util.JsonTrees.orMissing;
 
 import io.kha.internal.util.Lists;
@@ -59,9 +60,8 @@ public record DryRun(String target, String contentType, String body) {
     private List<String> refused(Seen api, Predicate<String> message) {
         var answer = answer(api);
         return Lists.stream(orMissing(answer.body()).at("/details/causes"))
-                .filter(cause -> answer.status() == 422
-                        && message.test(cause.path("message").asText()))
-                .map(cause -> cause.path("field").asText())
+                .filter(cause -> answer.status() == 422 && message.test(asText(cause.path("message"))))
+                .map(cause -> asText(cause.path("field")))
                 .distinct()
                 .toList();
     }

@@ -1,9 +1,8 @@
 package io.kha.internal.objects;
 
+import static io.kha.internal.util.JsonTrees.asText;
 import static io.kha.internal.util.JsonTrees.orMissing;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.internal.util.TextDigest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * A short mark for each field of a manifest's object, which kha keeps in the cluster. The API keeps no trace of a field that somebody has
@@ -75,7 +76,7 @@ public final class FieldMarks {
             parent.forEach(item -> KEYS.stream()
                     .filter(item::has)
                     .findFirst()
-                    .ifPresent(key -> all.putIfAbsent(item.path(key).asText(), item)));
+                    .ifPresent(key -> all.putIfAbsent(asText(item.path(key)), item)));
         }
         parent.properties().forEach(field -> all.put(field.getKey(), field.getValue()));
         return all;

@@ -1,8 +1,8 @@
 package io.kha.internal.objects;
 
 import static io.kha.internal.util.JsonTrees.JSON;
+import static io.kha.internal.util.JsonTrees.asText;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Urls;
@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
 
 /** Looks objects of any kind up in the API, and follows their owners. What the API does not answer is an {@link UnknownRead}. */
 public record LiveObjects(Seen api) {
@@ -59,7 +60,7 @@ public record LiveObjects(Seen api) {
             return false;
         }
         var others = answers(List.of(new Read.Api("/apis/" + escaped(name.group())))).values().stream()
-                .flatMap(group -> group.findValuesAsText("groupVersion").stream())
+                .flatMap(group -> group.findValuesAsString("groupVersion").stream())
                 .map(version -> new ObjectName(version, name.kind(), name.namespace(), name.name()));
         return paths(others.toList()).isEmpty();
     }
@@ -87,7 +88,7 @@ public record LiveObjects(Seen api) {
     }
 
     public static String uid(JsonNode object) {
-        return object.at("/metadata/uid").asText();
+        return asText(object.at("/metadata/uid"));
     }
 
     /** Makes sure that there are answers to reads which a step could not announce. Missing ones are asked for together. */

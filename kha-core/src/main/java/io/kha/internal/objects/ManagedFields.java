@@ -2,7 +2,6 @@ package io.kha.internal.objects;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Who has set which field of an object. A field is the keys that lead to it in {@code managedFields}: {@code f:NAME} in a map, and in a

@@ -1,10 +1,9 @@
 package io.kha.internal.objects;
 
 import static io.kha.internal.util.JsonTrees.JSON;
+import static io.kha.internal.util.JsonTrees.asText;
 import static io.kha.internal.util.JsonTrees.orMissing;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Loss;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
@@ -23,6 +22,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * How an object of the cluster differs from its add-on's. Only the API knows what it defaults, drops or writes in its own way, so it gets
@@ -94,7 +95,7 @@ public final class ObjectChanges {
         if (secret.get("stringData") instanceof ObjectNode texts) {
             for (var text : texts.deepCopy().properties()) {
                 if (which.test(text.getValue())) {
-                    var bytes = texts.remove(text.getKey()).asText("").getBytes(StandardCharsets.UTF_8);
+                    var bytes = texts.remove(text.getKey()).asString("").getBytes(StandardCharsets.UTF_8);
                     var data = secret.get("data") instanceof ObjectNode there ? there : secret.putObject("data");
                     data.put(text.getKey(), Base64.getEncoder().encodeToString(bytes));
                 }
@@ -112,10 +113,10 @@ public final class ObjectChanges {
             return given.size() == live.size()
                     && IntStream.range(0, given.size()).allMatch(i -> has(live.path(i), given.path(i)));
         }
-        return given.isContainerNode() || given.isNull()
+        return given.isContainer() || given.isNull()
                 ? given.properties().stream().allMatch(field -> has(live.path(field.getKey()), field.getValue()))
-                : given.asText().equals(live.asText())
-                        || (live.isNumber() && given.asDouble(Double.NaN) == live.asDouble());
+                : asText(given).equals(asText(live))
+                        || (live.isNumber() && given.asDouble(Double.NaN) == live.asDouble(0));
     }
 
     /** As little as possible, also of containers: a strategic merge would mix up their ports that have the same number. */
@@ -144,7 +145,7 @@ public final class ObjectChanges {
     }
 
     private boolean isStrategic() {
-        return Kinds.isStrategic(live.path("apiVersion").asText());
+        return Kinds.isStrategic(asText(live.path("apiVersion")));
     }
 
     private boolean isSecret() {
@@ -195,7 +196,7 @@ public final class ObjectChanges {
 
     /** The same as a whole object, for an apply. */
     public String applyingBack(Seen api) {
-        ObjectNode body = wanted.deepCopy();
+        var body = (ObjectNode) wanted.deepCopy();
         changed(api, body);
         return body.toString();
     }
@@ -330,15 +331,15 @@ public final class ObjectChanges {
     }
 
     static boolean isBlank(JsonNode value) {
-        return value.isContainerNode()
+        return value.isContainer()
                 ? Lists.stream(value).allMatch(ObjectChanges::isBlank)
-                : value.asText().matches("|false|0");
+                : asText(value).matches("|false|0");
     }
 
     private static List<Owner> owners(JsonNode object) {
         return Lists.stream(object.at("/metadata/managedFields"))
-                .map(entry -> new Owner(
-                        entry.path("manager").asText(), entry.path("time").asText(), entry.path("fieldsV1")))
+                .map(entry ->
+                        new Owner(asText(entry.path("manager")), asText(entry.path("time")), entry.path("fieldsV1")))
                 .toList();
     }
 

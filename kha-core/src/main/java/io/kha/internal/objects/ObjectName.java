@@ -1,6 +1,7 @@
 package io.kha.internal.objects;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.internal.util.Lists;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The name of an object.
@@ -27,12 +29,12 @@ public record ObjectName(String apiVersion, String kind, String namespace, Strin
     static final Set<String> WITH_DATA = Set.of(CLAIM, NAMESPACE, DEFINITION, "PersistentVolume");
 
     public static ObjectName of(JsonNode object, String defaultNamespace) {
-        var namespace = object.at("/metadata/namespace").asText("");
+        var namespace = object.at("/metadata/namespace").asString("");
         return new ObjectName(
-                object.path("apiVersion").asText(),
-                object.path("kind").asText(),
+                asText(object.path("apiVersion")),
+                asText(object.path("kind")),
                 namespace.isEmpty() ? defaultNamespace : namespace,
-                object.at("/metadata/name").asText());
+                asText(object.at("/metadata/name")));
     }
 
     /** Stands for a chart's release, which lives in its namespace like an object. */
@@ -42,7 +44,7 @@ public record ObjectName(String apiVersion, String kind, String namespace, Strin
 
     /** The objects of a document: its items if it is a list, otherwise itself. */
     public static Stream<JsonNode> unlisted(JsonNode document) {
-        return document.path("kind").asText().endsWith("List") && document.has("items")
+        return asText(document.path("kind")).endsWith("List") && document.has("items")
                 ? Lists.stream(document.path("items"))
                 : Stream.of(document);
     }

@@ -15,7 +15,7 @@ public final class TakenOver {
      * @param recorded the creationTimestamp of the record of manifests, which is written before kha makes any object
      */
     public static boolean shows(Doc object, String recorded) {
-        var made = object.node().at("/metadata/creationTimestamp").asText(recorded);
+        var made = object.node().at("/metadata/creationTimestamp").asString(recorded);
         Predicate<Doc> first = entry -> entry.text("time").equals(made);
         var fields = ManagedFields.of(object, first.or(it -> it.text("manager").equals("before-first-apply")));
         return ManagedFields.entries(object).noneMatch(first.and(ManagedFields::isKhas))

@@ -1,8 +1,8 @@
 package io.kha.internal.operations;
 
 import static io.kha.internal.util.JsonTrees.JSON;
+import static io.kha.internal.util.JsonTrees.asText;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Backup;
 import io.kha.ErrorCode;
 import io.kha.Secret;
@@ -33,6 +33,8 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.bouncycastle.crypto.io.InvalidCipherTextIOException;
 import org.bouncycastle.util.io.TeeInputStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A backup's file as it was read: a ZIP archive of {@code backup.json}, the keys under their paths, and {@code snapshot.db.gz}.
@@ -146,11 +148,10 @@ record BackupFile(BackupContents contents, long bytes) {
                 }
             }
             plain.transferTo(OutputStream.nullOutputStream());
-            if (about.path("format").asInt() != 1 || bytes == 0 || keys.isEmpty()) {
+            if (about.path("format").asInt(0) != 1 || bytes == 0 || keys.isEmpty()) {
                 throw new IOException("the file is not a complete backup of format 1");
             }
-            return new BackupFile(
-                    BackupContents.from(about, Instant.parse(about.path("taken").asText()), keys), bytes);
+            return new BackupFile(BackupContents.from(about, Instant.parse(asText(about.path("taken"))), keys), bytes);
         } catch (DateTimeParseException | IllegalArgumentException e) {
             throw new IOException("the file is damaged", e);
         } catch (EOFException e) {
@@ -160,10 +161,14 @@ record BackupFile(BackupContents contents, long bytes) {
 
     private static JsonNode about(InputStream in) throws IOException {
         var text = new String(in.readNBytes(16 << 20), StandardCharsets.UTF_8);
-        if (!JsonSize.fits(text, Runtime.getRuntime().maxMemory())) {
-            throw new IOException("its " + ABOUT + " is too large for the Java heap");
+        try {
+            if (!JsonSize.fits(text, Runtime.getRuntime().maxMemory())) {
+                throw new IOException("its " + ABOUT + " is too large for the Java heap");
+            }
+            return JSON.readTree(text);
+        } catch (JacksonException e) {
+            throw new IOException(e.getOriginalMessage(), e);
         }
-        return JSON.readTree(text);
     }
 
     /** etcd ends a snapshot with the SHA-256 of all before. Returns the size. */

@@ -1,6 +1,6 @@
 package io.kha.internal.operations;
 
-import static io.kha.internal.util.JsonTrees.JSON;
+import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Backup;
 import io.kha.Cluster;
@@ -35,6 +35,7 @@ import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -48,6 +49,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -160,7 +162,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             throw Help.of(Remedy.SNAPSHOTS, Help.manual(" lists what is there"))
                     .exception(ErrorCode.BACKUP_PROBLEM, cluster.wording(), what);
         }
-        var about = JSON.readTree(text);
+        var about = JsonTrees.read(text.getBytes(StandardCharsets.UTF_8));
         if (name.byTimer()) {
             var snapshot = new TimerSnapshot(name, master);
             var fleet = read(
@@ -182,10 +184,11 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
 
     private Map<String, Secret> keys(Host master, SnapshotName name) throws IOException, InterruptedException {
         var folder = new SnapshotFolder(name.path());
-        var about = JSON.readTree(
-                read(master, List.of(folder.about())).text(folder.about().path()));
+        var about = JsonTrees.read(read(master, List.of(folder.about()))
+                .text(folder.about().path())
+                .getBytes(StandardCharsets.UTF_8));
         var paths = new ArrayList<String>();
-        about.path("keys").forEach(path -> paths.add(path.asText()));
+        about.path("keys").forEach(path -> paths.add(asText(path)));
         var seen = read(master, paths.stream().map(folder::key).toList());
         var keys = new TreeMap<String, Secret>();
         for (var path : paths) {

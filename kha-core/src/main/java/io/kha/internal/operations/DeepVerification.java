@@ -2,8 +2,8 @@ package io.kha.internal.operations;
 
 import static io.kha.internal.operations.ProbeFindings.CLEANUP;
 import static io.kha.internal.operations.ProbeFindings.PODS;
+import static io.kha.internal.util.JsonTrees.asText;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
@@ -36,6 +36,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Starts a pod on each node, has each talk to the next one, and takes them away again. */
 public final class DeepVerification {
@@ -167,11 +168,10 @@ public final class DeepVerification {
             var status = states.get(pod.name());
             if (status == null) {
                 notTried(pod.node(), "somebody has deleted the test pod");
-            } else if (status.path("phase").asText().equals("Running") && !isStarting(status)) {
-                var addresses = status.path("podIPs").findValuesAsText("ip");
-                running.add(new Running(
-                        pod, addresses.isEmpty() ? List.of(status.path("podIP").asText()) : addresses));
-            } else if (status.path("reason").asText().equals("OutOfpods")) {
+            } else if (asText(status.path("phase")).equals("Running") && !isStarting(status)) {
+                var addresses = status.path("podIPs").findValuesAsString("ip");
+                running.add(new Running(pod, addresses.isEmpty() ? List.of(asText(status.path("podIP"))) : addresses));
+            } else if (asText(status.path("reason")).equals("OutOfpods")) {
                 findings.warning(
                         PODS,
                         pod.node().name(),
@@ -185,14 +185,14 @@ public final class DeepVerification {
     }
 
     private static boolean isStarting(JsonNode status) {
-        var phase = status.path("phase").asText();
+        var phase = asText(status.path("phase"));
         return !phase.matches("Failed|Succeeded") && !(phase.equals("Running") && status.has("podIP"));
     }
 
     private static String cause(JsonNode status, String warning) {
         var state = status.at("/containerStatuses/0/state");
         return Lists.concat(
-                        List.of(status.path("message").asText()), state.findValuesAsText("message"), List.of(warning))
+                        List.of(asText(status.path("message"))), state.findValuesAsString("message"), List.of(warning))
                 .stream()
                 .filter(text -> !text.isBlank())
                 .map(text -> text.strip().replace("\n", "; "))

@@ -1,5 +1,7 @@
 package io.kha.internal.operations;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
@@ -79,9 +81,9 @@ public final class Histories {
         var masters = new ArrayList<Host>();
         YamlTrees.ifReadable(entry.definition())
                 .forEach(tree -> tree.path("masters").forEach(it -> {
-                    var host = Host.of(it.path("address").asText(it.asText()));
+                    var host = Host.of(it.path("address").asString(asText(it)));
                     masters.add(new Host(
-                            it.path("name").asText(host.name()),
+                            it.path("name").asString(host.name()),
                             host.address(),
                             it.path("port").asInt(host.port())));
                 }));

@@ -1,6 +1,5 @@
 package io.kha.internal.operations;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Secret;
 import io.kha.internal.adoption.FoundAddons;
@@ -16,6 +15,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Tells which inline values of charts the history may have, by the Secrets in Helm's records. */
 final class InlineValues {

@@ -1,7 +1,7 @@
 package io.kha.internal.operations;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.KhaException;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.Workloads;
@@ -17,6 +17,8 @@ import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
 import java.util.ArrayList;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The objects of a deep verification. They are in kube-system: pod security and policies exempt it, and a namespace of their own could
@@ -45,8 +47,8 @@ public record ProbeObjects(Connection api, String run) {
                 """.formatted(selector)));
         var spec = get(SERVICES + "/" + run).path("spec");
         return spec.has("clusterIPs")
-                ? Lists.stream(spec.path("clusterIPs")).map(JsonNode::asText).toList()
-                : List.of(spec.path("clusterIP").asText());
+                ? Lists.stream(spec.path("clusterIPs")).map(JsonTrees::asText).toList()
+                : List.of(asText(spec.path("clusterIP")));
     }
 
     void createPod(String name, ObjectNode pod) throws InterruptedException {
@@ -66,7 +68,7 @@ public record ProbeObjects(Connection api, String run) {
     /** The last warning about a pod, which is all that tells why it gets no sandbox; empty if there is none. */
     String warning(String pod) throws InterruptedException {
         return items(CORE + "events?fieldSelector=type%3DWarning,involvedObject.name%3D" + pod).stream()
-                .map(event -> event.path("message").asText())
+                .map(event -> asText(event.path("message")))
                 .reduce("", (earlier, later) -> later);
     }
 

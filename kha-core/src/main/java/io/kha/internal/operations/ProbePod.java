@@ -2,8 +2,6 @@ package io.kha.internal.operations;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Known;
@@ -22,6 +20,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A pod of a deep verification. The only image that every node has is pause, which has no other program, so the pod mounts the node's own.

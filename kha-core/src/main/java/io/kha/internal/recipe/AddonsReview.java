@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Host;
 import io.kha.PlannedStep;
@@ -29,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** What a plan does about add-ons while hosts join or are out for repair. */
 final class AddonsReview {

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Addon;
 import io.kha.Problem;
 import io.kha.internal.model.Charts;
@@ -19,6 +20,7 @@ import io.kha.transport.Read;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Namespaces that are being deleted take no objects. Only warnings, since one may be gone by the time of the apply. */
 final class EndingNamespaces {
@@ -58,8 +60,8 @@ final class EndingNamespaces {
 
     private static String causes(JsonNode namespace) {
         return Lists.stream(namespace.at("/status/conditions"))
-                .filter(condition -> condition.path("status").asText().equals("True"))
-                .map(condition -> ". " + Shown.reason(condition.path("message").asText()))
+                .filter(condition -> asText(condition.path("status")).equals("True"))
+                .map(condition -> ". " + Shown.reason(asText(condition.path("message"))))
                 .collect(Collectors.joining());
     }
 }

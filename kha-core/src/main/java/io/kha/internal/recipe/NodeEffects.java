@@ -1,5 +1,7 @@
 package io.kha.internal.recipe;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.PlannedStep;
@@ -42,8 +44,7 @@ record NodeEffects(Draft plan, PlanHosts hosts) {
         var behind = new TreeMap<Version, List<String>>();
         for (var name : names) {
             Optional.ofNullable(nodes.get(name))
-                    .flatMap(node -> KubeletSkew.version(
-                            node.at("/status/nodeInfo/kubeletVersion").asText()))
+                    .flatMap(node -> KubeletSkew.version(asText(node.at("/status/nodeInfo/kubeletVersion"))))
                     .filter(has -> has.compareTo(running) < 0 && has.compareTo(wanted) < 0)
                     .ifPresent(has -> behind.computeIfAbsent(has, any -> new ArrayList<>())
                             .add(name));

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.Problem;
@@ -279,7 +281,6 @@ record RepairFirst(Draft plan, Fleet fleet) {
                         .anyMatch(it -> it.where().apply(fleet.cluster()).contains(Fleet.API));
         return Known.asked(() -> asked ? ApiLists.clusterConfiguration(fleet) : "")
                 .flatMap(text -> YamlTrees.ifReadable(text).stream().findFirst())
-                .flatMap(config ->
-                        KubeletSkew.version(config.path("kubernetesVersion").asText()));
+                .flatMap(config -> KubeletSkew.version(asText(config.path("kubernetesVersion"))));
     }
 }

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Chart;
 import io.kha.CloudProvider;
 import io.kha.Cluster;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Puts the public values of charts into a plan's edits. The history tells only that values have changed; Helm's record tells how. */
 final class ValueEdits {
@@ -103,8 +105,8 @@ final class ValueEdits {
     }
 
     private static String side(JsonNode value) {
-        boolean asJson = value.isContainerNode() || "".equals(value.textValue()); // an empty side means no value
-        return value.equals(PublicValues.HIDDEN) ? UNTOLD : asJson ? value.toString() : value.asText();
+        boolean asJson = value.isContainer() || "".equals(value.stringValue(null)); // an empty side means no value
+        return value.equals(PublicValues.HIDDEN) ? UNTOLD : asJson ? value.toString() : asText(value);
     }
 
     private static Highlight edit(Chart chart, String subject, String before, String after, String text) {

@@ -1,18 +1,18 @@
 package io.kha.internal.render;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import io.kha.Cluster;
 import io.kha.Kubeadm;
 import io.kha.transport.Content;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
 
 /** The apiservers' audit policy and log. */
 public final class AuditLog {
     public static final String POLICIES = PkiFiles.FOLDER + "audit-policy-";
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     private static final String PATH = "audit-log-path";
     private static final String LOG = "/var/log/kubernetes/audit/audit.log";
 
@@ -26,8 +26,10 @@ public final class AuditLog {
 
     private static boolean isJson(String text) {
         try {
-            return JSON.readTree(text).isObject();
-        } catch (JsonProcessingException e) {
+            return JSON.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readTree(text)
+                    .isObject();
+        } catch (JacksonException e) {
             return false;
         }
     }

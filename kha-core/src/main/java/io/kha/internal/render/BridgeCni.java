@@ -1,11 +1,11 @@
 package io.kha.internal.render;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.node.ArrayNode;
 
 /** The configuration of the bridge plugin on a node. */
 public final class BridgeCni {

@@ -1,7 +1,5 @@
 package io.kha.internal.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Host;
@@ -16,6 +14,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The files that masters get for the control plane, and the flags that name kha's own among them.
@@ -104,7 +104,7 @@ public final class ControlPlaneFiles {
         var connection = document.get("clientConnection") instanceof ObjectNode given
                 ? given
                 : document.putObject("clientConnection");
-        if (!connection.path("kubeconfig").asText("").isEmpty()) {
+        if (!connection.path("kubeconfig").asString("").isEmpty()) {
             return text;
         }
         connection.put(

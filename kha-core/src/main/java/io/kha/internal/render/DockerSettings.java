@@ -1,19 +1,20 @@
 package io.kha.internal.render;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.util.JsonTrees;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Docker's settings, {@code daemon.json}. */
 public final class DockerSettings {
@@ -23,9 +24,11 @@ public final class DockerSettings {
     private static final List<String> BRIDGE = List.of("bridge", "bip", "mtu", "ip-masq");
     private static final String PROXY = "userland-proxy";
     private static final String MIRRORS = "registry-mirrors";
-    private static final JsonMapper JSON = JsonMapper.builder()
+    private static final JsonMapper JSON = JsonTrees.mapper(JsonTrees.factory())
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(
+                    DeserializationFeature
+                            .FAIL_ON_TRAILING_TOKENS) // or what follows an early closing brace would be lost
             .build();
 
     private final ObjectNode fields;
@@ -37,10 +40,9 @@ public final class DockerSettings {
     /** Reads a file's text; empty if it is anything but one JSON object. */
     public static Optional<DockerSettings> read(String text) {
         try {
-            // Jackson's defaults would drop what follows an early closing brace.
             var tree = text.isBlank() ? JSON.createObjectNode() : JSON.readTree(text);
             return tree instanceof ObjectNode fields ? Optional.of(new DockerSettings(fields)) : Optional.empty();
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return Optional.empty();
         }
     }
@@ -50,7 +52,7 @@ public final class DockerSettings {
         try {
             JSON.readTree(text);
             return 1; // valid JSON, but not an object
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return e.getLocation() == null ? 1 : e.getLocation().getLineNr();
         }
     }
@@ -72,7 +74,7 @@ public final class DockerSettings {
 
     private static List<String> addresses(JsonNode list) {
         var all = new ArrayList<String>();
-        list.forEach(each -> all.add(each.asText().replaceFirst("/+$", "")));
+        list.forEach(each -> all.add(asText(each).replaceFirst("/+$", "")));
         return all;
     }
 
@@ -86,7 +88,7 @@ public final class DockerSettings {
 
     /** Whether a field has this value. */
     public boolean has(String field, String value) {
-        return fields.path(field).asText().equals(value);
+        return asText(fields.path(field)).equals(value);
     }
 
     /** Returns the file's text with another value of a field. All other settings stay. */
@@ -116,7 +118,7 @@ public final class DockerSettings {
 
     /** The address of Docker's bridge with its prefix length; empty text if the file has none. */
     public String bip() {
-        return fields.path("bip").asText();
+        return asText(fields.path("bip"));
     }
 
     /** The text of a file with only the settings that {@link #withBridge} and {@link #withHairpin} change. */
@@ -137,23 +139,10 @@ public final class DockerSettings {
 
     private static String text(ObjectNode fields) {
         var lines = new DefaultIndenter("  ", "\n");
-        var printer = new DefaultPrettyPrinter() { // Jackson 2.15 has no setting for the space before a colon
-                    @Override
-                    public DefaultPrettyPrinter createInstance() {
-                        return this;
-                    }
-
-                    @Override
-                    public void writeObjectFieldValueSeparator(JsonGenerator out) throws IOException {
-                        out.writeRaw(": ");
-                    }
-                };
-        printer.indentObjectsWith(lines);
-        printer.indentArraysWith(lines);
-        try {
-            return JSON.writer(printer).writeValueAsString(fields) + "\n";
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e); // a tree that was read can be written
-        }
+        var printer = new DefaultPrettyPrinter(
+                        Separators.createDefaultInstance().withObjectNameValueSpacing(Separators.Spacing.AFTER))
+                .withObjectIndenter(lines)
+                .withArrayIndenter(lines);
+        return JSON.writer().with(printer).writeValueAsString(fields) + "\n";
     }
 }

@@ -1,8 +1,7 @@
 package io.kha.internal.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.internal.model.IpFamily;
@@ -10,6 +9,9 @@ import io.kha.internal.util.TextDigest;
 import io.kha.internal.util.YamlTrees;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** flannel's objects in the cluster, from kha's manifest and the cluster's values. */
 public final class Flannel {
@@ -40,7 +42,7 @@ public final class Flannel {
         var network = Yaml.json(network(cluster));
         var cni = Yaml.json(cni());
         objects.forEach(object -> {
-            switch (object.at("/kind").asText()) {
+            switch (asText(object.at("/kind"))) {
                 case "ConfigMap" ->
                     fields(object, "/data").put("cni-conf.json", cni).put("net-conf.json", network);
                 case "DaemonSet" -> {

@@ -1,10 +1,7 @@
 package io.kha.internal.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
@@ -17,6 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * Compares the documents with which kubeadm made a host with the documents that it would get now. Only lasting settings of the
@@ -80,7 +82,7 @@ public final class KubeadmSettings {
     /** The name under which the documents of init or join have made a host a node. */
     public static Optional<String> nodeName(String documents) {
         return byKind(documents).values().stream()
-                .map(document -> document.at("/nodeRegistration/name").asText())
+                .map(document -> asText(document.at("/nodeRegistration/name")))
                 .filter(name -> !name.isEmpty())
                 .findFirst();
     }
@@ -90,7 +92,7 @@ public final class KubeadmSettings {
         var documents = new LinkedHashMap<String, JsonNode>();
         YamlTrees.ifReadable(text).stream()
                 .filter(d -> d.has("kind"))
-                .forEach(d -> documents.put(d.path("kind").asText(), d));
+                .forEach(d -> documents.put(asText(d.path("kind")), d));
         return documents;
     }
 
@@ -128,7 +130,7 @@ public final class KubeadmSettings {
                     }
                 }
                 case "InitConfiguration", "JoinConfiguration" -> {
-                    if (!then.at(SOCKET).asText().endsWith("/dockershim.sock")) { // nodes can leave Docker
+                    if (!asText(then.at(SOCKET)).endsWith("/dockershim.sock")) { // nodes can leave Docker
                         plain("runtime", path(then.at(SOCKET)), path(here.at(SOCKET)));
                     }
                 }
@@ -145,33 +147,33 @@ public final class KubeadmSettings {
                     var then = arguments(document.at("/nodeRegistration/kubeletExtraArgs"));
                     plain(
                             "cloudProvider",
-                            new TextNode(then.getOrDefault(CloudFlags.PROVIDER, "none")),
-                            new TextNode(here.getOrDefault(CloudFlags.PROVIDER, "none")));
+                            new StringNode(then.getOrDefault(CloudFlags.PROVIDER, "none")),
+                            new StringNode(here.getOrDefault(CloudFlags.PROVIDER, "none")));
                     if (then.containsKey(CloudFlags.ID) && here.containsKey(CloudFlags.ID)) {
                         plain(
                                 "cloudProvider.providerId",
-                                new TextNode(then.get(CloudFlags.ID)),
-                                new TextNode(here.get(CloudFlags.ID)));
+                                new StringNode(then.get(CloudFlags.ID)),
+                                new StringNode(here.get(CloudFlags.ID)));
                     }
                 });
     }
 
     private void plain(String name, JsonNode then, JsonNode here) {
-        if (!then.isMissingNode() && !here.isMissingNode() && !then.asText().equals(here.asText())) {
-            changed.add(name + " (" + then.asText() + " -> " + here.asText() + ")");
+        if (!then.isMissingNode() && !here.isMissingNode() && !asText(then).equals(asText(here))) {
+            changed.add(name + " (" + asText(then) + " -> " + asText(here) + ")");
         }
     }
 
     /** A socket's path without the prefix that some versions of kubeadm need. */
     private static JsonNode path(JsonNode socket) {
-        return socket.isMissingNode() ? socket : new TextNode(socket.asText().replaceFirst("^unix://", ""));
+        return socket.isMissingNode() ? socket : new StringNode(asText(socket).replaceFirst("^unix://", ""));
     }
 
     /** Compares etcd's client port in the URLs; the members may differ. */
     private void ports(JsonNode then) {
         var now = String.valueOf(cluster.etcd().clientPort());
         then.forEach(url -> {
-            var port = url.asText().replaceFirst(".*:", "");
+            var port = asText(url).replaceFirst(".*:", "");
             if (!port.equals(now)) {
                 changed.add("etcd.clientPort (" + port + " -> " + now + ")");
             }
@@ -202,7 +204,7 @@ public final class KubeadmSettings {
         if (flags.equals(arguments(local.path("extraArgs")))) {
             return Optional.empty();
         }
-        if (document.path("apiVersion").asText().matches(".*/v1beta[123]")) {
+        if (asText(document.path("apiVersion")).matches(".*/v1beta[123]")) {
             flags.forEach(local.putObject("extraArgs")::put);
         } else {
             var list = local.putArray("extraArgs");
@@ -218,9 +220,7 @@ public final class KubeadmSettings {
             if (document.path("etcd").findPath("endpoints") instanceof ArrayNode list) {
                 var before = document.deepCopy();
                 if (document.at("/etcd/external/httpEndpoints") instanceof ArrayNode http && !http.isEmpty()) {
-                    var urls = http.equals(list)
-                            ? wanted
-                            : withSchemeAndPort(wanted, http.path(0).asText());
+                    var urls = http.equals(list) ? wanted : withSchemeAndPort(wanted, asText(http.path(0)));
                     http.removeAll();
                     urls.forEach(http::add);
                 }
@@ -245,10 +245,9 @@ public final class KubeadmSettings {
     public static Map<String, String> arguments(JsonNode flags) {
         var named = new TreeMap<String, String>();
         if (flags.isArray()) {
-            flags.forEach(
-                    f -> named.put(f.path("name").asText(), f.path("value").asText()));
+            flags.forEach(f -> named.put(asText(f.path("name")), asText(f.path("value"))));
         } else {
-            flags.properties().forEach(f -> named.put(f.getKey(), f.getValue().asText()));
+            flags.properties().forEach(f -> named.put(f.getKey(), asText(f.getValue())));
         }
         return named;
     }

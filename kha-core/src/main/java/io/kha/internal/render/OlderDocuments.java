@@ -1,12 +1,14 @@
 package io.kha.internal.render;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.internal.releases.Release;
 import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Content;
 import java.util.List;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * kubeadm's documents before 1.13, made from those of 1.13. A host has both: kha compares settings in the newer form only, which needs no
@@ -38,7 +40,7 @@ public final class OlderDocuments {
             return Yaml.write(Yaml.tree(master(release, documents)));
         }
         documents.stream()
-                .filter(d -> d.path("apiVersion").asText().startsWith(GROUP))
+                .filter(d -> asText(d.path("apiVersion")).startsWith(GROUP))
                 .forEach(d -> d.put("apiVersion", GROUP + release.documents()));
         return String.join(
                 "---\n", documents.stream().map(Yaml::tree).map(Yaml::write).toList());
@@ -46,7 +48,7 @@ public final class OlderDocuments {
 
     /** Gives fields their names of 1.12. */
     private static void rename(ObjectNode document) {
-        switch (document.path("kind").asText()) {
+        switch (asText(document.path("kind"))) {
             case "InitConfiguration" -> {
                 copy(document, "/localAPIEndpoint", "apiEndpoint");
                 document.remove("localAPIEndpoint");
@@ -103,14 +105,14 @@ public final class OlderDocuments {
     private static void pods(ObjectNode master) {
         var network = ((ObjectNode) master.path("networking")).remove("podSubnet");
         var flags = master.withObject("/controllerManagerExtraArgs");
-        if (!flags.path("allocate-node-cidrs").asText("true").equals("false")) {
+        if (!flags.path("allocate-node-cidrs").asString("true").equals("false")) {
             flags.put("allocate-node-cidrs", "true").set("cluster-cidr", network);
         }
     }
 
     private static ObjectNode document(String kind, List<ObjectNode> documents) {
         return documents.stream()
-                .filter(d -> d.path("kind").asText().equals(kind))
+                .filter(d -> asText(d.path("kind")).equals(kind))
                 .findFirst()
                 .orElseGet(JsonNodeFactory.instance::objectNode);
     }

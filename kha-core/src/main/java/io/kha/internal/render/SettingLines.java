@@ -1,7 +1,7 @@
 package io.kha.internal.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
@@ -16,6 +16,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** What a definition said in kubeadm's documents, as lines {@code name=value}. The lines depend on no version of kubeadm, and leave kha's defaults out. */
 public final class SettingLines {
@@ -103,19 +105,18 @@ public final class SettingLines {
     }
 
     private Stream<String> value(String name) {
-        return Stream.of(at(CLUSTER, "/" + name).asText())
+        return Stream.of(asText(at(CLUSTER, "/" + name)))
                 .filter(value -> !value.isEmpty())
                 .map((name + "=")::concat);
     }
 
     private Stream<String> program(Component component, String path) {
         var volumes = at(CLUSTER, path + "/extraVolumes").findParents("mountPath").stream()
-                .filter(volume -> volume.path("name")
-                        .asText()
+                .filter(volume -> asText(volume.path("name"))
                         .matches("extra-\\d+|audit-log|kha-files")) // others were added by hand
-                .map(volume -> "volume " + volume.path("mountPath").asText() + "="
-                        + volume.path("hostPath").asText()
-                        + (volume.path("readOnly").asBoolean() ? " read-only" : ""));
+                .map(volume -> "volume " + asText(volume.path("mountPath")) + "="
+                        + asText(volume.path("hostPath"))
+                        + (volume.path("readOnly").asBoolean(false) ? " read-only" : ""));
         return Stream.of(
                         flags(component, at(CLUSTER, path + "/extraArgs")),
                         volumes,
@@ -138,7 +139,7 @@ public final class SettingLines {
     /** The list begins with the endpoint and with the address and name of each master of its time, see {@link ApiNames}. */
     private Stream<String> names() {
         var all = new ArrayList<String>();
-        at(CLUSTER, "/apiServer/certSANs").forEach(name -> all.add(name.asText().toLowerCase(Locale.ROOT)));
+        at(CLUSTER, "/apiServer/certSANs").forEach(name -> all.add(asText(name).toLowerCase(Locale.ROOT)));
         var addresses = all.stream().map(name -> Ip.address(name).isPresent()).toList();
         int own = all.size() > 1 && !addresses.get(1) ? 0 : 1; // the endpoint may be the first master
         while (own + 1 < all.size() && addresses.get(own) && !addresses.get(own + 1)) {

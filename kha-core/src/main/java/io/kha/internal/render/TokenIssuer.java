@@ -31,9 +31,9 @@ public record TokenIssuer(String url, String discovery, String ca) {
         return YamlTrees.read(configuration).stream()
                 .flatMap(document -> Lists.stream(document.path("jwt")))
                 .map(jwt -> of(
-                        jwt.at("/issuer/url").asText(""),
-                        jwt.at("/issuer/discoveryURL").asText(""),
-                        jwt.at("/issuer/certificateAuthority").asText("")))
+                        jwt.at("/issuer/url").asString(""),
+                        jwt.at("/issuer/discoveryURL").asString(""),
+                        jwt.at("/issuer/certificateAuthority").asString("")))
                 .toList();
     }
 

@@ -1,33 +1,34 @@
 package io.kha.internal.render;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.core.util.DefaultIndenter;
-import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import com.fasterxml.jackson.dataformat.yaml.util.StringQuotingChecker;
+import static io.kha.internal.util.JsonTrees.JSON;
+
 import java.util.ArrayList;
 import java.util.Map;
+import java.util.regex.Pattern;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.JsonRecyclerPools;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLFactory;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+import tools.jackson.dataformat.yaml.YAMLWriteFeature;
+import tools.jackson.dataformat.yaml.util.StringQuotingChecker;
 
 /**
  * Writes YAML and JSON. String values are always quoted, so that no reader takes {@code yes} or {@code 012} for a boolean or
  * a number. Buffers are not reused, because they would keep the keys of kubeconfigs in memory.
  */
 final class Yaml {
-    private static final YAMLMapper YAML = new YAMLMapper(YAMLFactory.builder()
-            .disable(JsonFactory.Feature.USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING)
-            .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
-            .disable(YAMLGenerator.Feature.SPLIT_LINES)
-            .stringQuotingChecker(new Names())
-            .build());
-    private static final JsonMapper JSON = new JsonMapper(JsonFactory.builder()
-            .disable(JsonFactory.Feature.USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING)
-            .build());
+    private static final YAMLMapper YAML = YAMLMapper.builder(YAMLFactory.builder()
+                    .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
+                    .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER)
+                    .disable(YAMLWriteFeature.SPLIT_LINES)
+                    .stringQuotingChecker(new Names())
+                    .build())
+            .build();
+
+    private static final Pattern LINE_BREAK = Pattern.compile("\\R");
 
     /** Quotes field names only where needed. {@code <<} unquoted would merge another map. */
     private static final class Names extends StringQuotingChecker.Default {
@@ -35,7 +36,7 @@ final class Yaml {
 
         @Override
         public boolean needToQuoteName(String name) {
-            return name.equals("<<") || super.needToQuoteName(name);
+            return name.equals("<<") || LINE_BREAK.matcher(name).find() || super.needToQuoteName(name);
         }
     }
 
@@ -52,26 +53,19 @@ final class Yaml {
 
     /** Writes one document. */
     static String write(Map<String, Object> document) {
-        try {
-            return YAML.writeValueAsString(document);
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("the document has values other than maps, lists and scalars", e);
-        }
+        // Jackson writes YAML 1.2, but Kubernetes reads 1.1, where these two characters end a line.
+        return YAML.writeValueAsString(document).replace("\u2028", "\\L").replace("\u2029", "\\P");
     }
 
     /** Writes one document as indented JSON. */
     static String json(Tree document) {
         var indent = new DefaultIndenter("  ", "\n");
         var printer = new DefaultPrettyPrinter().withObjectIndenter(indent).withArrayIndenter(indent);
-        try {
-            return JSON.writer(printer).writeValueAsString(document.fields()) + "\n";
-        } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException("the document has values other than maps, lists and scalars", e);
-        }
+        return JSON.writer().with(printer).writeValueAsString(document.fields()) + "\n";
     }
 
     /** Converts a document to maps, lists and scalars. */
     static Map<String, Object> tree(JsonNode document) {
-        return YAML.convertValue(document, new TypeReference<>() {});
+        return JSON.convertValue(document, new TypeReference<>() {});
     }
 }

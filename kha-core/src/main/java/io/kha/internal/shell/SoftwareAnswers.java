@@ -1,15 +1,13 @@
 package io.kha.internal.shell;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.kha.internal.util.JsonTrees.asText;
+
+import io.kha.internal.util.JsonTrees;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
 import io.kha.transport.ImageList;
 import io.kha.transport.PackageState;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +16,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Reads the output of dpkg-query(1), docker(1) and ctr(8). */
 final class SoftwareAnswers {
@@ -37,11 +37,7 @@ final class SoftwareAnswers {
         transcript
                 .lines("installing")
                 .forEach(names -> List.of(names.split(" ", -1)).forEach(packages::remove));
-        List<String> lines = transcript.lines("containers");
-        if (!lines.isEmpty()) { // a mapper costs more than all else here
-            var json = new ObjectMapper();
-            lines.forEach(line -> container(json, line));
-        }
+        transcript.lines("containers").forEach(this::addContainer);
     }
 
     /** The state of a package; null if it is unknown. */
@@ -90,23 +86,19 @@ final class SoftwareAnswers {
     }
 
     /** One line of docker inspect: name, whether it runs, labels. */
-    private void container(ObjectMapper json, String line) {
-        try (var values = json.readerFor(JsonNode.class).<JsonNode>readValues(line)) {
+    private void addContainer(String line) {
+        try (var values = JsonTrees.JSON.readerFor(JsonNode.class).<JsonNode>readValues(line)) {
             List<JsonNode> v = values.readAll();
             if (v.size() == 3) {
                 var labels = new HashMap<String, String>();
-                v.get(2)
-                        .properties()
-                        .forEach(l -> labels.put(l.getKey(), l.getValue().asText()));
-                String name = v.get(0).asText();
+                v.get(2).properties().forEach(l -> labels.put(l.getKey(), asText(l.getValue())));
+                String name = asText(v.get(0));
                 containers.put(
                         name.startsWith("/") ? name.substring(1) : name,
-                        new ContainerState(true, v.get(1).asBoolean(), labels));
+                        new ContainerState(true, v.get(1).asBoolean(false), labels));
             }
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             return; // not a line of ours: the container stays unknown
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

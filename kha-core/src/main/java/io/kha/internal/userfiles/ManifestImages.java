@@ -1,11 +1,13 @@
 package io.kha.internal.userfiles;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.YamlTrees;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the images of a manifest: those of containers, and any other field {@code image} with a tag or digest, as operators have them. */
 public final class ManifestImages {
@@ -29,11 +31,11 @@ public final class ManifestImages {
     private void visit(JsonNode node, boolean container) {
         if (node.isArray()) {
             node.forEach(item -> visit(item, container));
-        } else if (node.path("image").isTextual()) {
+        } else if (node.path("image").isString()) {
             add(
-                    node.path("image").asText().strip(),
+                    asText(node.path("image")).strip(),
                     container,
-                    node.path("imagePullPolicy").asText(""));
+                    node.path("imagePullPolicy").asString(""));
         }
         node.properties().forEach(field -> visit(field.getValue(), CONTAINERS.contains(field.getKey())));
     }

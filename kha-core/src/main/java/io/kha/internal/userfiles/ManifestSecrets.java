@@ -1,10 +1,12 @@
 package io.kha.internal.userfiles;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.util.LazySchemas;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 
 /** The Secrets among the objects of a manifest, such as the private keys that {@code helm template} makes for Cilium. */
 public final class ManifestSecrets {
@@ -38,11 +40,11 @@ public final class ManifestSecrets {
     }
 
     private static void add(JsonNode object, List<Found> found) {
-        if (object.path("kind").asText().equals("Secret")) {
+        if (asText(object.path("kind")).equals("Secret")) {
             for (var field : List.of("data", "stringData")) {
                 for (var value : object.path(field)) {
-                    if (!value.isNull() && !value.asText().isEmpty()) {
-                        found.add(new Found(object.at("/metadata/name").asText(), value.asText()));
+                    if (!value.isNull() && !asText(value).isEmpty()) {
+                        found.add(new Found(asText(object.at("/metadata/name")), asText(value)));
                     }
                 }
             }

@@ -1,7 +1,6 @@
 package io.kha.internal.util;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import java.io.IOException;
+import tools.jackson.core.JacksonException;
 
 /** Tells whether JSON fits into the heap as a tree, which can take thirty times the room of the text. */
 public final class JsonSize {
@@ -12,11 +11,11 @@ public final class JsonSize {
     /**
      * Returns whether three quarters of a heap of this size would do.
      *
-     * @throws IOException if the text is not JSON
+     * @throws JacksonException if the text is not JSON
      */
-    public static boolean fits(String json, long heap) throws IOException {
+    public static boolean fits(String json, long heap) {
         long left = heap / 4 * 3 - 3L * json.length();
-        try (var parser = new JsonFactory().createParser(json)) {
+        try (var parser = JsonTrees.JSON.createParser(json)) {
             while (left > 0 && parser.nextToken() != null) {
                 left -= PER_TOKEN;
             }

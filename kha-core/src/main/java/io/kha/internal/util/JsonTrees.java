@@ -1,22 +1,84 @@
 package io.kha.internal.util;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonFactoryBuilder;
+import tools.jackson.core.util.JsonRecyclerPools;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.databind.json.JsonMapper;
 
-/** JSON with Jackson's defaults. */
+/**
+ * Reads and writes JSON. The settings are those of Jackson 2, because stored files and the digests on hosts depend on the exact text.
+ *
+ * <p>Most trees come from other programs, and may have any type anywhere. Jackson's accessors throw on an unexpected type unless they get a
+ * default, so use {@link #asText}, or an accessor with a default.
+ */
 public final class JsonTrees {
-    /** Shared, so it is never configured. */
-    public static final ObjectMapper JSON = new ObjectMapper();
+    private static final int MAX_DEPTH = 1000;
+
+    public static final JsonMapper JSON = mapper(factory()).build();
 
     private JsonTrees() {}
 
-    /** A missing node if the text is not JSON. */
+    /** Starts a factory with kha's settings. It reuses no buffers, because they would keep secrets in memory. */
+    public static JsonFactoryBuilder factory() {
+        return JsonFactory.builderWithJackson2Defaults()
+                .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxNestingDepth(MAX_DEPTH)
+                        .maxStringLength(Integer.MAX_VALUE)
+                        .build())
+                .streamWriteConstraints(StreamWriteConstraints.builder()
+                        .maxNestingDepth(MAX_DEPTH)
+                        .build());
+    }
+
+    /** Starts a mapper with kha's settings. */
+    public static JsonMapper.Builder mapper(JsonFactoryBuilder factory) {
+        return JsonMapper.builder(factory.build()).configureForJackson2().annotationIntrospector(new WithoutViews());
+    }
+
+    /** Ignores {@code @JsonApplyView}, which jackson-annotations 2.21 lacks. Spring Boot 3.5 chooses that version, and kha uses no views. */
+    private static final class WithoutViews extends JacksonAnnotationIntrospector {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        public @Nullable Class<?> findApplyView(MapperConfig<?> config, Annotated annotated) {
+            return null;
+        }
+    }
+
+    /**
+     * Parses the content of a file or of a server's answer. Text after the first value is ignored.
+     *
+     * @throws IOException if it is not JSON
+     */
+    public static JsonNode read(byte[] json) throws IOException {
+        try {
+            return JSON.readTree(json);
+        } catch (JacksonException e) {
+            throw new IOException(e.getOriginalMessage(), e);
+        }
+    }
+
+    /** Parses a text; a missing node if it is not JSON. */
     public static JsonNode orMissing(String text) {
         try {
             return JSON.readTree(text);
-        } catch (JsonProcessingException e) { // its message would quote the text
+        } catch (JacksonException e) { // its message would quote the text
             return JSON.missingNode();
         }
+    }
+
+    /** Returns a scalar as text, and null as {@code "null"}. An object, a list and a missing node give the empty text. */
+    public static String asText(JsonNode node) {
+        return node.isNull() ? "null" : node.asString("");
     }
 }

@@ -1,8 +1,7 @@
 package io.kha.internal.util;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.ErrorCode;
 import java.lang.ref.SoftReference;
 import java.util.AbstractMap;
@@ -15,6 +14,9 @@ import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Reads objects, but parses the schema of a CRD only when somebody looks into it. Schemas are nine tenths of an add-on's text, and most plans
@@ -55,7 +57,7 @@ public final class LazySchemas {
         var parents = parents(trees);
         if (marks.isEmpty()
                 || !marks.equals(
-                        parents.stream().map(it -> it.path(KEY).asText()).toList())) {
+                        parents.stream().map(it -> asText(it.path(KEY))).toList())) {
             return parser.apply(text);
         }
         var whole = new Whole(() -> parents(parser.apply(text)));

@@ -1,8 +1,5 @@
 package io.kha.internal.util;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.step.ClusterApi;
@@ -17,6 +14,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /**
  * Checks the versions of the libraries that kha uses. A program's build may choose other versions than kha needs, or mix two versions. The
@@ -31,16 +30,14 @@ public final class Libraries {
             Pattern.compile("bc(?:prov|pkix|util)-[\\w-]+-(\\d+\\.\\d+)[\\d.]*\\.jar");
 
     private static final List<Library> ALL = List.of(
+            new Library("com.fasterxml.jackson.annotation.JsonProperty", "jackson-annotations 2.21 or later"),
             new Library(
-                    "com.fasterxml.jackson.annotation.JsonProperty",
-                    "jackson-annotations 2.15 or later, in one version with the rest of Jackson"),
+                    "tools.jackson.core.JsonParser",
+                    "jackson-core 3.1 or later, in one version with the rest of Jackson"),
+            new Library("tools.jackson.databind.ObjectMapper", "jackson-databind 3.1 or later"),
             new Library(
-                    "com.fasterxml.jackson.core.JsonFactory",
-                    "jackson-core 2.15 or later, in one version with the rest of Jackson"),
-            new Library("com.fasterxml.jackson.databind.ObjectMapper", "jackson-databind 2.15 or later"),
-            new Library(
-                    "com.fasterxml.jackson.dataformat.yaml.YAMLFactory",
-                    "jackson-dataformat-yaml 2.15 or later, in one version with the rest of Jackson"),
+                    "tools.jackson.dataformat.yaml.YAMLFactory",
+                    "jackson-dataformat-yaml 3.1 or later, in one version with the rest of Jackson"),
             new Library("com.google.gson.Gson", "gson 2.10 or later"),
             new Library(EXTENSION, "bcprov-jdk18on as new as bcpkix-jdk18on"),
             new Library("org.slf4j.Logger", "slf4j-api 2.0 or later"),
@@ -67,11 +64,7 @@ public final class Libraries {
      */
     public static void check(Runnable certificates) {
         attempt(() -> {
-            try {
-                return new YAMLMapper().readTree(new JsonMapper().writeValueAsString(Map.of("a", List.of(1))));
-            } catch (JsonProcessingException e) {
-                throw new IllegalStateException("Jackson does not read what it has written", e);
-            }
+            return new YAMLMapper().readTree(new JsonMapper().writeValueAsString(Map.of("a", List.of(1))));
         });
         // This also tells jars without a version in their names.
         boolean older = together(BUILDER, "org.bouncycastle.cert.DeltaCertificateTool")

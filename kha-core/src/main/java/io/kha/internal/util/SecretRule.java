@@ -1,13 +1,15 @@
 package io.kha.internal.util;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.TextNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * The one rule for what looks secret although nobody has declared it so: by its name, by the {@code name} beside a {@code value}, or by
@@ -128,9 +130,9 @@ public final class SecretRule {
             return list;
         }
         if (!node.isObject()) {
-            return leaf(node, isNamed(key, node.asText()), found);
+            return leaf(node, isNamed(key, asText(node)), found);
         }
-        var kind = node.path("kind").asText();
+        var kind = asText(node.path("kind"));
         if (kind.equals("CustomResourceDefinition")) {
             return node; // its descriptions speak of passwords, and have none
         }
@@ -142,7 +144,7 @@ public final class SecretRule {
                 var data = copy.putObject(name);
                 value.properties().forEach(it -> data.set(it.getKey(), leaf(it.getValue(), true, found)));
             } else if (name.equals("value") && value.isValueNode()) {
-                copy.set(name, leaf(value, isNamedVariable(node.path("name").asText(), value.asText()), found));
+                copy.set(name, leaf(value, isNamedVariable(asText(node.path("name")), asText(value)), found));
             } else {
                 copy.set(name, walk(name, value, found));
             }
@@ -151,10 +153,10 @@ public final class SecretRule {
     }
 
     private static JsonNode leaf(JsonNode value, boolean whole, Consumer<String> found) {
-        var text = value.isTextual() || value.isNumber() ? value.asText() : "";
+        var text = value.isString() || value.isNumber() ? asText(value) : "";
         var secrets = whole && !text.isEmpty() ? List.of(text) : inText(text);
         secrets.forEach(found);
-        return secrets.isEmpty() ? value : TextNode.valueOf(whole ? MASK : masked(text));
+        return secrets.isEmpty() ? value : StringNode.valueOf(whole ? MASK : masked(text));
     }
 
     /** The secrets in a text with settings. */

@@ -1,9 +1,5 @@
 package io.kha.internal.util;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,6 +23,9 @@ import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.ReaderException;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * Reads YAML and JSON as kubectl and Helm do. It gives the documents that are not empty, as maps in the order of the text, lists, and
@@ -136,32 +135,29 @@ public final class YamlDocuments {
 
     /** Unlike YAML, JSON may have any character, an escaped slash, and objects one after the other, as {@code jq} prints them. */
     private boolean readAsJson(String text) {
-        var factory = JsonFactory.builder()
-                .disable(JsonFactory.Feature.USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING) // no secret stays with the thread
-                .build();
         int valuesBefore = values;
         long charactersBefore = characters;
         var read = new ArrayList<@Nullable Object>();
-        try (var parser = factory.createParser(text)) {
+        try (var parser = JsonTrees.JSON.createParser(text)) {
             while (parser.nextToken() != null) {
                 read.add(value(parser, 0));
             }
             documents.addAll(read);
             return true;
-        } catch (IOException e) { // YAML in braces, or nothing that can be read
+        } catch (JacksonException e) { // YAML in braces, or nothing that can be read
             values = valuesBefore;
             characters = charactersBefore;
             return false;
         }
     }
 
-    private @Nullable Object value(JsonParser parser, int depth) throws IOException {
+    private @Nullable Object value(JsonParser parser, int depth) {
         line = parser.currentTokenLocation().getLineNr() - 1;
-        var text = parser.getText();
+        var text = parser.getString();
         count(text, depth);
         if (parser.hasToken(JsonToken.START_OBJECT)) {
             var map = new LinkedHashMap<String, @Nullable Object>();
-            for (var key = parser.nextFieldName(); key != null; key = parser.nextFieldName()) {
+            for (var key = parser.nextName(); key != null; key = parser.nextName()) {
                 count(key, depth);
                 parser.nextToken();
                 map.put(key, value(parser, depth + 1));

@@ -2,8 +2,8 @@ package io.kha.internal.util;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /** What {@link YamlDocuments#read} gives, as trees to look things up in and to change. */
 public final class YamlTrees {

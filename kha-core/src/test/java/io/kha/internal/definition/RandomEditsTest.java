@@ -3,11 +3,6 @@ package io.kha.internal.definition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.ErrorCode;
@@ -41,6 +36,12 @@ import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Random edits over the schema's keys, on the manual's definitions in several layouts. {@code -Dkha.edits=N} sets how many. */
 @Tag("slow")
@@ -277,9 +278,9 @@ class RandomEditsTest {
                 case 0 -> list.remove(index);
                 case 1 -> list.insert(random.nextInt(list.size() + 1), next(item, random));
                 case 2 -> list.add(next(list.get(list.size() - 1), random));
-                case 3 -> list.add(list.remove(item.has("address") || item.isTextual() ? index : list.size() - 1));
+                case 3 -> list.add(list.remove(item.has("address") || item.isString() ? index : list.size() - 1));
                 default -> {
-                    if (item.isContainerNode()) {
+                    if (item.isContainer()) {
                         return change(item, sections, where, random);
                     }
                     list.set(index, next(item, random));
@@ -304,7 +305,7 @@ class RandomEditsTest {
         int choice = random.nextInt(6);
         if (fields.has(name) && choice == 0) {
             fields.remove(name);
-        } else if (fields.has(name) && choice > 1 && fields.get(name).isContainerNode()) {
+        } else if (fields.has(name) && choice > 1 && fields.get(name).isContainer()) {
             return change(fields.get(name), below, at, random);
         } else if (fields.has(name) && choice > 1) {
             fields.set(name, next(fields.get(name), random));
@@ -329,13 +330,13 @@ class RandomEditsTest {
             var copy = fields.deepCopy();
             for (var key : List.of("name", "address")) {
                 if (copy.has(key)) {
-                    copy.put(key, next(copy.get(key).asText()));
+                    copy.put(key, next(copy.get(key).asString()));
                 }
             }
             return copy;
         }
-        if (value.isTextual()) {
-            return TextNode.valueOf(random.nextInt(5) == 0 ? one(WORDS, random) : next(value.asText()));
+        if (value.isString()) {
+            return StringNode.valueOf(random.nextInt(5) == 0 ? one(WORDS, random) : next(value.asString()));
         }
         return JSON.valueToTree(value.isBoolean() ? (Object) !value.asBoolean() : (Object) (value.asLong() + 1));
     }
@@ -350,8 +351,8 @@ class RandomEditsTest {
     private static void changes(JsonNode before, JsonNode after, List<String> path, List<List<String>> found) {
         if (before.isObject() && after.isObject() && before.path("text").equals(after.path("text"))) {
             var keys = new TreeSet<String>();
-            before.fieldNames().forEachRemaining(keys::add);
-            after.fieldNames().forEachRemaining(keys::add);
+            before.propertyNames().forEach(keys::add);
+            after.propertyNames().forEach(keys::add);
             keys.forEach(key -> changes(before.path(key), after.path(key), Lists.with(path, key), found));
         } else if (!before.equals(after)) {
             found.add(path);
@@ -394,7 +395,7 @@ class RandomEditsTest {
         if (text.replace("\ufeff", "").startsWith("{")) {
             try {
                 JSON.readTree(edited.replace("\ufeff", ""));
-            } catch (IOException e) {
+            } catch (JacksonException e) {
                 return Optional.of("no JSON");
             }
         }

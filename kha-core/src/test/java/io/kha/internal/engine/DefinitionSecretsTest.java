@@ -6,7 +6,6 @@ import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.*;
 import io.kha.ClusterStatus;
 import io.kha.Leader;
@@ -20,6 +19,7 @@ import java.time.Instant;
 import java.util.*;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.node.StringNode;
 
 /** The secrets of a definition are masked in every run, whether or not the run has sent them. */
 class DefinitionSecretsTest {
@@ -80,7 +80,7 @@ class DefinitionSecretsTest {
                     .collect(Collectors.joining("", "p", "w"));
             var redactor = new Redactor();
             redactor.learn(Secret.of(password));
-            var json = new TextNode(password).toString();
+            var json = new StringNode(password).toString();
 
             for (var spelling : List.of(
                     password,

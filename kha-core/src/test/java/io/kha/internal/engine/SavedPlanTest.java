@@ -9,14 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.IntNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Kha;
@@ -45,6 +37,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.IntNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.NullNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** A plan that is saved, reviewed, and applied by another process. */
 class SavedPlanTest {
@@ -511,8 +511,8 @@ class SavedPlanTest {
         var damages = List.<JsonNode>of(
                 NullNode.instance,
                 MissingNode.getInstance(),
-                TextNode.valueOf("m1"),
-                TextNode.valueOf(""),
+                StringNode.valueOf("m1"),
+                StringNode.valueOf(""),
                 IntNode.valueOf(-1),
                 JSON.readTree("1e400"),
                 JSON.createArrayNode(),

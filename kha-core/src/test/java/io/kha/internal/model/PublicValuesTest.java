@@ -2,7 +2,6 @@ package io.kha.internal.model;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Addons;
 import io.kha.Chart;
 import io.kha.Cluster;
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.node.MissingNode;
 
 /** Which values of a chart a plan shows. */
 class PublicValuesTest {

@@ -1,8 +1,5 @@
 package io.kha.internal.recipe;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ConfigFile;
@@ -26,6 +23,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** The cluster of a case: three masters and a worker, but for what is said. */
 final class GivenCluster {
@@ -43,7 +43,7 @@ final class GivenCluster {
     private static List<Host> hosts(JsonNode names) {
         var hosts = new ArrayList<Host>();
         names.forEach(n -> {
-            var words = n.asText().split(" ");
+            var words = n.asString().split(" ");
             var last = NETS.get(words[0].charAt(0)) + Integer.parseInt(words[0].substring(1));
             hosts.add(Host.of(words[0], words.length > 1 ? words[1] : "10.0.0." + last));
         });
@@ -58,12 +58,12 @@ final class GivenCluster {
                     .endpoint(Endpoint.vip("10.0.0.80").on("eth0"))
                     .network(Cni.bridge("10.244.0.0/16"))
                     .programs(Programs.present());
-            said.fields().forEachRemaining(f -> say(c, f.getKey(), f.getValue()));
+            said.properties().forEach(f -> say(c, f.getKey(), f.getValue()));
         });
     }
 
     private void say(Cluster.Builder c, String what, JsonNode node) {
-        var text = node.asText();
+        var text = node.asString();
         switch (what) {
             case "kubernetes" -> c.kubernetes(text);
             case "masters" -> c.masters(hosts(node));
@@ -110,9 +110,9 @@ final class GivenCluster {
                 c.programs(text.equals("folder") ? Programs.folder(folder) : Programs.apt(a -> a.uri(PACKAGES)));
             case "apt" ->
                 c.programs(Programs.apt(a -> {
-                    var apt = node.has("uri") ? a.uri(node.get("uri").asText()) : a;
-                    apt = node.has("key") ? apt.key(node.get("key").asText()) : apt;
-                    return node.has("version") ? apt.version(node.get("version").asText()) : apt;
+                    var apt = node.has("uri") ? a.uri(node.get("uri").asString()) : a;
+                    apt = node.has("key") ? apt.key(node.get("key").asString()) : apt;
+                    return node.has("version") ? apt.version(node.get("version").asString()) : apt;
                 }));
             case "system" ->
                 c.system(system -> {
@@ -121,7 +121,7 @@ final class GivenCluster {
                     all = node.has("firewall-off") ? all.firewallOff() : all;
                     all = node.has("containerd")
                             ? all.containerd(
-                                    d -> d.root(node.at("/containerd/root").asText()))
+                                    d -> d.root(node.at("/containerd/root").asString()))
                             : all;
                     for (var file : strings(node.path("files")).entrySet()) {
                         all = all.file(file.getKey(), ConfigFile.text(file.getValue()));
@@ -150,7 +150,7 @@ final class GivenCluster {
             case "bind-port" -> c.kubeadm(k -> k.bindPort(node.asInt()));
             case "args" ->
                 c.kubeadm(k ->
-                        k.extraArgs(Kubeadm.Component.valueOf(node.get("of").asText()), strings(node.get("are"))));
+                        k.extraArgs(Kubeadm.Component.valueOf(node.get("of").asString()), strings(node.get("are"))));
             case "kubectl-users" -> c.kubeadm(k -> k.kubectlUsers(text.split(" ")));
             case "serviceSubnet" -> c.serviceSubnet(text);
             case "ignorePreflight" -> c.kubeadm(k -> k.ignorePreflight(text));
@@ -169,12 +169,12 @@ final class GivenCluster {
     }
 
     private static String[] texts(JsonNode node, String key) {
-        return Lists.stream(node.path(key)).map(JsonNode::asText).toArray(String[]::new);
+        return Lists.stream(node.path(key)).map(JsonNode::asString).toArray(String[]::new);
     }
 
     private static Map<String, String> strings(JsonNode node) {
         var map = new HashMap<String, String>();
-        node.fields().forEachRemaining(f -> map.put(f.getKey(), f.getValue().asText()));
+        node.properties().forEach(f -> map.put(f.getKey(), f.getValue().asString()));
         return map;
     }
 
@@ -185,11 +185,11 @@ final class GivenCluster {
     /** The files that can be sent; each has the digest of its name, and of what more is said of it. */
     Inventory inventory(JsonNode said) {
         var programs = new HashMap<String, Content.Local>();
-        said.path("programs").forEach(p -> programs.put(p.asText().split(" ")[0], local(p.asText())));
+        said.path("programs").forEach(p -> programs.put(p.asString().split(" ")[0], local(p.asString())));
         var archives = new ArrayList<Inventory.Archive>();
         said.path("archives").forEach(a -> {
             var names = new ArrayList<String>();
-            a.forEach(n -> names.add(n.asText()));
+            a.forEach(n -> names.add(n.asString()));
             archives.add(new Inventory.Archive(local(String.join(" ", names)), names));
         });
         return new Inventory(programs, strings(said.path("machines")), archives);

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.Secret;
 import io.kha.internal.adoption.Neighbours;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
 
 /** A host as a case gives it: a bare one, but for what is said. */
 final class GivenHost {
@@ -86,40 +86,40 @@ final class GivenHost {
 
     /** Changes what is said, and leaves the rest. */
     void say(JsonNode said) {
-        said.fields().forEachRemaining(part -> {
+        said.properties().forEach(part -> {
             var node = part.getValue();
             switch (part.getKey()) {
                 case "silent" -> silent = node.asBoolean();
-                case "files" -> node.fields().forEachRemaining(f -> file(f.getKey(), f.getValue()));
+                case "files" -> node.properties().forEach(f -> file(f.getKey(), f.getValue()));
                 case "units" ->
-                    node.fields()
-                            .forEachRemaining(u -> unit(u.getKey(), u.getValue().asText()));
+                    node.properties().forEach(u -> unit(u.getKey(), u.getValue().asString()));
                 case "packages" ->
-                    node.fields().forEachRemaining(p -> {
-                        var words = p.getValue().asText().split(" ");
+                    node.properties().forEach(p -> {
+                        var words = p.getValue().asString().split(" ");
                         values.put(
                                 new Read.Package(p.getKey()),
                                 new PackageState(words[0], words[words.length - 1].equals("held")));
                     });
                 case "sysctls" ->
-                    node.fields()
-                            .forEachRemaining(s -> values.put(
-                                    new Read.Sysctl(s.getKey()), s.getValue().asText()));
-                case "commands" -> node.fields().forEachRemaining(c -> answer(c.getKey(), c.getValue()));
-                case "containers" -> node.fields().forEachRemaining(c -> container(c.getKey(), c.getValue()));
+                    node.properties()
+                            .forEach(s -> values.put(
+                                    new Read.Sysctl(s.getKey()), s.getValue().asString()));
+                case "commands" -> node.properties().forEach(c -> answer(c.getKey(), c.getValue()));
+                case "containers" -> node.properties().forEach(c -> container(c.getKey(), c.getValue()));
                 case "images" -> {
                     var names = StreamSupport.stream(node.spliterator(), false)
-                            .map(JsonNode::asText)
+                            .map(JsonNode::asString)
                             .collect(java.util.stream.Collectors.toSet());
                     for (var engine : io.kha.transport.Engine.values()) {
                         values.put(
                                 new Read.Images(engine),
-                                node.asText().equals("unknown") ? UNKNOWN : new ImageList(true, names));
+                                node.asString().equals("unknown") ? UNKNOWN : new ImageList(true, names));
                     }
                 }
                 case "runs" ->
-                    node.fields().forEachRemaining(r -> {
-                        var words = List.of(r.getValue().asText().split(" ")); // RUNNING kubeadm init .., DONE 1, LOST
+                    node.properties().forEach(r -> {
+                        var words =
+                                List.of(r.getValue().asString().split(" ")); // RUNNING kubeadm init .., DONE 1, LOST
                         var status = RunState.Status.valueOf(words.get(0));
                         var argv = words.subList(1, words.size());
                         var begun = new Op.Exec(argv, null, r.getKey(), Duration.ZERO, Map.of());
@@ -132,13 +132,13 @@ final class GivenHost {
     }
 
     private void file(String path, JsonNode node) {
-        if (node.asText().equals("absent")) {
+        if (node.asString().equals("absent")) {
             for (var depth : Read.Depth.values()) {
                 values.put(new Read.File(path, depth), FileState.ABSENT);
             }
             return;
         }
-        if (node.asText().equals("folder")) {
+        if (node.asString().equals("folder")) {
             values.put(
                     Read.file(path), new FileState(FileState.Kind.DIRECTORY, "0700", "root:root", 0, "", null, null));
             return;
@@ -148,10 +148,10 @@ final class GivenHost {
                     Read.file(path),
                     new FileState(
                             FileState.Kind.FILE,
-                            node.path("mode").asText("0644"),
+                            node.path("mode").asString("0644"),
                             "root:root",
                             1,
-                            node.get("sha256").asText(),
+                            node.get("sha256").asString(),
                             null,
                             null));
             return;
@@ -159,19 +159,19 @@ final class GivenHost {
         var was = (FileState) answer(Read.text(path));
         file(
                 path,
-                node.path("mode").asText(was.isFile() ? was.mode() : "0644"),
-                node.path("owner").asText("root:root"),
+                node.path("mode").asString(was.isFile() ? was.mode() : "0644"),
+                node.path("owner").asString("root:root"),
                 text(node, was.text() == null ? "" : was.text()));
     }
 
     private String text(JsonNode node, String was) {
         if (node.has("ca")) {
-            return pems.authority(node.get("ca").asText()).certificate();
+            return pems.authority(node.get("ca").asString()).certificate();
         }
         if (node.has("ca-key")) {
-            return pems.authority(node.get("ca-key").asText()).key().revealText();
+            return pems.authority(node.get("ca-key").asString()).key().revealText();
         }
-        return node.isTextual() ? node.asText() : node.path("text").asText(was);
+        return node.isString() ? node.asString() : node.path("text").asString(was);
     }
 
     private void unit(String name, String words) {
@@ -195,20 +195,20 @@ final class GivenHost {
         values.keySet().removeIf(r -> r instanceof Read.Command c && matches(argv, c));
         commands.put(
                 argv,
-                node.isTextual()
-                        ? new CommandAnswer(0, node.asText(), "")
+                node.isString()
+                        ? new CommandAnswer(0, node.asString(), "")
                         : new CommandAnswer(
                                 node.path("exit").asInt(),
-                                node.path("out").asText(),
-                                node.path("err").asText()));
+                                node.path("out").asString(),
+                                node.path("err").asString()));
     }
 
     private void container(String name, JsonNode node) {
         var was = (ContainerState) answer(new Read.Container(name));
         var labels = new HashMap<>(was.labels());
         node.path("labels")
-                .fields()
-                .forEachRemaining(l -> labels.put(l.getKey(), l.getValue().asText()));
+                .properties()
+                .forEach(l -> labels.put(l.getKey(), l.getValue().asString()));
         values.put(
                 new Read.Container(name),
                 new ContainerState(true, node.path("running").asBoolean(true), labels));

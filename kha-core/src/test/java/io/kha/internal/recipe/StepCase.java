@@ -2,8 +2,6 @@ package io.kha.internal.recipe;
 
 import static org.junit.jupiter.api.Assertions.*;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.engine.Stage;
@@ -28,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** One case: hosts as they are given, a step, and what it decides. */
 final class StepCase {
@@ -39,8 +39,8 @@ final class StepCase {
     private final Map<String, GivenHost> hosts = new LinkedHashMap<>();
 
     StepCase(Step step, JsonNode said, GivenCluster clusters, Pems pems) {
-        said.fieldNames()
-                .forEachRemaining(name -> assertTrue(
+        said.propertyNames()
+                .forEach(name -> assertTrue(
                         List.of(
                                         "cluster",
                                         "inventory",
@@ -69,12 +69,12 @@ final class StepCase {
                 said.path("done")) { // what this or another step has left, on a host, some time ago, for a cluster
             var then = done.has("cluster") ? clusters.of(done.get("cluster")) : cluster;
             var host =
-                    then.host(done.isTextual() ? done.asText() : done.get("on").asText());
+                    then.host(done.isString() ? done.asString() : done.get("on").asString());
             var source = pems.source(
                     Pems.NOW.minus(Duration.ofDays(done.path("days-ago").asInt())));
             var files = done.has("inventory") ? clusters.inventory(done.get("inventory")) : inventory;
             var stage = stage(then, files, source);
-            var doer = done.has("step") ? stepOf(done.get("step").asText()) : step;
+            var doer = done.has("step") ? stepOf(done.get("step").asString()) : step;
             if (decide(doer, stage, host, true, new ArrayList<>()) instanceof Decision.Change change) {
                 var made = stage.made(host, change.ops());
                 hosts.get(host.name()).made(change.ops(), made);
@@ -84,13 +84,13 @@ final class StepCase {
         }
         say("but");
         if (said.has("planned")) { // before it, on another host, in the same plan
-            var host = cluster.host(said.get("planned").asText());
+            var host = cluster.host(said.get("planned").asString());
             var stage = stage(cluster, inventory, pems.source(Pems.NOW));
             var change = (Decision.Change) decide(step, stage, host, false, new ArrayList<>());
             hosts.get(host.name()).values(stage.made(host, change.ops()));
         }
         var on = said.has("on")
-                ? cluster.host(said.get("on").asText())
+                ? cluster.host(said.get("on").asString())
                 : cluster.hosts().get(0);
         decide(cluster, inventory, on);
     }
@@ -104,7 +104,7 @@ final class StepCase {
     }
 
     private void say(String what) {
-        said.path(what).fields().forEachRemaining(h -> hosts.get(h.getKey()).say(h.getValue()));
+        said.path(what).properties().forEach(h -> hosts.get(h.getKey()).say(h.getValue()));
     }
 
     private Stage stage(Cluster cluster, Inventory inventory, Source source) {
@@ -166,7 +166,7 @@ final class StepCase {
                 }
             }
         } catch (UnknownRead u) {
-            assertEquals(expect.path("unknown").asText(), u.getMessage());
+            assertEquals(expect.path("unknown").asString(), u.getMessage());
             if (expect.has("bound")) {
                 Fleet fleet = stage.fleet(false, on, List.of());
                 compare(expect.get("bound"), step.bound(fleet.seen(on), fleet, u));
@@ -178,7 +178,7 @@ final class StepCase {
     private static void compare(JsonNode expect, Decision decision) {
         if (decision instanceof Decision.Change change) {
             assertEquals(
-                    expect.path("change").asText(expect.toString()),
+                    expect.path("change").asString(expect.toString()),
                     change.reason(),
                     () -> describe(change.ops()).toString());
             assertEquals(strings(expect.path("ops")), describe(change.ops()));
@@ -198,17 +198,17 @@ final class StepCase {
         } else if (decision instanceof Decision.Refused refused) {
             var fragments = expect.path("refused");
             assertTrue(fragments.isObject(), () -> refused.toString());
-            assertEquals(fragments.path("where").asText(), refused.where());
+            assertEquals(fragments.path("where").asString(), refused.where());
             contains(refused.what(), fragments.path("what"));
             contains(refused.remedy(), fragments.path("remedy"));
         } else {
-            assertEquals("satisfied", expect.asText());
+            assertEquals("satisfied", expect.asString());
         }
     }
 
     private static void contains(String text, JsonNode fragment) {
         assertFalse(fragment instanceof MissingNode, text);
-        var wanted = fragment.asText();
+        var wanted = fragment.asString();
         if (wanted.startsWith("!")) {
             assertFalse(text.contains(wanted.substring(1)), () -> wanted + " in " + text);
         } else {
@@ -219,7 +219,7 @@ final class StepCase {
     private void contents(JsonNode expect, List<Op> ops) {
         var wanted = expect.path("contents");
         var missing = new TreeSet<String>();
-        wanted.fieldNames().forEachRemaining(missing::add);
+        wanted.propertyNames().forEach(missing::add);
         for (var op : ops) {
             if (op instanceof Op.WriteFile w && missing.remove(w.path())) {
                 content(wanted.get(w.path()), new String(w.content().inline(), StandardCharsets.UTF_8));
@@ -233,13 +233,13 @@ final class StepCase {
 
     private void content(JsonNode wanted, String text) {
         if (wanted.has("ca")) {
-            assertEquals(pems.authority(wanted.get("ca").asText()).certificate(), text);
+            assertEquals(pems.authority(wanted.get("ca").asString()).certificate(), text);
         } else if (wanted.has("ca-key")) {
-            assertEquals(pems.authority(wanted.get("ca-key").asText()).key().revealText(), text);
+            assertEquals(pems.authority(wanted.get("ca-key").asString()).key().revealText(), text);
         } else if (wanted.isArray()) {
             wanted.forEach(fragment -> contains(text, fragment));
         } else {
-            assertEquals(wanted.asText(), text);
+            assertEquals(wanted.asString(), text);
         }
     }
 
@@ -249,7 +249,7 @@ final class StepCase {
 
     private static List<String> strings(JsonNode node) {
         var all = new ArrayList<String>();
-        node.forEach(n -> all.add(n.asText()));
+        node.forEach(n -> all.add(n.asString()));
         return all;
     }
 }

@@ -3,7 +3,6 @@ package io.kha.internal.render;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The cases of the scripts notice the mistakes of {@code scripts/mistakes.yaml}. {@link ScriptsTest} shows that they pass without. */
 @Tag("slow")
@@ -28,11 +28,11 @@ class PlantedMistakesTest {
                 .readTree(ScriptCase.FOLDER.resolve("mistakes.yaml").toFile())
                 .valueStream()
                 .map(each -> new Mistake(
-                        each.get("mistake").asText(),
-                        each.get("script").asText(),
-                        each.get("caughtBy").asText(),
-                        each.get("right").asText(),
-                        each.get("wrong").asText()))
+                        each.get("mistake").asString(),
+                        each.get("script").asString(),
+                        each.get("caughtBy").asString(),
+                        each.get("right").asString(),
+                        each.get("wrong").asString()))
                 .toList();
     }
 

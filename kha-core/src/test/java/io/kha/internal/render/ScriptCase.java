@@ -1,9 +1,5 @@
 package io.kha.internal.render;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
@@ -29,13 +25,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** A file {@code scripts/SCRIPT/NAME.yaml} with the files that it uses. The README beside them has the format. */
 record ScriptCase(String script, String name, JsonNode data) {
     static final Path FOLDER = Path.of("src/test/resources/scripts");
 
     private static final YAMLMapper YAML = YAMLMapper.builder()
-            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
     private static final Set<String> REPLACED = Set.of("command", "arguments", "restarting", "using");
     private static final Set<String> JOINED = Set.of("functions", "helpers", "setup", "start", "meanwhile");
@@ -99,9 +99,10 @@ record ScriptCase(String script, String name, JsonNode data) {
             if (REPLACED.contains(key)) {
                 all.set(key, entry.getValue());
             } else if (JOINED.contains(key)) {
-                all.put(key, all.path(key).asText("") + entry.getValue().asText() + "\n");
+                all.put(key, all.path(key).asString("") + entry.getValue().asString() + "\n");
             } else if (MERGED.contains(key)) {
-                ObjectNode merged = entry.getValue().deepCopy(); // first, because the first answer that fits is taken
+                var merged =
+                        (ObjectNode) entry.getValue().deepCopy(); // first, because the first answer that fits is taken
                 all.path(key).properties().forEach(e -> merged.putIfAbsent(e.getKey(), e.getValue()));
                 all.set(key, merged);
             } else if (!EXPECTED.contains(key) && !key.equals("use") && !key.equals("again")) {
@@ -117,7 +118,7 @@ record ScriptCase(String script, String name, JsonNode data) {
             if (!each.isValueNode()) {
                 throw new IllegalArgumentException("put this in quotes: " + each);
             }
-            texts.add(each.asText());
+            texts.add(each.asString());
         }
         return texts;
     }
@@ -131,20 +132,20 @@ record ScriptCase(String script, String name, JsonNode data) {
     }
 
     String text(String key) {
-        return data.path(key).asText("");
+        return data.path(key).asString("");
     }
 
     /** The call with the command for which its first word may be short. */
     String spelledOut(String call) {
         var first = call.split(" ", 2)[0];
-        return data.path("short").path(first).asText(first) + call.substring(first.length());
+        return data.path("short").path(first).asString(first) + call.substring(first.length());
     }
 
     String shortened(String call) {
         return data.path("short").properties().stream()
-                .filter(each -> call.startsWith(each.getValue().asText() + " "))
-                .map(each ->
-                        each.getKey() + call.substring(each.getValue().asText().length()))
+                .filter(each -> call.startsWith(each.getValue().asString() + " "))
+                .map(each -> each.getKey()
+                        + call.substring(each.getValue().asString().length()))
                 .reduce(call, (one, other) -> other.length() < one.length() ? other : one);
     }
 
@@ -155,7 +156,7 @@ record ScriptCase(String script, String name, JsonNode data) {
             if (!each.getValue().isValueNode()) {
                 throw new IllegalArgumentException("put this in quotes: " + each.getValue());
             }
-            map.putIfAbsent(spelledOut(each.getKey()), each.getValue().asText(""));
+            map.putIfAbsent(spelledOut(each.getKey()), each.getValue().asString(""));
         }
         return map;
     }

@@ -1,6 +1,5 @@
 package io.kha.internal.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +14,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** The files of a case's host at one moment. A folder's path ends with a slash. */
 record ScriptFiles(Map<String, File> files) {
@@ -81,11 +81,11 @@ record ScriptFiles(Map<String, File> files) {
             return is == null && (wanted.isNull() || wanted.has("optional"));
         }
         if (wanted.has("link") || !is.link.isEmpty()) {
-            return wanted.has("link") ? wanted.path("link").asText().equals(is.link) : wanted.has("optional");
+            return wanted.has("link") ? wanted.path("link").asString().equals(is.link) : wanted.has("optional");
         }
         var text = wanted.isObject() ? wanted.path("text") : wanted;
-        return is.mode.equals(wanted.path("mode").asText(was == null || !was.link.isEmpty() ? is.mode : was.mode))
-                && (text.isMissingNode() || is.text.equals(text.asText()) || is.text.equals(text.asText() + "\n"))
+        return is.mode.equals(wanted.path("mode").asString(was == null || !was.link.isEmpty() ? is.mode : was.mode))
+                && (text.isMissingNode() || is.text.equals(text.asString()) || is.text.equals(text.asString() + "\n"))
                 && ScriptCase.texts(wanted.path("has")).stream().allMatch(part -> has(is.text, part))
                 && ScriptCase.texts(wanted.path("lacks")).stream().noneMatch(part -> has(is.text, part));
     }

@@ -1,6 +1,5 @@
 package io.kha.internal.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Writes the folder that a case sees as {@code /test}: its files, its stand-ins and the real programs. */
 final class ScriptHost {
@@ -48,13 +48,13 @@ final class ScriptHost {
         }
         Files.createDirectories(isFolder ? path : path.getParent());
         if (file.has("link")) {
-            Files.createSymbolicLink(path, Path.of(file.path("link").asText()));
+            Files.createSymbolicLink(path, Path.of(file.path("link").asString()));
             return;
         }
         if (!isFolder) {
-            Files.writeString(path, (file.isObject() ? file.path("text") : file).asText(""));
+            Files.writeString(path, (file.isObject() ? file.path("text") : file).asString(""));
         }
-        mode(path, file.path("mode").asText(isFolder ? "755" : "644"));
+        mode(path, file.path("mode").asString(isFolder ? "755" : "644"));
     }
 
     private static void mode(Path path, String octal) throws IOException {

@@ -1,6 +1,5 @@
 package io.kha.internal.render;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the shell that kha has outside its scripts, so that a case runs the product's text and no copy of it. */
 final class ShellText {
@@ -20,12 +20,12 @@ final class ShellText {
     static Stream<String> command(JsonNode words) {
         return StreamSupport.stream(words.spliterator(), false).flatMap(word -> {
             if (word.has("template")) {
-                var text = Templates.text(word.path("template").asText());
+                var text = Templates.text(word.path("template").asString());
                 return Stream.of(
                         word.has("quoted") ? text.substring(text.indexOf('\'') + 1, text.lastIndexOf('\'')) : text);
             }
             return word.has("constant")
-                    ? words(constant(word.path("constant").asText()))
+                    ? words(constant(word.path("constant").asString()))
                     : ScriptCase.texts(word).stream();
         });
     }

@@ -2,7 +2,6 @@ package io.kha.internal.step;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +14,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Each pattern of a reason covers something that one of its steps does. This reads only files, so it needs no other test's run. */
 class HarmlessUsedTest {
@@ -69,7 +69,7 @@ class HarmlessUsedTest {
             var folder = "src/test/resources/steps/" + step.id().replace('/', '-');
             for (var file : Files.exists(Path.of(folder)) ? files(folder, 1) : List.<Path>of()) {
                 for (var op : yaml.readTree(file.toFile()).at("/expect/ops")) {
-                    use(step, op.asText()).ifPresent(uses::add);
+                    use(step, op.asString()).ifPresent(uses::add);
                 }
             }
         }

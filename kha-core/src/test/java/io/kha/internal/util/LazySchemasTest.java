@@ -44,8 +44,8 @@ class LazySchemasTest {
         var yaml =
                 LazySchemas.yaml("s:\n  openAPIV3Schema:\n    a: [\nname: x\n").get(0);
         var json = LazySchemas.json("{\"openAPIV3Schema\":{[},\"name\":\"x\"}", JsonTrees::orMissing);
-        assertEquals("x", yaml.path("name").asText());
-        assertEquals("x", json.path("name").asText());
+        assertEquals("x", yaml.path("name").asString());
+        assertEquals("x", json.path("name").asString());
         assertThrows(KhaException.class, yaml::deepCopy);
         assertThrows(KhaException.class, json::deepCopy);
     }

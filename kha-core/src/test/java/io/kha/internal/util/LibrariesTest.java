@@ -86,13 +86,13 @@ class LibrariesTest {
     @Test
     void aMethodThatIsMissingIsToldByItsLibrary() {
         var missing = new NoSuchMethodError(
-                "'com.fasterxml.jackson.databind.JsonNode com.fasterxml.jackson.databind.ObjectMapper.readTree(int)'");
+                "'tools.jackson.databind.JsonNode tools.jackson.databind.ObjectMapper.readTree(int)'");
         var e = assertThrows(
                 KhaException.class,
                 () -> Libraries.attempt(() -> {
                     throw missing;
                 }));
-        assertTrue(e.getMessage().contains("kha needs jackson-databind 2.15 or later, found file:"), e.getMessage());
+        assertTrue(e.getMessage().contains("kha needs jackson-databind 3.1 or later, found file:"), e.getMessage());
         assertInstanceOf(NoSuchMethodError.class, e.getCause());
     }
 }

@@ -2,8 +2,6 @@ package io.kha.internal.util;
 
 import static org.junit.jupiter.api.Assertions.*;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.Yaml;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /** The expected values are those of {@code kubectl label --local -o json} 1.34. In the tables, | ends a line and → is a tab. */
 class YamlDocumentsTest {
@@ -133,7 +133,7 @@ class YamlDocumentsTest {
     }
 
     @Test
-    void whatWasWrittenIsRead_andADamagedTextIsReadOrRefused() throws JsonProcessingException {
+    void whatWasWrittenIsRead_andADamagedTextIsReadOrRefused() throws JacksonException {
         for (int seed = 0; seed < 300; seed++) {
             var random = new Random(seed);
             var documents = Stream.generate(() -> mapping(random, 0)).limit(3).toList();
@@ -156,7 +156,7 @@ class YamlDocumentsTest {
         }
     }
 
-    private static String written(Object document, Random random) throws JsonProcessingException {
+    private static String written(Object document, Random random) throws JacksonException {
         if (random.nextInt(3) == 0) {
             return new ObjectMapper().writeValueAsString(document) + "\n";
         }

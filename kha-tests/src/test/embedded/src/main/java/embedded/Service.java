@@ -6,6 +6,7 @@ import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.Kha;
+import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Report;
 import io.kha.ssh.*;
@@ -41,7 +42,7 @@ public final class Service {
     /** Brings a cluster up, and gives what is wrong with it then. */
     public Report keep(Cluster cluster) {
         try (var kha = Kha.over(transport, o -> o.recipe(Recipe.standard()))) {
-            kha.apply(kha.plan(cluster)).orThrow();
+            kha.apply(Plan.read(cluster, kha.plan(cluster).toJson())).orThrow();
             if (!kha.plan(cluster).isUpToDate()) {
                 throw new IllegalStateException("a second plan has changes");
             }

@@ -1,7 +1,5 @@
 package io.kha.scenarios.mistakes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.Loss;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.SimulatedFleet;
@@ -16,6 +14,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** What the user has at one moment, and what of it is out of reach. It looks at the simulation, and asks no code of kha's. */
 final class Belongings {
@@ -52,7 +52,7 @@ final class Belongings {
 
     Belongings(SimulatedFleet fleet) throws IOException {
         this.fleet = fleet;
-        list("Node").forEach(node -> nodes.put(node.at("/metadata/name").asText(), node));
+        list("Node").forEach(node -> nodes.put(node.at("/metadata/name").asString(), node));
         for (var kind : KINDS) {
             list(kind).forEach(object -> object(kind, object));
         }
@@ -96,8 +96,8 @@ final class Belongings {
     }
 
     private void object(String kind, JsonNode object) {
-        var name = object.at("/metadata/name").asText();
-        var namespace = object.at("/metadata/namespace").asText(name);
+        var name = object.at("/metadata/name").asString();
+        var namespace = object.at("/metadata/namespace").asString(name);
         var id = kind + " " + namespace + "/" + name;
         state.put(id, object.path("spec") + " " + object.path("data") + object.path("stringData"));
         boolean serves = kind.matches("Deployment|DaemonSet") || name.equals("coredns");
@@ -107,7 +107,7 @@ final class Belongings {
         // Data does not go with its add-on, and what was there before kha goes only with its namespace.
         var release = kind.matches("Namespace|PersistentVolumeClaim")
                 ? ""
-                : object.at("/metadata/annotations/meta.helm.sh~1release-name").asText();
+                : object.at("/metadata/annotations/meta.helm.sh~1release-name").asString();
         boolean earlier = object.path("data").has("own") || id.equals("ConfigMap kube-system/coredns");
         Predicate<Loss> named = loss -> loss.name().equals("Namespace/" + namespace)
                 || (!earlier && loss.name().equals(namespace + "/" + kind + "/" + name))
@@ -116,12 +116,12 @@ final class Belongings {
             pod(id, object, named);
             return;
         }
-        var content = object.at("/metadata/uid").asText() + object.at("/data/own");
+        var content = object.at("/metadata/uid").asString() + object.at("/data/own");
         things.put(id, new Thing(content, named.and(loss -> !loss.kind().equals(Loss.OBJECT_DATA))));
         if (kind.equals("Secret")) {
             Stream.of("data", "stringData")
                     .forEach(field -> object.path(field).forEachEntry((key, value) -> {
-                        if (!value.asText("").isEmpty()) {
+                        if (!value.asString("").isEmpty()) {
                             things.put("the value " + key + " of " + id, new Thing("", named));
                         }
                     }));
@@ -129,8 +129,8 @@ final class Belongings {
     }
 
     private void pod(String id, JsonNode pod, Predicate<Loss> withObject) {
-        var name = pod.at("/metadata/name").asText();
-        var on = pod.at("/spec/nodeName").asText();
+        var name = pod.at("/metadata/name").asString();
+        var on = pod.at("/spec/nodeName").asString();
         var node = nodes.get(on);
         if (node == null) {
             return;
@@ -140,10 +140,10 @@ final class Belongings {
         // No simulated controller ends a bare pod for a taint.
         boolean tolerates = node.at("/spec/taints")
                 .valueStream()
-                .filter(taint -> taint.path("effect").asText().equals("NoExecute"))
+                .filter(taint -> taint.path("effect").asString().equals("NoExecute"))
                 .allMatch(taint -> pod.at("/spec/tolerations").findValues("key").contains(taint.path("key")));
         if (tolerates && (!pod.path("metadata").has("ownerReferences") || pod.findValue("emptyDir") != null)) {
-            things.put(id, new Thing(pod.at("/metadata/uid").asText() + on, named));
+            things.put(id, new Thing(pod.at("/metadata/uid").asString() + on, named));
         }
         pod.at("/spec/nodeSelector").forEachEntry((label, value) -> {
             if (!value.equals(node.at("/metadata/labels").path(label))) {
@@ -183,7 +183,7 @@ final class Belongings {
 
     private void node(SimulatedHost host, JsonNode node) {
         state.put("Node " + host.name(), node.path("spec") + " " + node.at("/metadata/labels"));
-        if (node.at("/status/conditions/0/status").asText().equals("True")) {
+        if (node.at("/status/conditions/0/status").asString().equals("True")) {
             things.put("the ready node " + host.name(), new Thing("", wipes(host)));
         }
         var flags = Stream.concat(

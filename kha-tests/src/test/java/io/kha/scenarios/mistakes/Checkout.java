@@ -1,17 +1,16 @@
 package io.kha.scenarios.mistakes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.Secret;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.yaml.YAMLMapper;
+import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 
 /** What a CI job has: texts by their paths. Those in the folder {@code variables} stand for its secret variables. */
 record Checkout(Map<String, String> files) {
@@ -20,7 +19,7 @@ record Checkout(Map<String, String> files) {
     static final String VARIABLES = "variables/";
 
     private static final YAMLMapper YAML = YAMLMapper.builder()
-            .disable(YAMLGenerator.Feature.SPLIT_LINES, YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+            .disable(YAMLWriteFeature.SPLIT_LINES, YAMLWriteFeature.WRITE_DOC_START_MARKER)
             .build();
 
     /** The files of a release of the user's applications. */
@@ -38,11 +37,7 @@ record Checkout(Map<String, String> files) {
     }
 
     static JsonNode tree(String text) {
-        try {
-            return YAML.readTree(text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return YAML.readTree(text);
     }
 
     JsonNode definition() {
@@ -51,11 +46,7 @@ record Checkout(Map<String, String> files) {
 
     /** With this definition, which gets a line for each value. */
     Checkout with(JsonNode definition) {
-        try {
-            return with(DEFINITION, YAML.writeValueAsString(definition));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return with(DEFINITION, YAML.writeValueAsString(definition));
     }
 
     Checkout with(String path, String text) {

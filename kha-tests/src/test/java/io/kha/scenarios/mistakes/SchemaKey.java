@@ -1,12 +1,12 @@
 package io.kha.scenarios.mistakes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Definition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A place for a value that the schema of definitions has.
@@ -49,7 +49,7 @@ record SchemaKey(List<Level> way, JsonNode schema, String description) {
         return new SchemaKey(
                 Stream.concat(way.stream(), Stream.of(new Level(form, step))).toList(),
                 its,
-                its.path("description").asText(description));
+                its.path("description").asString(description));
     }
 
     /** Whether a path of a document, with {@link #ITEM} for each index, leads here. */

@@ -3,13 +3,13 @@ package io.kha.scenarios.mistakes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Definition;
 import io.kha.scenarios.mistakes.SchemaKey.Level;
 import java.io.IOException;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 /** A new key of the schema is walked without anybody remembering it. */
 class SchemaKeysTest {

@@ -2,8 +2,6 @@ package io.kha.scenarios.mistakes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.testing.SimulatedFleet;
@@ -15,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A cluster where walks begin, and the jobs that have made it: a build, and three releases of the user's applications. */
 record Start(SimulatedFleet fleet, List<Job> jobs) {
@@ -69,7 +69,7 @@ record Start(SimulatedFleet fleet, List<Job> jobs) {
 
     private static void create(SimulatedFleet fleet, JsonNode object) {
         var path = Belongings.path(
-                object.path("kind").asText(), object.at("/metadata/namespace").asText());
+                object.path("kind").asString(), object.at("/metadata/namespace").asString());
         var answer = fleet.ask("POST", path, "application/json", object.toString());
         assertEquals(201, answer.status(), answer::body);
     }

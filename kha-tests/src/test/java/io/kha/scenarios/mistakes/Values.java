@@ -1,18 +1,18 @@
 package io.kha.scenarios.mistakes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.scenarios.mistakes.SchemaKey.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** Makes up values for keys of the schema. It knows no key by its name. */
 final class Values {
@@ -38,7 +38,7 @@ final class Values {
 
     private void collect(JsonNode node) {
         if (node.isValueNode()) {
-            ofDocument.add(node.asText());
+            ofDocument.add(node.asString());
         }
         node.propertyStream()
                 .map(field -> field.getKey())
@@ -78,16 +78,16 @@ final class Values {
     private ObjectNode object(SchemaKey key, JsonNode form, JsonNode former) {
         var object = JsonNodeFactory.instance.objectNode();
         var keys = form.path("properties");
-        boolean same = form.path("required").valueStream().allMatch(name -> former.has(name.asText()));
+        boolean same = form.path("required").valueStream().allMatch(name -> former.has(name.asString()));
         former.forEachEntry((name, value) -> {
             if (keys.isMissingNode() || (keys.has(name) && (!isLocal(keys.path(name)) || (same && isInside(value))))) {
                 object.set(name, value);
             }
         });
         for (var name : form.path("required")) {
-            if (!object.has(name.asText())) {
-                var child = key.child(form, name.asText(), keys.path(name.asText()));
-                object.set(name.asText(), of(child, former.isValueNode() ? former : MissingNode.getInstance()));
+            if (!object.has(name.asString())) {
+                var child = key.child(form, name.asString(), keys.path(name.asString()));
+                object.set(name.asString(), of(child, former.isValueNode() ? former : MissingNode.getInstance()));
             }
         }
         return object;
@@ -111,8 +111,8 @@ final class Values {
         } else if (type.contains("object") && (!type.contains("string") || random.nextBoolean())) {
             return FIELDS.get(random.nextInt(FIELDS.size())).deepCopy();
         }
-        var pattern = Pattern.compile(form.path("pattern").asText(""));
-        return TextNode.valueOf(Stream.generate(() -> isLocal(form) ? local() : text(key, former.asText("")))
+        var pattern = Pattern.compile(form.path("pattern").asString(""));
+        return StringNode.valueOf(Stream.generate(() -> isLocal(form) ? local() : text(key, former.asString("")))
                 .limit(100)
                 .filter(pattern.asPredicate())
                 .findFirst()
@@ -126,7 +126,7 @@ final class Values {
     }
 
     private static boolean isInside(JsonNode value) {
-        return !value.asText().matches("[/~].*|.*://.*");
+        return !value.asString().matches("[/~].*|.*://.*");
     }
 
     /** A file, a folder or a variable. */

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.addons;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.internal.objects.CrdChange;
 import io.kha.internal.objects.Doc;
@@ -20,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The CRDs in a chart's folders {@code crds}. Helm makes them once and never changes them, so the API would drop a newer chart's fields. */
 final class ChartKinds {

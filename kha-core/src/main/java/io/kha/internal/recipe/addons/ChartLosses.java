@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.addons;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.internal.objects.Deletion;
@@ -20,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** What Helm would delete, and what Kubernetes would delete after it. Each method takes a fleet without planned changes. */
 final class ChartLosses {
@@ -161,7 +161,7 @@ final class ChartLosses {
     private static Stream<String> filledKeys(JsonNode secret) {
         return Stream.of("data", "stringData")
                 .flatMap(field -> secret.path(field).properties().stream())
-                .filter(entry -> !entry.getValue().asText("").isEmpty())
+                .filter(entry -> !entry.getValue().asString("").isEmpty())
                 .map(Map.Entry::getKey)
                 .distinct();
     }

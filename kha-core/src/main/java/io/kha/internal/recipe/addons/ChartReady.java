@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.addons;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.internal.model.ObjectConditions;
@@ -29,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** {@code chart-ready/NAME}: waits until the Deployments, StatefulSets and DaemonSets of a release have their pods. */
 final class ChartReady extends NamedStep {

@@ -1,7 +1,5 @@
 package io.kha.internal.recipe.addons;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.Secret;
 import io.kha.internal.objects.Kinds;
@@ -26,6 +24,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code chart-repaired/NAME}: no object of a release is missing. They come from Helm's record, so no hook runs and no value is drawn anew.
@@ -103,7 +103,7 @@ final class ChartRepaired extends FixedReadsStep implements MaintenanceStep {
     }
 
     private JsonNode marked(ObjectName name, JsonNode document) {
-        ObjectNode object = document.deepCopy();
+        var object = (ObjectNode) document.deepCopy();
         var metadata = object.withObject("/metadata");
         metadata.put("namespace", name.namespace()); // kubectl drops it for a kind that has none
         metadata.properties().removeIf(field -> field.getValue().isNull());

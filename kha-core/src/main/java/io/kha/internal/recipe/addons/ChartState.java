@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.addons;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
@@ -23,6 +23,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** How a release differs from its chart in the definition. Says nothing of a secret value but its key. */
 final class ChartState {
@@ -31,7 +33,7 @@ final class ChartState {
 
     /** Helm keeps all numbers as floating ones. */
     private static final Comparator<JsonNode> SAME =
-            (a, b) -> a.isNumber() && b.isNumber() ? Double.compare(a.asDouble(), b.asDouble()) : a.equals(b) ? 0 : 1;
+            (a, b) -> a.isNumber() && b.isNumber() ? Double.compare(a.asDouble(0), b.asDouble(0)) : a.equals(b) ? 0 : 1;
 
     private ChartState() {}
 
@@ -175,7 +177,7 @@ final class ChartState {
         var shown = publicValues(deployed, chart, Stream.empty(), fleet);
         var was = isOurs(deployed)
                 ? shown.values(deployed.values())
-                : ChartValues.scalars(ChartValues.masked(deployed.values(), PublicValues.HIDDEN.asText(), it -> false));
+                : ChartValues.scalars(ChartValues.masked(deployed.values(), asText(PublicValues.HIDDEN), it -> false));
         var is = shown.values(ChartValues.of(chart, fleet.cluster()));
         return changedKeys(deployed, chart, fleet).stream()
                 .map(key -> ValueChange.of(key, was, is))
@@ -213,7 +215,7 @@ final class ChartState {
         var keys = new TreeSet<String>();
         if (isOurs(revision)) {
             YamlTrees.ifReadable("keys: " + revision.description().split(SECRET, 2)[1])
-                    .forEach(list -> list.path("keys").forEach(key -> keys.add(key.asText())));
+                    .forEach(list -> list.path("keys").forEach(key -> keys.add(asText(key))));
         }
         return keys;
     }

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.addons;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.internal.model.Charts;
@@ -35,6 +34,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** {@code charts/removed}: the cluster has no release of kha's that the definition lacks. */
 final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Destructive, Deletion.Uninstalling {

@@ -2,8 +2,6 @@ package io.kha.internal.recipe.addons;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
@@ -23,6 +21,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * {@code charts/failed}: Helm knows what failed revisions have done. It removes what its last deployed revision had and the next one lacks,

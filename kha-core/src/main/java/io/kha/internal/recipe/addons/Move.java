@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.addons;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Chart;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.objects.Installed;
@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * An object that a chart of the definition gives, and that leaves manifests or another release, or is taken over from nobody.
@@ -110,7 +112,7 @@ record Move(ObjectName object, Chart to, boolean kept, boolean found, boolean ig
                 if (object.holdsData() || fits(object, wanted, live)) {
                     boolean done = Helm.release(live).equals(chart.namespace() + "/" + chart.name());
                     boolean found = wasFound(object, live, now) || (chart.takesOver() && isNobodys(live));
-                    var content = wanted.<ObjectNode>deepCopy().remove(List.of("metadata", "status"));
+                    var content = ((ObjectNode) wanted).deepCopy().remove(List.of("metadata", "status"));
                     // Helm patches other kinds by the difference of two revisions, which is empty for an object that it
                     // adopts.
                     boolean ignored =
@@ -140,17 +142,15 @@ record Move(ObjectName object, Chart to, boolean kept, boolean found, boolean ig
                 && IMMUTABLE.stream()
                         .allMatch(field -> given.at(field).isObject()
                                 ? given.at(field).equals(live.at(field))
-                                : !given.at(field).isTextual()
-                                        || given.at(field)
-                                                .asText()
-                                                .equals(live.at(field).asText()));
+                                : !given.at(field).isString()
+                                        || asText(given.at(field)).equals(asText(live.at(field))));
     }
 
     private static List<String> containers(JsonNode workload) {
         var spec = workload.path("spec");
         return Lists.stream(
                         (spec.has("jobTemplate") ? spec.at("/jobTemplate/spec") : spec).at("/template/spec/containers"))
-                .map(container -> container.path("name").asText())
+                .map(container -> asText(container.path("name")))
                 .toList();
     }
 }

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.addons;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Loss;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The changes of a network's chart that cost running pods their network. */
 final class NetworkChanges {

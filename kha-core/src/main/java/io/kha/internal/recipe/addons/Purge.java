@@ -2,7 +2,6 @@ package io.kha.internal.recipe.addons;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Addon;
 import io.kha.Cluster;
 import io.kha.Problem;
@@ -32,6 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Holds the names in {@code purge} and {@code keep} against the add-ons that the cluster has. */
 public final class Purge {

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.addons;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Problem;
 import io.kha.internal.model.Charts;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Charts whose pods a pod security standard refuses. Only an apply can render a chart, so a plan warns, and the apply stops before Helm. */
 public final class RefusedPods {

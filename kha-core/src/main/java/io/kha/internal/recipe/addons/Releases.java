@@ -1,8 +1,7 @@
 package io.kha.internal.recipe.addons;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Chart;
 import io.kha.PlannedStep;
 import io.kha.internal.model.Charts;
@@ -21,6 +20,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What other chapters ask of Helm's records. */
 public final class Releases {
@@ -95,7 +97,7 @@ public final class Releases {
         for (var hook : revision.hooks().toList()) {
             var object = ObjectName.of(hook, revision.namespace());
             if (object.kind().matches("Job|Pod")
-                    && hook.at("/metadata/annotations/helm.sh~1hook").asText().contains(event)
+                    && asText(hook.at("/metadata/annotations/helm.sh~1hook")).contains(event)
                     && new Doc(hook).pod(object.kind()).node() instanceof ObjectNode pod) {
                 pod.putObject("metadata")
                         .put("name", object.kind() + " " + object.name())
@@ -111,7 +113,7 @@ public final class Releases {
         return Charts.of(fleet.cluster()).stream()
                 .filter(chart -> step.id().equals(StepId.CHART.ofAddon(chart.name())) && isDue(chart, fleet))
                 .flatMap(chart -> objects(chart, fleet))
-                .anyMatch(object -> object.path("kind").asText().matches("DaemonSet|Installation"));
+                .anyMatch(object -> asText(object.path("kind")).matches("DaemonSet|Installation"));
     }
 
     /** Whether kha has made a revision of a chart's release. */

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.addons;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Chart;
 import io.kha.ErrorCode;
 import io.kha.Host;
@@ -38,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The objects that a chart gives with the definition's values. Only a master has Helm, the cluster's kinds and what templates look up, and a
@@ -177,8 +179,8 @@ record Rendering(
 
     /** The names of those hooks whose event has this part. */
     static List<String> hooks(Stream<JsonNode> hooks, String event) {
-        return hooks.filter(it -> it.at(HOOK).asText().contains(event))
-                .map(it -> Shown.plain(it.path("kind").asText() + "/" + ApiLists.name(it)))
+        return hooks.filter(it -> asText(it.at(HOOK)).contains(event))
+                .map(it -> Shown.plain(asText(it.path("kind")) + "/" + ApiLists.name(it)))
                 .sorted(Comparator.comparing(name -> !name.matches("(Job|Pod)/.*"))) // the others only serve these
                 .toList();
     }

@@ -1,9 +1,8 @@
 package io.kha.internal.recipe.addons;
 
 import static io.kha.internal.util.JsonTrees.JSON;
+import static io.kha.internal.util.JsonTrees.asText;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Chart;
 import io.kha.ErrorCode;
 import io.kha.Secret;
@@ -14,6 +13,7 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.ParseCache;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.LazySchemas;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.UnreadableYaml;
@@ -49,6 +49,9 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** A revision of a release, as Helm records it in a Secret: JSON with the values and the objects, compressed and in base64. */
 final class Revision {
@@ -149,19 +152,19 @@ final class Revision {
     }
 
     String name() {
-        return secret.at("/metadata/labels/name").asText();
+        return asText(secret.at("/metadata/labels/name"));
     }
 
     String namespace() {
-        return secret.at("/metadata/namespace").asText();
+        return asText(secret.at("/metadata/namespace"));
     }
 
     int number() {
-        return secret.at("/metadata/labels/version").asInt();
+        return secret.at("/metadata/labels/version").asInt(0);
     }
 
     String status() {
-        return isBase() ? "failed" : secret.at("/metadata/labels/status").asText();
+        return isBase() ? "failed" : asText(secret.at("/metadata/labels/status"));
     }
 
     boolean isBase() {
@@ -216,20 +219,20 @@ final class Revision {
 
     /** What kha has noted of a revision that it made and that succeeded; otherwise Helm's own words. */
     String description() {
-        return release().at("/info/description").asText();
+        return asText(release().at("/info/description"));
     }
 
     /** When Helm began to make it, in the whole seconds that the API has. */
     Optional<Instant> began() {
-        return Optional.of(release().at("/info/last_deployed").asText())
+        return Optional.of(asText(release().at("/info/last_deployed")))
                 .filter(time -> !time.isEmpty())
                 .map(time -> OffsetDateTime.parse(time).toInstant().truncatedTo(ChronoUnit.SECONDS));
     }
 
     /** The chart's name and version. */
     String chart() {
-        return release().at("/chart/metadata/name").asText() + " "
-                + release().at("/chart/metadata/version").asText();
+        return asText(release().at("/chart/metadata/name")) + " "
+                + asText(release().at("/chart/metadata/version"));
     }
 
     /** The values that Helm was given, with the secret ones. */
@@ -251,7 +254,7 @@ final class Revision {
     }
 
     private Stream<String> texts() {
-        return Lists.stream(release().path("manifest")).map(JsonNode::asText);
+        return Lists.stream(release().path("manifest")).map(JsonTrees::asText);
     }
 
     private Stream<JsonNode> parsed(String text) {
@@ -281,12 +284,12 @@ final class Revision {
     }
 
     private Stream<String> definitionTexts() {
-        return Lists.stream(release().at("/chart/files")).map(JsonNode::asText);
+        return Lists.stream(release().at("/chart/files")).map(JsonTrees::asText);
     }
 
     Stream<JsonNode> hooks() {
         return Lists.stream(release().path("hooks"))
-                .flatMap(hook -> YamlTrees.ifReadable(hook.path("manifest").asText()).stream());
+                .flatMap(hook -> YamlTrees.ifReadable(asText(hook.path("manifest"))).stream());
     }
 
     /** The hooks that Helm deletes only after they have succeeded. If it did not get there, it cannot create them again. */
@@ -301,7 +304,7 @@ final class Revision {
                     var policies = hook.path("delete_policies").toString();
                     return policies.contains("hook-succeeded") && !policies.contains("before-hook-creation");
                 })
-                .map(hook -> hook.path("manifest").asText());
+                .map(hook -> asText(hook.path("manifest")));
     }
 
     /** Names the first document whose objects are unknown, and so are missing from all that this revision tells. */
@@ -377,11 +380,11 @@ final class Revision {
             var read = unpacked();
             var chart = read.withObject("/chart").retain("metadata", "files");
             var files = Lists.stream(chart.path("files"))
-                    .filter(file -> file.path("name").asText().matches("crds/.*\\.(ya?ml|json)"))
-                    .map(file -> Base64.getDecoder().decode(file.path("data").asText("")))
+                    .filter(file -> asText(file.path("name")).matches("crds/.*\\.(ya?ml|json)"))
+                    .map(file -> Base64.getDecoder().decode(file.path("data").asString("")))
                     .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
             files.forEach(chart.putArray("files")::add);
-            split(read.path("manifest").asText()).forEach(read.putArray("manifest")::add);
+            split(asText(read.path("manifest"))).forEach(read.putArray("manifest")::add);
             release = read;
         }
         return release;
@@ -390,9 +393,9 @@ final class Revision {
     private ObjectNode unpacked() {
         try {
             var base64 = Base64.getDecoder();
-            var packed = base64.decode(base64.decode(secret.at("/data/release").asText()));
+            var packed = base64.decode(base64.decode(asText(secret.at("/data/release"))));
             return JSON.readValue(new GZIPInputStream(new ByteArrayInputStream(packed), 1 << 16), ObjectNode.class);
-        } catch (IOException | IllegalArgumentException e) { // its message may quote values
+        } catch (IOException | JacksonException | IllegalArgumentException e) { // its message may quote values
             throw ErrorCode.UNREADABLE_STATE.exception(
                     "the Secret " + ObjectConditions.name(secret) + " is not a Helm release record that kha can read",
                     "delete that Secret");

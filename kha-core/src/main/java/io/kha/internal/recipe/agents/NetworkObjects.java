@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.agents;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Manifests;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The DaemonSets, Deployments and ConfigMaps that a definition gives for the pods' network. */
 final class NetworkObjects {

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.agents;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Finding;
@@ -35,6 +36,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * {@code network/ready}: waits for those of the network's pods that no add-on waits for: the DaemonSets of its one manifest, and what
@@ -75,9 +77,8 @@ public final class NetworkReady extends NamedStep {
                             .filter(NetworkChart.CALICO::equals)
                             .isPresent()) {
                 JsonNode values = ChartValues.plain(chart, cluster);
-                var host = ChartValues.at(values, NetworkValues.CALICO_ENDPOINT).asText("");
-                var port = NetworkValues.effective(values, "kubernetesServiceEndpoint.port")
-                        .asText();
+                var host = ChartValues.at(values, NetworkValues.CALICO_ENDPOINT).asString("");
+                var port = asText(NetworkValues.effective(values, "kubernetesServiceEndpoint.port"));
                 var version = NetworkChart.version(chart).filter(any -> !values.has("tigeraOperator"));
                 waits.addAll(ofCalico(
                         host,

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.agents;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.model.NetworkWorkloads;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Kinds;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * {@code network/restarted}: no pod of the network is older than the last change of a ConfigMap of the network that it reads. Agents read
@@ -106,7 +108,7 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
         return Stream.of("configMap", "configMapRef", "configMapKeyRef")
                 .filter(any -> status(workload).replacesPods())
                 .flatMap(key -> workload.at("/spec/template/spec").findValues(key).stream())
-                .map(reference -> reference.path("name").asText())
+                .map(reference -> asText(reference.path("name")))
                 .distinct()
                 .toList();
     }
@@ -144,7 +146,7 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
     }
 
     private static RolloutStatus status(JsonNode workload) {
-        return new RolloutStatus(workload.path("kind").asText(), new Doc(workload));
+        return new RolloutStatus(asText(workload.path("kind")), new Doc(workload));
     }
 
     private static Read.Api pods(JsonNode workload) {

@@ -1,8 +1,7 @@
 package io.kha.internal.recipe.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Host;
@@ -41,6 +40,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * What a backup has beside the snapshot of etcd.
@@ -309,17 +311,14 @@ public record BackupContents(
     /** The reverse of {@link #about}. */
     public static BackupContents from(JsonNode about, Instant taken, Map<String, Secret> keys) {
         var settings = new TreeMap<String, String>();
-        about.path("settings")
-                .properties()
-                .forEach(each -> settings.put(each.getKey(), each.getValue().asText()));
+        about.path("settings").properties().forEach(each -> settings.put(each.getKey(), asText(each.getValue())));
         var nodes = new ArrayList<String>();
-        about.path("nodes").forEach(name -> nodes.add(name.asText()));
+        about.path("nodes").forEach(name -> nodes.add(asText(name)));
         nodes.addAll(otherNodes(settings));
         var signers = new TreeMap<>(keys);
         about.path(ROTATED)
-                .forEach(
-                        key -> CaFiles.of(Rotation.Key.valueOf(key.asText())).ifPresent(ca -> keepSigner(ca, signers)));
-        return new BackupContents(taken, settings, about.path("endpoint").asText(), nodes, signers);
+                .forEach(key -> CaFiles.of(Rotation.Key.valueOf(asText(key))).ifPresent(ca -> keepSigner(ca, signers)));
+        return new BackupContents(taken, settings, asText(about.path("endpoint")), nodes, signers);
     }
 
     /** The nodes that the backup's definition named. */

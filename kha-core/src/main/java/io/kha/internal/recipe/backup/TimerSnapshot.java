@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Host;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** A snapshot of a member's timer. It has no keys, so it becomes a backup with those of a master, if they are the keys of its time. */
 public record TimerSnapshot(SnapshotName name, Host member) {

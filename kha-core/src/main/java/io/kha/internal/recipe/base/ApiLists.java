@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.base;
 
 import static io.kha.internal.util.JsonTrees.JSON;
+import static io.kha.internal.util.JsonTrees.asText;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.FoundCluster;
@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Lists of the Kubernetes API, for steps that decide on them or change them from a host. */
 public final class ApiLists {
@@ -62,7 +63,7 @@ public final class ApiLists {
     /** One value of a ConfigMap; empty if it does not exist. */
     public static String value(Fleet fleet, Read.Api configMap, String key) {
         return object(fleet, configMap)
-                .map(map -> map.path("data").path(key).asText())
+                .map(map -> asText(map.path("data").path(key)))
                 .orElse("");
     }
 
@@ -110,11 +111,11 @@ public final class ApiLists {
     }
 
     public static String name(JsonNode object) {
-        return object.at("/metadata/name").asText();
+        return asText(object.at("/metadata/name"));
     }
 
     public static List<String> addresses(JsonNode node) {
-        return node.at("/status/addresses").findValuesAsText("address");
+        return node.at("/status/addresses").findValuesAsString("address");
     }
 
     /** The names of these nodes, to their internal addresses. An unknown address is empty. */

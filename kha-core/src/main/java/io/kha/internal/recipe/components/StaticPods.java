@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.components;
 
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
@@ -48,6 +47,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.databind.node.StringNode;
 
 /** The programs of kubeadm's control plane, which the kubelet runs. Each script restarts them by {@code replace_pod} of restarts.sh. */
 public record StaticPods(Cluster cluster) implements Components {
@@ -190,7 +190,7 @@ public record StaticPods(Cluster cluster) implements Components {
         var text = unlabelled(manifest);
         var word = "--" + flag + "=" + value;
         var plain = word.matches("[!-~]*") && !word.endsWith(":");
-        var line = "$1" + Matcher.quoteReplacement(plain ? word : new TextNode(word).toString());
+        var line = "$1" + Matcher.quoteReplacement(plain ? word : new StringNode(word).toString());
         var old = entry(text, flag);
         var command = Pattern.compile("(?m)^( *- )[\"']?(\\S*/)?" + program + "[\"']?$")
                 .matcher(text);

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.drift;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.SettingValues;
 import io.kha.internal.recipe.base.Known;
@@ -23,6 +24,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * What kubeadm may have been given for a file. A value that none of these explains was set by hand.
@@ -71,7 +73,7 @@ record Baseline(
                         () -> YamlTrees.read(
                                 KubeadmDocuments.init(cluster, cluster.masters().get(0), "")))
                 .stream()
-                .filter(document -> document.path("kind").asText().equals(kind))
+                .filter(document -> asText(document.path("kind")).equals(kind))
                 .findFirst()
                 .orElseThrow();
     }

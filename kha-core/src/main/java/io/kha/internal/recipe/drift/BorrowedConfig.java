@@ -1,8 +1,5 @@
 package io.kha.internal.recipe.drift;
 
-import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.recipe.base.ApiLists;
@@ -22,6 +19,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import tools.jackson.core.JsonPointer;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Makes another node's kubelet configuration fit a node that has lost its own: manual edits and newer settings are left out.

@@ -1,8 +1,7 @@
 package io.kha.internal.recipe.drift;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.checks.OwnAddresses;
@@ -21,6 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /**
  * One setting that somebody has changed in a node's file.
@@ -46,12 +48,12 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
         }
         return node.isObject()
                 ? "{" + fields(node) + "}"
-                : PLAIN.matcher(node.asText()).matches() ? node.asText() : node.toString();
+                : PLAIN.matcher(asText(node)).matches() ? asText(node) : node.toString();
     }
 
     private static String fields(JsonNode node) {
         return node.properties().stream()
-                .map(field -> line(new TextNode(field.getKey())) + ": " + line(field.getValue()))
+                .map(field -> line(new StringNode(field.getKey())) + ": " + line(field.getValue()))
                 .collect(Collectors.joining(", "));
     }
 
@@ -69,7 +71,7 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
         var key = key();
         var kept = keptBy.orElseThrow();
         while (!kept.has(key) && kept.isObject() && kept.size() == 1) {
-            var section = kept.fieldNames().next();
+            var section = kept.propertyNames().iterator().next();
             kept = kept.path(section);
             definition = definition.path(section);
         }
@@ -81,7 +83,7 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
     }
 
     private String value() {
-        return keptBy.map(kept -> kept.findPath(key()).asText()).orElse("");
+        return keptBy.map(kept -> asText(kept.findPath(key()))).orElse("");
     }
 
     /** The address of a node at which the edit has a program listen. No other node could. */

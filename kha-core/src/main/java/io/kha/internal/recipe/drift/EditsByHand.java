@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.drift;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.adoption.InForce;
@@ -80,7 +82,7 @@ final class EditsByHand implements Comparison {
         if (!names.isEmpty() && seen.get(Ownership.CLAIM).exists()) {
             var first = YamlTrees.ifReadable(InitDocument.text(fleet)).stream()
                     .flatMap(document -> Lists.stream(document.at("/apiServer/certSANs")))
-                    .map(name -> InForce.plain(name.asText()))
+                    .map(name -> InForce.plain(asText(name)))
                     .toList();
             var noted = SettingNotes.inForce(group, seen, fleet);
             var leaving = cluster.leaving().stream().flatMap(host -> Stream.of(host.name(), host.address()));

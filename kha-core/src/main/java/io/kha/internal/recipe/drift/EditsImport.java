@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.drift;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** Puts the edits that {@link DriftCheck} reports into a definition. It is a check, so that the engine reads what it asks for. */
 public final class EditsImport extends NamedCheck implements SymptomCheck {
@@ -176,8 +178,7 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
     private static void merge(JsonNode kept, Cluster.Builder cluster) {
         var kubeadm = kept.path("kubeadm");
         if (kept.has("images")) {
-            cluster.images(
-                    images -> images.repository(kept.at("/images/repository").asText()));
+            cluster.images(images -> images.repository(asText(kept.at("/images/repository"))));
         }
         for (var component : Component.values()) {
             var key = OwnAddresses.key(component);
@@ -186,11 +187,11 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
                 cluster.kubeadm(k -> k.mergeExtraArgs(component, flags));
             }
             for (var volume : kubeadm.path("extraVolumes").path(key)) {
-                var path = volume.path("mountPath").asText();
+                var path = asText(volume.path("mountPath"));
                 var added = new Volume(
-                        volume.path("hostPath").asText(),
+                        asText(volume.path("hostPath")),
                         path,
-                        volume.path("readOnly").asBoolean());
+                        volume.path("readOnly").asBoolean(false));
                 cluster.kubeadm(k -> {
                     var others = k.extraVolumes(component).stream()
                             .filter(it -> !it.mountPath().equals(path));
@@ -200,7 +201,7 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
         }
         kubeadm.path("certSans")
                 .forEach(name -> cluster.kubeadm(
-                        k -> k.certSans(Lists.with(k.certSans(), name.asText()).toArray(String[]::new))));
+                        k -> k.certSans(Lists.with(k.certSans(), asText(name)).toArray(String[]::new))));
         if (kubeadm.has("patches")) {
             cluster.kubeadm(k -> k.mergePatches(KubeadmSettings.arguments(kubeadm.path("patches"))));
         }

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.drift;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.NodeFiles;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** Finds what was changed by hand in the kubelet's configuration and in kubeadm's file of its flags. */
 record KubeletEdits(Seen seen, Fleet fleet) {
@@ -49,8 +51,7 @@ record KubeletEdits(Seen seen, Fleet fleet) {
         defined.keySet().retainAll(file.values().keySet());
         var inForce = noted.<Map<String, String>>map(lines -> {
             var values = new TreeMap<>(defined);
-            lines.forEach(
-                    (name, json) -> values.put(name, JsonTrees.orMissing(json).asText()));
+            lines.forEach((name, json) -> values.put(name, asText(JsonTrees.orMissing(json))));
             return values;
         });
         defined.putAll(values(Baseline.document("KubeletConfiguration", fleet)));

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.drift;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the definition's fields that the running kubelet takes from a flag or from a file of its {@code --config-dir} instead. */
 final class KubeletOverrides implements Comparison {
@@ -118,18 +120,18 @@ final class KubeletOverrides implements Comparison {
     /** A flag replaces a whole field, but feature gates are merged. */
     private static boolean agrees(String flag, String value, JsonNode field) {
         if (field.isValueNode()) {
-            return Baseline.same(field.asText(), value);
+            return Baseline.same(asText(field), value);
         }
         var items = List.of(value.split(",", -1));
         if (field.isArray()) {
-            return Lists.stream(field).allMatch(item -> item.isObject() || items.contains(item.asText()));
+            return Lists.stream(field).allMatch(item -> item.isObject() || items.contains(asText(item)));
         }
         return field.properties().stream()
                 .allMatch(entry -> items.stream()
                         .map(item -> item.split("[=<]", 2))
                         .filter(pair -> pair.length == 2 && pair[0].equals(entry.getKey()))
                         .findFirst()
-                        .map(pair -> Baseline.same(pair[1], entry.getValue().asText()))
+                        .map(pair -> Baseline.same(pair[1], asText(entry.getValue())))
                         .orElse(flag.equals("feature-gates")));
     }
 }

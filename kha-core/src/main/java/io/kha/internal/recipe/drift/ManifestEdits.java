@@ -1,8 +1,7 @@
 package io.kha.internal.recipe.drift;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Host;
 import io.kha.internal.adoption.InForce;
 import io.kha.internal.adoption.SettingValues;
@@ -37,6 +36,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Finds what was changed by hand in the manifest of a static pod. */
 record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
@@ -66,7 +68,7 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         var has = pod.flags().get(flag);
         Predicate<JsonNode> differs =
                 given -> !StaticPod.given(pod.program(), given).flags().containsKey(flag)
-                        && !given.path("networking").path(field).asText().equals(has);
+                        && !asText(given.path("networking").path(field)).equals(has);
         return has != null
                         && differs.test(Baseline.document("ClusterConfiguration", fleet))
                         && Baseline.document(() -> ApiLists.clusterConfiguration(fleet))
@@ -111,18 +113,17 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
 
     /** Any version is right, since upgrades compare that. etcd keeps its image when the repository changes, so nothing tells its own. */
     private List<Edit> image() {
-        var image = pod.container().path("image").asText();
+        var image = asText(pod.container().path("image"));
         var from = image.replaceFirst("/(hyperkube|" + pod.program() + "):v1\\.[\\w.-]+$", "");
         Predicate<String> gives = repository ->
                 repository.isEmpty() ? from.matches("registry\\.k8s\\.io|k8s\\.gcr\\.io") : repository.equals(from);
         return group().filter(group -> !image.isEmpty() && !Baseline.isChanging(group, seen))
-                .filter(any -> !gives.test(Baseline.document("ClusterConfiguration", fleet)
-                        .path(REPOSITORY)
-                        .asText()))
+                .filter(any -> !gives.test(
+                        asText(Baseline.document("ClusterConfiguration", fleet).path(REPOSITORY))))
                 .flatMap(group -> Baseline.noted(group, seen, fleet))
                 .filter(noted -> !gives.test(noted.getOrDefault(REPOSITORY, "")) && !isPatched("image", image))
                 .flatMap(any -> Baseline.document(() -> ApiLists.clusterConfiguration(fleet)))
-                .filter(stored -> !gives.test(stored.path(REPOSITORY).asText()))
+                .filter(stored -> !gives.test(asText(stored.path(REPOSITORY))))
                 .map(any ->
                         Optional.of(Edit.below(from, "images", "repository")).filter(it -> !from.equals(image)))
                 .map(keptBy -> List.of(new Edit(path(), "the image", false, keptBy)))
@@ -163,7 +164,7 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         // The definition's certificatesDir may have changed since.
         var folder = item(pod.container().path("volumeMounts"), "name", group().isEmpty() ? "etcd-certs" : "k8s-certs")
                 .path("mountPath")
-                .asText(PkiFiles.USUAL)
+                .asString(PkiFiles.USUAL)
                 .replaceFirst("/(etcd)?$", "");
         var bound = OwnUrls.bound(fleet.cluster()).stream().anyMatch(it -> it == InForce.COMPONENTS.get(pod.program()));
         Function<JsonNode, Map<String, String>> given = document -> {
@@ -265,15 +266,11 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
             var hostPath = pod.hostPath(subject).orElse("");
             if (key.isPresent() && !hostPath.isEmpty() && !mount.has("subPath")) {
                 var volume = spec.objectNode().put("hostPath", hostPath).put("mountPath", subject);
-                volume.put("readOnly", mount.path("readOnly").asBoolean());
+                volume.put("readOnly", mount.path("readOnly").asBoolean(false));
                 return Optional.of(Edit.below(List.of(volume), "kubeadm", "extraVolumes", key.get()));
             }
             container.putArray("volumeMounts").add(mount);
-            spec.putArray("volumes")
-                    .add(item(
-                            pod.spec().path("volumes"),
-                            "name",
-                            mount.path("name").asText()));
+            spec.putArray("volumes").add(item(pod.spec().path("volumes"), "name", asText(mount.path("name"))));
         } else if (name.startsWith(StaticPod.VARIABLE)) {
             container.putArray("env").add(item(pod.container().path("env"), "name", subject));
         } else if (name.startsWith(StaticPod.RESOURCES)) {
@@ -290,7 +287,7 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
                     .forEach(it -> probe.set(it.getKey(), it.getValue().deepCopy()));
             probe.findParents("host").stream()
                     .filter(handler ->
-                            handler.path("host").asText().equals(seen.host().address()))
+                            asText(handler.path("host")).equals(seen.host().address()))
                     .forEach(handler -> ((ObjectNode) handler).remove("host"));
         } else if (name.startsWith(StaticPod.CONTAINER)) {
             spec.withArray("/containers").add(item(pod.spec().path("containers"), "name", subject));
@@ -306,7 +303,7 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
 
     private static JsonNode item(JsonNode list, String field, String value) {
         return Lists.stream(list)
-                .filter(item -> item.path(field).asText().equals(value))
+                .filter(item -> asText(item.path(field)).equals(value))
                 .findFirst()
                 .orElse(MissingNode.getInstance());
     }

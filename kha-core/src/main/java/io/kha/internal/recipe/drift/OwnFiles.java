@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.drift;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.InvalidClusterException;
@@ -214,8 +216,7 @@ record OwnFiles(Recipe recipe) implements Comparison {
     private static Optional<Cluster> earlier(History.Entry last, Cluster cluster) {
         var was = Documents.first(last.definition());
         try {
-            return Optional.of(cluster.with(c -> c.kubernetes(
-                            was.path("kubernetes").asText())
+            return Optional.of(cluster.with(c -> c.kubernetes(asText(was.path("kubernetes")))
                     .kubeadm(k -> {
                         for (var program : Kubeadm.Component.values()) {
                             var key = program.name().toLowerCase(Locale.ROOT).replace("_m", "M");

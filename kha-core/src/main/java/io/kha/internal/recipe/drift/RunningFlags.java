@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.drift;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.adoption.StaticPod;
@@ -50,9 +52,9 @@ final class RunningFlags implements Comparison {
 
     private static Optional<Drift> drift(String pod, Seen seen) {
         var written = Lists.stream(StaticPod.of(seen, pod).spec().path("containers"))
-                .filter(container -> container.at("/command/0").asText().equals(pod))
+                .filter(container -> asText(container.at("/command/0")).equals(pod))
                 .flatMap(container -> Stream.of("command", "args").flatMap(key -> Lists.stream(container.path(key))))
-                .map(word -> word.asText().replace('\n', ' '))
+                .map(word -> asText(word).replace('\n', ' '))
                 .toList();
         return seen.get(PROCESSES)
                 .out()

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.etcd;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.adoption.StaticPod;
@@ -121,8 +123,7 @@ public final class FullEtcd {
     static Optional<Long> appliedQuota(Fleet fleet) {
         return History.of(fleet).applied().stream()
                 .flatMap(last -> YamlTrees.ifReadable(last.definition()).stream())
-                .map(definition ->
-                        bytes(definition.at("/etcd/extraArgs/" + QUOTA).asText()))
+                .map(definition -> bytes(asText(definition.at("/etcd/extraArgs/" + QUOTA))))
                 .findFirst();
     }
 

@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.etcd;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
@@ -26,6 +26,8 @@ import io.kha.transport.Read;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Writes the flags of a stacked etcd into the ConfigMap from which kubeadm makes the manifests at a join or an upgrade. */
 public final class StackedFlagsStored extends FixedReadsStep implements MaintenanceStep {
@@ -47,8 +49,7 @@ public final class StackedFlagsStored extends FixedReadsStep implements Maintena
             return withoutApi(fleet);
         }
         var stored = Documents.object(seen, CONFIG);
-        var changed =
-                KubeadmSettings.withEtcdFlags(stored.path("data").path(KEY).asText(), wanted, dropped);
+        var changed = KubeadmSettings.withEtcdFlags(asText(stored.path("data").path(KEY)), wanted, dropped);
         if (changed.isEmpty()) {
             return Decision.satisfied();
         }

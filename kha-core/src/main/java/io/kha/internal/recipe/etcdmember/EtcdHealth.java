@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.etcdmember;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.logs.Awaiting;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
@@ -67,10 +69,10 @@ public final class EtcdHealth {
         var reads = new TreeMap<String, Read.Command>();
         for (var member :
                 JsonTrees.orMissing(seen.get(asking.membersRead()).out()).path("members")) {
-            var name = list.members().getOrDefault(member.path("ID").asText(), "");
+            var name = list.members().getOrDefault(asText(member.path("ID")), "");
             boolean asked = list.strangers().containsKey(EtcdMembership.id(member))
                     || (hosts.contains(name) && list.votes(name));
-            var url = member.path("clientURLs").path(0).asText();
+            var url = asText(member.path("clientURLs").path(0));
             if (asked && !url.isEmpty()) {
                 var argv = of(etcdctl.command(url, "endpoint", "health"));
                 reads.put(name, Read.passing(argv.toArray(String[]::new)));
@@ -109,8 +111,7 @@ public final class EtcdHealth {
     }
 
     private static String error(String line) {
-        var error =
-                line.startsWith("{") ? JsonTrees.orMissing(line).path("error").asText() : "";
+        var error = line.startsWith("{") ? asText(JsonTrees.orMissing(line).path("error")) : "";
         var at = error.lastIndexOf(DESCRIPTION);
         return at < 0 ? error : error.substring(at + DESCRIPTION.length()).replace("\"", "");
     }

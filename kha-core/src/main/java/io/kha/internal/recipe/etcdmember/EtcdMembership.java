@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.etcdmember;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.EtcdFolder;
@@ -29,6 +30,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * etcd's member list, compared with the definition.
@@ -62,7 +64,7 @@ public record EtcdMembership(
         var ids = ours.values().stream().map(EtcdMembership::id).toList();
         var strangers = new TreeMap<String, String>();
         for (var member : members) {
-            if (!member.path("isLearner").asBoolean() && !ids.contains(id(member))) {
+            if (!member.path("isLearner").asBoolean(false) && !ids.contains(id(member))) {
                 strangers.put(id(member), called(member, cluster));
             }
         }
@@ -77,12 +79,12 @@ public record EtcdMembership(
         var learners = new TreeSet<String>();
         for (var member : members) {
             urls(member).forEach(url -> peers.put(url, id(member)));
-            all.put(member.path("ID").asText(), called(member, cluster));
-            if (member.path("isLearner").asBoolean()) {
-                learners.add(member.path("ID").asText());
+            all.put(asText(member.path("ID")), called(member, cluster));
+            if (member.path("isLearner").asBoolean(false)) {
+                learners.add(asText(member.path("ID")));
             }
         }
-        ours.forEach((host, member) -> all.put(member.path("ID").asText(), host.name()));
+        ours.forEach((host, member) -> all.put(asText(member.path("ID")), host.name()));
         return new EtcdMembership(!members.isEmpty(), strangers, otherUrls, all, learners, peers);
     }
 
@@ -216,16 +218,16 @@ public record EtcdMembership(
     }
 
     static String id(JsonNode member) {
-        return member.path("ID").bigIntegerValue().toString(16);
+        return member.path("ID").asBigInteger(BigInteger.ZERO).toString(16);
     }
 
     private static String name(JsonNode member) {
-        return member.path("name").asText();
+        return asText(member.path("name"));
     }
 
     private static List<String> urls(JsonNode member) {
         var urls = new ArrayList<String>();
-        member.path("peerURLs").forEach(url -> urls.add(url.asText()));
+        member.path("peerURLs").forEach(url -> urls.add(asText(url)));
         return urls;
     }
 

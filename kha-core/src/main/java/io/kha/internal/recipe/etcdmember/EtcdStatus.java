@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.etcdmember;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.util.JsonTrees;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.semver4j.Semver;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A member's status, from {@code etcdctl endpoint status -w json}.
@@ -46,19 +48,19 @@ public record EtcdStatus(
 
     public static EtcdStatus of(CommandAnswer answer) {
         var status = JsonTrees.orMissing(answer.out()).path(0).path("Status");
-        var leader = status.path("leader").asText();
+        var leader = asText(status.path("leader"));
         return new EtcdStatus(
-                status.at("/header/cluster_id").asText(),
-                status.at("/header/member_id").asText(),
+                asText(status.at("/header/cluster_id")),
+                asText(status.at("/header/member_id")),
                 leader.equals("0") ? "" : leader,
-                status.path("version").asText(),
-                status.path("storageVersion").asText(status.path("version").asText()),
-                status.path("dbSize").asLong(),
-                status.path("dbSizeInUse").asLong(),
-                status.at("/header/revision").asText(),
+                asText(status.path("version")),
+                status.path("storageVersion").asString(asText(status.path("version"))),
+                status.path("dbSize").asLong(0),
+                status.path("dbSizeInUse").asLong(0),
+                asText(status.at("/header/revision")),
                 alarmed(status, "NOSPACE"),
                 alarmed(status, "CORRUPT"),
-                status.path("isLearner").asBoolean());
+                status.path("isLearner").asBoolean(false));
     }
 
     /** The version; empty if the member has not answered. */
@@ -69,7 +71,7 @@ public record EtcdStatus(
     private static Set<String> alarmed(JsonNode status, String kind) {
         var members = new TreeSet<String>();
         for (var error : status.path("errors").isArray() ? status.path("errors") : List.<JsonNode>of()) {
-            ALARM.matcher(error.asText())
+            ALARM.matcher(asText(error))
                     .results()
                     .filter(alarm -> alarm.group(2).equals(kind))
                     .forEach(alarm -> members.add(alarm.group(1)));

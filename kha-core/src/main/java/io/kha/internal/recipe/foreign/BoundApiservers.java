@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.foreign;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.Problem;
@@ -97,10 +99,10 @@ public final class BoundApiservers {
                 .flatMap(any -> Neighbours.of(now.seen(master)).pods().stream())
                 .filter(providers::isKubeVip)
                 .filter(pod -> Lists.stream(pod.at("/spec/hostAliases"))
-                        .anyMatch(alias -> Ip.isLoopback(alias.path("ip").asText())))
+                        .anyMatch(alias -> Ip.isLoopback(asText(alias.path("ip")))))
                 .flatMap(pod -> Lists.stream(pod.at("/spec/containers/0/env")))
-                .filter(it -> it.path("name").asText().equals("port")
-                        && it.path("value").asInt() == port)
+                .filter(it -> asText(it.path("name")).equals("port")
+                        && it.path("value").asInt(0) == port)
                 .map(any -> "on loopback, where kube-vip reaches it")
                 .findFirst();
     }

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.hardening;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Addon;
 import io.kha.Cluster;
 import io.kha.Hardening;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Which pod security standard holds in which namespace once a definition is applied, and what it refuses there. */
 public final class PodAdmission {
@@ -30,7 +32,7 @@ public final class PodAdmission {
                     YamlTrees.read(cluster.kubeadm().admissionConfig()).get(0).path("plugins");
             plugins.path(plugins.size() - 1) // the hardening adds its own last
                     .at("/configuration/exemptions/namespaces")
-                    .forEach(name -> own.put(name.asText(), PodSecurity.PRIVILEGED));
+                    .forEach(name -> own.put(asText(name), PodSecurity.PRIVILEGED));
         }
         labelling(cluster).forEach(addon -> own.putIfAbsent(addon.namespace(), addon.podSecurity()));
         GivenManifest.textsOf(cluster)

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.hardening;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The pod security standards {@code baseline} and {@code restricted} for pods on Linux, as k8s.io/pod-security-admission checks them. */
 final class PodStandard {
@@ -61,14 +63,14 @@ final class PodStandard {
 
     private void baseline(JsonNode annotations) {
         Stream.of("hostNetwork", "hostPID", "hostIPC")
-                .filter(field -> spec.path(field).asBoolean())
+                .filter(field -> spec.path(field).asBoolean(false))
                 .forEach(found::add);
         forbid("hostPath", spec.path("volumes"), volume -> volume.hasNonNull("hostPath"));
         forbid(
                 "hostPort",
                 containers,
                 each -> Lists.stream(each.path("ports"))
-                        .anyMatch(port -> port.path("hostPort").asInt() != 0));
+                        .anyMatch(port -> port.path("hostPort").asInt(0) != 0));
         forbid("host of a probe or hook", containers, each -> minor >= 34 && !all(each.findValues("host"), ""));
         forbid("capabilities", ofContainers, context -> !all(context.at("/capabilities/add"), CAPABILITIES));
         forbid(
@@ -76,12 +78,12 @@ final class PodStandard {
                 spec.at("/securityContext/sysctls"),
                 sysctl -> SYSCTLS.entrySet().stream()
                         .noneMatch(safe -> minor >= safe.getKey()
-                                && sysctl.path("name").asText().matches(safe.getValue())));
+                                && asText(sysctl.path("name")).matches(safe.getValue())));
         forbid(
                 "appArmorProfile",
                 annotations.properties(),
                 note -> note.getKey().startsWith("container.apparmor.security.beta.kubernetes.io/")
-                        && !note.getValue().asText().matches("|runtime/default|localhost/.*"));
+                        && !asText(note.getValue()).matches("|runtime/default|localhost/.*"));
         allow("privileged", "false");
         allow("windowsOptions/hostProcess", "false");
         allow("appArmorProfile/type", PROFILES);
@@ -103,7 +105,7 @@ final class PodStandard {
                 ofContainers,
                 context -> !all(context.at("/capabilities/add"), "NET_BIND_SERVICE")
                         || Lists.stream(context.at("/capabilities/drop"))
-                                .noneMatch(each -> each.asText().equals("ALL")));
+                                .noneMatch(each -> asText(each).equals("ALL")));
         forbid(
                 "allowPrivilegeEscalation",
                 ofContainers,
@@ -125,19 +127,19 @@ final class PodStandard {
 
     /** A field of security contexts has one of these values, or none. */
     private void allow(String field, String values) {
-        forbid(field, contexts, context -> !context.at("/" + field).asText("").matches("|" + values));
+        forbid(field, contexts, context -> !context.at("/" + field).asString("").matches("|" + values));
     }
 
     /** The pod has the field, or each container has. */
     private void require(String field) {
-        var ofPod = spec.at("/securityContext/" + field).asText("");
+        var ofPod = spec.at("/securityContext/" + field).asString("");
         forbid(
                 field,
                 ofContainers,
-                context -> context.at("/" + field).asText(ofPod).isEmpty());
+                context -> context.at("/" + field).asString(ofPod).isEmpty());
     }
 
     private static boolean all(Iterable<JsonNode> values, String allowed) {
-        return Lists.stream(values).allMatch(value -> value.asText("").matches(allowed));
+        return Lists.stream(values).allMatch(value -> value.asString("").matches(allowed));
     }
 }

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.hardening;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Addon;
 import io.kha.Cluster;
 import io.kha.Manifests;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Warns of the workloads whose pods the apiservers will refuse once a plan has set a pod security standard, and of those in the manifests that it applies. */
 final class RefusedWorkloads {
@@ -107,7 +109,7 @@ final class RefusedWorkloads {
         }
         for (var addon : applied) {
             ManifestSecrets.eachObject(
-                    addon.text(), object -> add(object.path("kind").asText(), object, addon.namespace(), true));
+                    addon.text(), object -> add(asText(object.path("kind")), object, addon.namespace(), true));
         }
         found.forEach((namespace, workloads) -> {
             workloads.values().removeIf(Set::isEmpty);
@@ -150,7 +152,7 @@ final class RefusedWorkloads {
 
     /** Pods count beside their templates, because webhooks add containers to them. What the definition says replaces both. */
     private void add(String kind, JsonNode object, String otherwise, boolean defined) {
-        var named = object.at("/metadata/namespace").asText("");
+        var named = object.at("/metadata/namespace").asString("");
         var namespace = named.isEmpty() ? otherwise : named;
         PodAdmission.pod(kind, object)
                 .filter(pod -> defined || labelled.contains(namespace) || (all && !admission.hasOwn(namespace)))

@@ -4,7 +4,6 @@ import static io.kha.internal.util.JsonTrees.JSON;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.Problem;
@@ -34,6 +33,7 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.zip.GZIPOutputStream;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * The last applies of a cluster. Each master has them in one compressed file, in which similar definitions take little room. It only

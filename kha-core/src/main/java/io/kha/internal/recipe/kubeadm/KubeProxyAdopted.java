@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.kubeadm;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.FoundChoices;
 import io.kha.internal.adoption.FoundCluster;
@@ -17,6 +18,7 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Notes on kube-proxy's DaemonSet the version of the ConfigMap with which the cluster was adopted. Its pods count as started with that version; kha's usual
@@ -45,9 +47,7 @@ public final class KubeProxyAdopted extends FixedReadsStep implements Maintenanc
         if (full.isPresent()) {
             return full.get();
         }
-        var version = Documents.object(seen, FoundCluster.KUBE_PROXY)
-                .at("/metadata/resourceVersion")
-                .asText();
+        var version = asText(Documents.object(seen, FoundCluster.KUBE_PROXY).at("/metadata/resourceVersion"));
         var patch = JsonNodeFactory.instance.objectNode();
         Stream.of(patch, daemonSet)
                 .forEach(object -> object.withObject("/metadata/annotations").put(NOTE, version));

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.network;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Taint;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** What a definition tells of the nodes to which a pod may go. */
 final class Scheduling {
@@ -47,8 +49,8 @@ final class Scheduling {
 
     /** False if the node's name, its labels or its taints keep the pod away. */
     boolean allows(Host node) {
-        if (!pod.path("nodeName").asText("").isEmpty()) {
-            return pod.path("nodeName").asText().equals(node.name());
+        if (!pod.path("nodeName").asString("").isEmpty()) {
+            return asText(pod.path("nodeName")).equals(node.name());
         }
         var taints = new ArrayList<>(cluster.node(node).taints());
         if (cluster.masters().contains(node) && !cluster.mastersRunPods()) {
@@ -60,7 +62,7 @@ final class Scheduling {
                         .allMatch(taint -> Lists.stream(pod.path("tolerations"))
                                 .anyMatch(toleration -> MarkLosses.tolerates(toleration, taint)))
                 && pod.path("nodeSelector").properties().stream()
-                        .allMatch(label -> label.getValue().asText().equals(labels.get(label.getKey()))
+                        .allMatch(label -> asText(label.getValue()).equals(labels.get(label.getKey()))
                                 || !defined.contains(label.getKey()));
     }
 }

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.network;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Host;
@@ -21,20 +22,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the workloads of add-ons whose pods take a port of the endpoint or the control plane. */
 public final class TakenPorts {
     private TakenPorts() {}
 
     private static Optional<String> taken(JsonNode pod, Host node, Cluster cluster) {
-        boolean ofHost = pod.path("hostNetwork").asBoolean();
+        boolean ofHost = pod.path("hostNetwork").asBoolean(false);
         return Stream.of("containers", "initContainers")
                 .flatMap(list -> Lists.stream(pod.path(list)))
                 .flatMap(container -> Lists.stream(container.path("ports")))
-                .filter(port -> port.path("protocol").asText("TCP").equals("TCP"))
+                .filter(port -> port.path("protocol").asString("TCP").equals("TCP"))
                 .flatMap(port -> ServedPorts.named(
-                        port.path(ofHost ? "containerPort" : "hostPort").asInt(),
-                        port.path("hostIP").asText(""),
+                        port.path(ofHost ? "containerPort" : "hostPort").asInt(0),
+                        port.path("hostIP").asString(""),
                         ofHost,
                         node,
                         cluster)
@@ -55,9 +57,9 @@ public final class TakenPorts {
     }
 
     private static Optional<Problem> problem(String where, JsonNode object, boolean ready, Cluster cluster) {
-        var kind = object.path("kind").asText();
+        var kind = asText(object.path("kind"));
         var pod = new Doc(object).pod(kind).node().path("spec");
-        if (pod.findValue("hostPort") == null && !pod.path("hostNetwork").asBoolean()) {
+        if (pod.findValue("hostPort") == null && !pod.path("hostNetwork").asBoolean(false)) {
             return Optional.empty();
         }
         var scheduling = new Scheduling(pod, cluster);
@@ -66,7 +68,7 @@ public final class TakenPorts {
                 .filter(node -> taken(pod, node, cluster).isPresent())
                 .toList();
         boolean all = serving.size() == possible.size();
-        if (ready && (pod.path("hostNetwork").asBoolean() || !(all || kind.equals("DaemonSet")))) {
+        if (ready && (pod.path("hostNetwork").asBoolean(false) || !(all || kind.equals("DaemonSet")))) {
             return Optional.empty();
         }
         boolean sure = all || !scheduling.isOpen();

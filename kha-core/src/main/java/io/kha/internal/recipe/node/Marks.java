@@ -1,9 +1,7 @@
 package io.kha.internal.recipe.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Taint;
@@ -19,6 +17,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Compares the labels and taints of a Node with the definition. An annotation lists what kha has set, so that what a definition drops can be
@@ -81,7 +83,7 @@ public final class Marks {
     }
 
     private static Set<String> noted(JsonNode node) {
-        return Stream.of(node.at("/metadata/annotations").path(NOTE).asText().split(" "))
+        return Stream.of(asText(node.at("/metadata/annotations").path(NOTE)).split(" "))
                 .filter(entry -> !entry.isEmpty())
                 .collect(Collectors.toSet());
     }
@@ -111,8 +113,7 @@ public final class Marks {
 
     private static Map<String, String> labels(JsonNode node) {
         return node.at("/metadata/labels").properties().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, label -> label.getValue().asText()));
+                .collect(Collectors.toMap(Map.Entry::getKey, label -> asText(label.getValue())));
     }
 
     private static List<Taint> taints(JsonNode node) {
@@ -136,7 +137,7 @@ public final class Marks {
     }
 
     MarkLosses losses(Host host) {
-        ObjectNode after = node.deepCopy();
+        var after = (ObjectNode) node.deepCopy();
         var labels = after.withObject("/metadata/labels");
         newLabels.forEach(labels::put);
         labels.remove(droppedLabels);
@@ -193,7 +194,7 @@ public final class Marks {
     /** An operation on a label or an annotation. A node without any has no map for them. */
     private ObjectNode entry(ArrayNode patch, String op, String map, String key) {
         var path = "/metadata/" + map;
-        if (!node.path("metadata").has(map) && !patch.findValuesAsText("path").contains(path)) {
+        if (!node.path("metadata").has(map) && !patch.findValuesAsString("path").contains(path)) {
             op(patch, "test", path).putNull("value");
             op(patch, "add", path).putObject("value");
         }

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.NodeRoles;
@@ -27,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Gives a master its role again after its node was deleted: kubeadm marks a node only when it joins. A master that has the label and no

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.PlannedStep;
@@ -32,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import tools.jackson.databind.JsonNode;
 
 /** Gives nodes the labels and taints of their pools, lets masters run pods or not, and removes what an earlier definition has set. */
 public final class NodesMarked extends FixedReadsStep implements MaintenanceStep, Destructive, Reviewer {

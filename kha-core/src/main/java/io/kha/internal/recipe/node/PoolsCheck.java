@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.node;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Host;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** {@code nodes/pools}: nodes have the definition's labels and taints, and kubelets say that they run with their pool's fields. */
 public final class PoolsCheck extends NamedCheck implements SymptomCheck, NeedsControlPlane {
@@ -125,9 +127,9 @@ public final class PoolsCheck extends NamedCheck implements SymptomCheck, NeedsC
             return true;
         }
         if (wanted instanceof Number number && running.isNumber()) {
-            return number.doubleValue() == running.asDouble();
+            return number.doubleValue() == running.asDouble(0);
         }
-        return text.equals(running.asText()) || (text.matches(DURATION) && seconds(text) == seconds(running.asText()));
+        return text.equals(asText(running)) || (text.matches(DURATION) && seconds(text) == seconds(asText(running)));
     }
 
     /** The length of one of Go's durations; not a number for another text. */

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.node;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Problem;
@@ -40,9 +42,8 @@ public final class WorkersBehind {
             }
             var versions = new HashMap<String, String>();
             ApiLists.items(fleet, ApiLists.NODES)
-                    .forEach(node -> versions.put(
-                            ApiLists.name(node),
-                            node.at("/status/nodeInfo/kubeletVersion").asText()));
+                    .forEach(node ->
+                            versions.put(ApiLists.name(node), asText(node.at("/status/nodeInfo/kubeletVersion"))));
             for (var worker : absent) {
                 var has = versions.getOrDefault(worker.name(), "").replaceFirst("^v", "");
                 if (minor(has)

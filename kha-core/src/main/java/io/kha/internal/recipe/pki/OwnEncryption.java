@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.pki;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The keys that an apiserver loses when the user's own file of encryption keys changes. kha cannot tell which data still has them. */
 public final class OwnEncryption {
@@ -84,11 +86,11 @@ public final class OwnEncryption {
                         var given = kind.getValue();
                         // kms has a name and no key, and identity neither.
                         for (var key : given.has("keys") ? given.get("keys") : List.of(given)) {
-                            var name = (kind.getKey() + " " + key.path("name").asText()).strip();
+                            var name = (kind.getKey() + " " + asText(key.path("name"))).strip();
                             keys.add(new Key(
-                                    resource.asText(),
+                                    asText(resource),
                                     name,
-                                    Secret.of(key.path("secret").asText()),
+                                    Secret.of(asText(key.path("secret"))),
                                     keys.size() == first));
                         }
                     });

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.removal;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
@@ -38,6 +37,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Refuses a definition that has lost a host which is still a node or a member of etcd. Routes, names, firewalls, load balancers and proxies

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.removal;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Problem;
@@ -20,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Warns of the labels and taints that are deleted with a node, and that a new join does not bring back. */
 final class NodeMarks {
@@ -49,7 +51,7 @@ final class NodeMarks {
                 .filter(label -> !AUTOMATIC.matcher(label.getKey()).matches())
                 .filter(label -> !label.getKey().equals(NodeRoles.NO_BALANCERS) || !ApiLists.isMaster(node))
                 .filter(label -> !Marks.isOwn(node, label.getKey()))
-                .map(label -> label.getKey() + "=" + label.getValue().asText())
+                .map(label -> label.getKey() + "=" + asText(label.getValue()))
                 .filter(Predicate.not(
                         List.of(flags.getOrDefault("node-labels", "").split(","))::contains))
                 .collect(Collectors.joining(" "));

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.removal;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.adoption.Neighbours;
@@ -190,7 +192,7 @@ public final class ProvidersReview {
         return providers.at(host).isPresent()
                 || Known.asked(() -> ApiLists.items(fleet, PODS)).orElse(List.of()).stream()
                         .anyMatch(pod ->
-                                pod.at("/spec/nodeName").asText().equals(host.name()) && providers.isKubeVip(pod));
+                                asText(pod.at("/spec/nodeName")).equals(host.name()) && providers.isKubeVip(pod));
     }
 
     private void joins(Host master) {

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.restore;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Plan;
@@ -76,9 +78,8 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
                 .flatMap(last -> YamlTrees.ifReadable(last.form().yaml()).stream())
                 .flatMap(definition -> Lists.stream(definition.path("masters")))
                 .map(host -> host.has("name")
-                        ? Host.of(
-                                host.path("name").asText(), host.path("address").asText())
-                        : Host.of(host.path("address").asText(host.asText())));
+                        ? Host.of(asText(host.path("name")), asText(host.path("address")))
+                        : Host.of(host.path("address").asString(asText(host))));
     }
 
     /** How to go on without a lost host. The data from before a restore still lists its member, and needs a quorum. */

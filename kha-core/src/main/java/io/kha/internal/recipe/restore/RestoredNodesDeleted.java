@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.restore;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Host;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
@@ -18,6 +17,7 @@ import io.kha.transport.Content;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.MissingNode;
 
 /** Deletes the backup's nodes whose hosts are gone or were installed anew. They look Ready, so no host could join under their names. Lifts kha's cordons from the others. */
 final class RestoredNodesDeleted extends FixedReadsStep {

@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.rotation;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Rotation;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
@@ -53,9 +55,7 @@ record AuthoritiesPublished(Rotation stage, String title) implements Step {
         var entries = ApiLists.json(Map.of("data", data));
         if (data.isEmpty()
                 || ApiLists.object(fleet, EXTENSIONS)
-                        .filter(map -> map.at("/metadata/annotations")
-                                .path(ANNOTATION)
-                                .asText()
+                        .filter(map -> asText(map.at("/metadata/annotations").path(ANNOTATION))
                                 .equals(entries.sha256()))
                         .isPresent()) {
             return Decision.satisfied();
@@ -65,7 +65,7 @@ record AuthoritiesPublished(Rotation stage, String title) implements Step {
         if (authorities != null) {
             var encoded = Base64.getEncoder().encodeToString(authorities.getBytes(StandardCharsets.UTF_8));
             ApiLists.object(fleet, CLUSTER_INFO)
-                    .map(map -> map.at("/data/kubeconfig").asText())
+                    .map(map -> asText(map.at("/data/kubeconfig")))
                     .filter(kubeconfig -> !kubeconfig.isEmpty())
                     .map(kubeconfig ->
                             kubeconfig.replaceAll("(certificate-authority-data: )[A-Za-z0-9+/=]+", "$1" + encoded))

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.rotation;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Rotation;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NeededOps;
@@ -20,6 +21,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Lists on the first master the pods that started before a stage gave them new credentials. So a later run restarts nothing twice, and
@@ -84,18 +86,17 @@ record PodsListed(Rotation stage) implements Step {
 
     static Stream<JsonNode> withCredentials(Fleet fleet, Read.Api pods) {
         return ApiLists.items(fleet, pods).stream()
-                .filter(pod -> !pod.at("/metadata/annotations/io.kha~1reloads-credentials")
-                        .asText()
+                .filter(pod -> !asText(pod.at("/metadata/annotations/io.kha~1reloads-credentials"))
                         .equals("true"))
                 .filter(pod -> Lists.stream(pod.at("/spec/volumes"))
                         .flatMap(volume ->
                                 Stream.concat(Stream.of(volume), Lists.stream(volume.at("/projected/sources"))))
                         .anyMatch(source -> source.has("serviceAccountToken")
-                                || source.at("/configMap/name").asText().equals("kube-root-ca.crt")
-                                || source.at("/secret/secretName").asText().contains("-token-")));
+                                || asText(source.at("/configMap/name")).equals("kube-root-ca.crt")
+                                || asText(source.at("/secret/secretName")).contains("-token-")));
     }
 
     static String uid(JsonNode pod) {
-        return pod.at("/metadata/uid").asText();
+        return asText(pod.at("/metadata/uid"));
     }
 }

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.rotation;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
@@ -35,21 +36,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** Restarts the workloads of the pods that {@link PodsListed} has listed, as {@code kubectl rollout restart} does. Deletes no pod. */
 record WorkloadsRestarted(Rotation stage, String title) implements Destructive, Disruptive {
     private record Workload(String namespace, String kind, String name) {
         static Optional<Workload> of(JsonNode pod) {
-            var kind = pod.at("/metadata/ownerReferences/0/kind").asText();
-            var name = pod.at("/metadata/ownerReferences/0/name").asText();
-            var hash = "-" + pod.at("/metadata/labels/pod-template-hash").asText();
+            var kind = asText(pod.at("/metadata/ownerReferences/0/kind"));
+            var name = asText(pod.at("/metadata/ownerReferences/0/name"));
+            var hash = "-" + asText(pod.at("/metadata/labels/pod-template-hash"));
             if (kind.equals("ReplicaSet") && name.endsWith(hash)) {
                 kind = "Deployment";
                 name = name.substring(0, name.length() - hash.length());
             }
             // The API accepts any text as an owner's name, and this one goes into a path.
             return kind.matches("Deployment|StatefulSet|DaemonSet") && name.matches("[a-z0-9][a-z0-9.-]*")
-                    ? Optional.of(new Workload(pod.at("/metadata/namespace").asText(), kind, name))
+                    ? Optional.of(new Workload(asText(pod.at("/metadata/namespace")), kind, name))
                     : Optional.empty();
         }
 
@@ -151,7 +153,7 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
                 .toList();
         var bare = pods.stream()
                 .filter(pod -> Workload.of(pod).isEmpty()
-                        && !pod.at("/status/phase").asText().matches("Succeeded|Failed"))
+                        && !asText(pod.at("/status/phase")).matches("Succeeded|Failed"))
                 .map(ObjectConditions::name)
                 .collect(Collectors.joining(", "));
         var reason = bare.isEmpty()

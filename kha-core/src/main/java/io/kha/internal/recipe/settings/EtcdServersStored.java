@@ -1,8 +1,8 @@
 package io.kha.internal.recipe.settings;
 
 import static io.kha.internal.util.JsonTrees.JSON;
+import static io.kha.internal.util.JsonTrees.asText;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import io.kha.ErrorCode;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Names;
@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
 
 /**
  * Writes etcd's members into kubeadm-config, from which joins and upgrades make their manifests. Uses a master's kubectl, because a restore
@@ -83,14 +84,13 @@ public final class EtcdServersStored extends FixedReadsStep implements Maintenan
                 var wanted = KubeadmDocuments.etcdEndpoints(fleet.cluster());
                 stored.path("data")
                         .properties()
-                        .forEach(entry -> KubeadmSettings.withEtcdEndpoints(
-                                        entry.getValue().asText(), wanted)
+                        .forEach(entry -> KubeadmSettings.withEtcdEndpoints(asText(entry.getValue()), wanted)
                                 .ifPresent(text -> changed.withObject("/data").put(entry.getKey(), text)));
                 return changed.equals(stored) ? "" : changed.toString();
             }
             throw ErrorCode.UNREADABLE_STATE.exception("the ConfigMap kubeadm-config cannot be read: "
                     + answer.err().strip());
-        } catch (JsonProcessingException e) {
+        } catch (JacksonException e) {
             throw ErrorCode.UNREADABLE_STATE.exception(
                     "the ConfigMap kubeadm-config cannot be read: the answer is not JSON", e);
         }

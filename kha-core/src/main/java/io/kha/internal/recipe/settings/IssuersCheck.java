@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.settings;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Finding;
 import io.kha.Kubeadm.Component;
@@ -89,7 +91,7 @@ public final class IssuersCheck extends NamedCheck {
                     remedy(issuer, fleet.cluster())));
         }
         var named = YamlTrees.ifReadable(answer.out()).stream()
-                .map(document -> document.path("issuer").asText())
+                .map(document -> asText(document.path("issuer")))
                 .findFirst()
                 .orElse("");
         return Optional.of(warning(

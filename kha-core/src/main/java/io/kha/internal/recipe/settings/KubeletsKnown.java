@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.internal.adoption.FoundCluster;
 import io.kha.internal.logs.Awaiting;
@@ -34,6 +33,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** Refuses to bring serving certificates into a running cluster while the apiservers would lose a kubelet by checking them. */
 public final class KubeletsKnown extends NamedStep implements MaintenanceStep {

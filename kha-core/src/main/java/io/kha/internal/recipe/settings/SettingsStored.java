@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.settings;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
@@ -44,6 +44,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Takes on settings that came into the definition after the nodes had them, without a restart. Joins and upgrades go by
@@ -115,7 +117,7 @@ public final class SettingsStored extends NamedStep implements MaintenanceStep {
                     running.addTo(stored, "etcd");
                 }
                 var names = Lists.stream(stored.at("/apiServer/certSANs"))
-                        .map(name -> InForce.plain(name.asText()))
+                        .map(name -> InForce.plain(asText(name)))
                         .toList();
                 cluster.kubeadm().certSans().stream()
                         .filter(name -> !names.contains(InForce.plain(name)))

@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.state;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Host;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.Lifetimes;
@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
 
 /** Tells an interrupted first build from an interrupted later join, by the hosts that are left. */
 final class FirstBuild {
@@ -40,8 +42,8 @@ final class FirstBuild {
                 .toList();
         if (!runs.isEmpty()) {
             return runs.stream()
-                    .allMatch(run -> run.path("operation").asText().equals("build")
-                            && !run.path("ended").asBoolean());
+                    .allMatch(run -> asText(run.path("operation")).equals("build")
+                            && !run.path("ended").asBoolean(false));
         }
         // A run that is killed leaves no history on new hosts.
         boolean units = !cluster.etcd().isStacked() && !cluster.etcd().containers(cluster.runtime());

@@ -2,7 +2,6 @@ package io.kha.internal.recipe.state;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.kha.Secret;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
@@ -14,6 +13,8 @@ import java.time.DateTimeException;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.type.TypeReference;
 
 /** Reads the file in which a master has the last applies. */
 public final class HistoryFile {
@@ -31,7 +32,7 @@ public final class HistoryFile {
         try (var in = new GZIPInputStream(new ByteArrayInputStream(file.reveal()))) {
             var entries = JSON.readValue(in.readNBytes(MOST_UNPACKED), type);
             return entries == null || entries.contains(null) ? List.of() : entries;
-        } catch (IOException | DateTimeException e) {
+        } catch (IOException | JacksonException | DateTimeException e) {
             return List.of();
         }
     }

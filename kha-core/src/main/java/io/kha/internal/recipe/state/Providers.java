@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.state;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Endpoint;
 import io.kha.Host;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The hosts that provide an endpoint which kha does not run, by what has been read of them before the plan. */
 public final class Providers {
@@ -169,10 +171,10 @@ public final class Providers {
     /** Whether a pod is a kube-vip for this endpoint. */
     public boolean isKubeVip(JsonNode pod) {
         return Lists.stream(pod.at("/spec/containers"))
-                .filter(it -> (it.path("name").asText() + it.path("image").asText()).contains(KUBE_VIP))
+                .filter(it -> (asText(it.path("name")) + asText(it.path("image"))).contains(KUBE_VIP))
                 .flatMap(it -> Lists.stream(it.path("env")))
-                .anyMatch(it -> it.path("name").asText().matches("(vip_)?address")
-                        && isEndpoint(it.path("value").asText()));
+                .anyMatch(it ->
+                        asText(it.path("name")).matches("(vip_)?address") && isEndpoint(asText(it.path("value"))));
     }
 
     private Optional<Provider> on(Host host) {

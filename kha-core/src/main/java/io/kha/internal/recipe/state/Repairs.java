@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.state;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
@@ -26,6 +26,8 @@ import io.kha.transport.TransportException.Kind;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** How far the repairs of hosts are. Their Nodes tell, because a host may be off or installed anew. */
 public final class Repairs {
@@ -64,9 +66,7 @@ public final class Repairs {
         }
         return Pending.manifestVersion(fleet.seen(Apiservers.existing(fleet).get(0)), cluster)
                 .filter(running -> Known.asked(() -> ApiLists.clusterConfiguration(fleet))
-                        .map(stored -> Documents.first(stored)
-                                .path("kubernetesVersion")
-                                .asText())
+                        .map(stored -> asText(Documents.first(stored).path("kubernetesVersion")))
                         .equals(Optional.of("v" + running)))
                 .map(running -> Help.of(
                         ", go back to ", Remedy.SET_VERSION.of(running), " for that apply, and upgrade afterwards"))
@@ -255,10 +255,8 @@ public final class Repairs {
 
     private static boolean isInService(JsonNode node) {
         return !node.isMissingNode()
-                && !(node.at("/spec/unschedulable").asBoolean()
-                        && node.at("/metadata/annotations")
-                                .path(NodeRoles.REPAIR)
-                                .asText()
+                && !(node.at("/spec/unschedulable").asBoolean(false)
+                        && asText(node.at("/metadata/annotations").path(NodeRoles.REPAIR))
                                 .equals(NodeRoles.DRAINED));
     }
 

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.state;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Kubeadm;
@@ -14,6 +13,7 @@ import io.kha.internal.render.FeatureGates;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.util.Ip;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
 import io.kha.internal.util.YamlTrees;
@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The settings that a master runs with, from its own files. A definition may be older or newer than the cluster. */
 public record RunningSettings(Seen master, Cluster cluster) {
@@ -163,8 +164,8 @@ public record RunningSettings(Seen master, Cluster cluster) {
         return noted("dnsDomain")
                 .or(() -> YamlTrees.ifReadable(master.text(KUBELET.path())).stream()
                         .map(document -> document.path("clusterDomain"))
-                        .filter(JsonNode::isTextual)
-                        .map(JsonNode::asText)
+                        .filter(JsonNode::isString)
+                        .map(JsonTrees::asText)
                         .filter(domain ->
                                 !domain.equals(cluster.kubeadm().kubelet().get("clusterDomain")))
                         .findFirst())

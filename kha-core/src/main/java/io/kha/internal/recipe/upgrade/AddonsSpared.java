@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.upgrade;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.Dns;
 import io.kha.Problem;
@@ -22,6 +21,7 @@ import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Before 1.32 an upgrade by kubeadm writes the add-ons anew. Refuses one that would bring a removed add-on back, and names what else is lost. */
 public final class AddonsSpared extends FixedReadsStep implements MaintenanceStep {

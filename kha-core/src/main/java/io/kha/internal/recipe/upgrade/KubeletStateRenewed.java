@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.upgrade;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
@@ -37,6 +36,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Drains a node whose kubelet gets or has a static policy for CPUs or memory, when the policy or what it reserves changes. The kubelet

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.upgrade;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Host;
@@ -40,6 +39,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Refuses, before anything starts, what only the API shows: drains that cannot end, masters that an upgrade leaves behind, wrong leaving hosts. */
 public final class MaintenanceAllowed extends FixedReadsStep implements MaintenanceStep, Reviewer {

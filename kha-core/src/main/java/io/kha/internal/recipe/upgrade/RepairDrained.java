@@ -1,7 +1,5 @@
 package io.kha.internal.recipe.upgrade;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
@@ -27,6 +25,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Cordons and drains the nodes that are out for repair. A master does that, because their own hosts may be in any state. */
 public final class RepairDrained extends FixedReadsStep implements EvictingStep {
@@ -70,7 +70,7 @@ public final class RepairDrained extends FixedReadsStep implements EvictingStep 
     /** That of an upgrade that has failed on the node is taken over. */
     private static boolean isOwnCordon(JsonNode node) {
         var annotations = node.at("/metadata/annotations");
-        return !node.at("/spec/unschedulable").asBoolean()
+        return !node.at("/spec/unschedulable").asBoolean(false)
                 || annotations.has(NodeRoles.REPAIR_CORDON)
                 || annotations.has(DrainsPaced.CORDONED);
     }

@@ -1,7 +1,5 @@
 package io.kha.internal.recipe.upgrade;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Host;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
@@ -20,6 +18,8 @@ import io.kha.transport.Op;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Uncordons the nodes that are back from repair, after all steps that bring them up to date. */
 public final class RepairEnded extends FixedReadsStep implements MaintenanceStep {

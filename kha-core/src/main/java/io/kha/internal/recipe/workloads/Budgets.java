@@ -1,27 +1,29 @@
 package io.kha.internal.recipe.workloads;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.util.Lists;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Reads PodDisruptionBudgets and label selectors. */
 public final class Budgets {
     private Budgets() {}
 
     static String namespace(JsonNode object) {
-        return object.at("/metadata/namespace").asText();
+        return asText(object.at("/metadata/namespace"));
     }
 
     /** Whether the eviction of a pod that is not ready needs an allowed disruption too. */
     public static boolean keepsUnready(JsonNode budget) {
-        int desired = budget.at("/status/desiredHealthy").asInt();
-        return !budget.at("/spec/unhealthyPodEvictionPolicy").asText().equals("AlwaysAllow")
-                && (desired == 0 || budget.at("/status/currentHealthy").asInt() < desired);
+        int desired = budget.at("/status/desiredHealthy").asInt(0);
+        return !asText(budget.at("/spec/unhealthyPodEvictionPolicy")).equals("AlwaysAllow")
+                && (desired == 0 || budget.at("/status/currentHealthy").asInt(0) < desired);
     }
 
     /** Whether a budget's status is up to date, and no operator owns it, which may relax it for a cordoned node. */
     static boolean isSettled(JsonNode budget) {
-        long generation = budget.at("/metadata/generation").asLong();
+        long generation = budget.at("/metadata/generation").asLong(0);
         return budget.at("/metadata/ownerReferences").isEmpty()
                 && budget.at("/status/observedGeneration").asLong(generation) >= generation;
     }
@@ -36,14 +38,13 @@ public final class Budgets {
         var labels = object.at("/metadata/labels");
         return hasLabels(selector.path("matchLabels"), object)
                 && Lists.stream(selector.path("matchExpressions"))
-                        .allMatch(expression -> holds(
-                                expression, labels.path(expression.path("key").asText())));
+                        .allMatch(expression -> holds(expression, labels.path(asText(expression.path("key")))));
     }
 
     /** Whether the value of a label meets a requirement of a selector. */
     static boolean holds(JsonNode expression, JsonNode label) {
         var among = Lists.stream(expression.path("values")).anyMatch(label::equals);
-        return switch (expression.path("operator").asText()) {
+        return switch (asText(expression.path("operator"))) {
             case "In" -> among;
             case "NotIn" -> !among;
             case "Exists" -> !label.isMissingNode();
@@ -55,8 +56,8 @@ public final class Budgets {
 
     /** What is no number is neither greater nor less. */
     private static int compared(JsonNode label, JsonNode value) {
-        return Stream.of(label, value).allMatch(number -> number.asText().matches("-?\\d{1,18}"))
-                ? Long.compare(Long.parseLong(label.asText()), Long.parseLong(value.asText()))
+        return Stream.of(label, value).allMatch(number -> asText(number).matches("-?\\d{1,18}"))
+                ? Long.compare(Long.parseLong(asText(label)), Long.parseLong(asText(value)))
                 : 0;
     }
 }

@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.workloads;
 
-import com.fasterxml.jackson.databind.node.MissingNode;
 import io.kha.Host;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
@@ -20,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.MissingNode;
 
 /**
  * Waits for the workloads of the last drained node, then removes the notes of {@link DrainsPaced}. It ends an apply, so that it holds up

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.workloads;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.ReadyDaemons;
@@ -35,6 +36,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The gate before each drain: it waits until the workloads of drained nodes are as ready as before. How ready that was is noted on the
@@ -92,7 +94,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
         boolean inVain = Declaration.of(id()).area() == Area.RESET
                 && nodes.stream()
                         .allMatch(node -> removed.contains(ApiLists.name(node))
-                                ? node.at("/spec/unschedulable").asBoolean()
+                                ? node.at("/spec/unschedulable").asBoolean(false)
                                 : NodeRoles.isTaintedMaster(node) || !ApiLists.isReady(node));
         var missing = Missing.of(inVain ? Stream.empty() : awaited, removed, fleet);
         var ops = new ArrayList<>(missing.waits());
@@ -168,7 +170,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
     }
 
     static String note(JsonNode node) {
-        return node.at("/metadata/annotations").path(NodeRoles.READY_BEFORE).asText();
+        return asText(node.at("/metadata/annotations").path(NodeRoles.READY_BEFORE));
     }
 
     /** The patch that gives a node a note, or removes it if it is empty. */
@@ -197,7 +199,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
         var byNode = new HashMap<String, Set<String>>();
         lasting.forEach(pod -> ReadyWorkloads.workload(pod).ifPresent(workload -> {
             ready.merge(workload, 1, Integer::sum);
-            byNode.computeIfAbsent(pod.at("/spec/nodeName").asText(), node -> new HashSet<>())
+            byNode.computeIfAbsent(asText(pod.at("/spec/nodeName")), node -> new HashSet<>())
                     .add(workload);
         }));
         var notes = new HashMap<String, String>();
@@ -209,7 +211,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
         for (var pod : removed.isEmpty() ? lasting : List.<JsonNode>of()) {
             ReadyDaemons.of(pod)
                     .filter(set -> !ReadyDaemons.keepsCrashing(pod, fleet.now()))
-                    .ifPresent(set -> notes.merge(pod.at("/spec/nodeName").asText(), " " + set + "=1", String::concat));
+                    .ifPresent(set -> notes.merge(asText(pod.at("/spec/nodeName")), " " + set + "=1", String::concat));
         }
         return notes;
     }

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.workloads;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
@@ -26,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Tells what a plan's drains do to the cluster as it is now: which budgets block, which pods find no node, which Services lose all pods. */
 final class Forecast {
@@ -125,7 +127,7 @@ final class Forecast {
         for (var budget : budgets) {
             var name = ObjectConditions.name(budget);
             var selector = budget.at("/spec/selector");
-            if (selector.isEmpty() && budget.at("/status/expectedPods").asInt() == 0) {
+            if (selector.isEmpty() && budget.at("/status/expectedPods").asInt(0) == 0) {
                 continue; // in policy/v1beta1 an empty selector selects nothing
             }
             var selected = Pod.selected(pods, Budgets.namespace(budget), selector);
@@ -134,9 +136,9 @@ final class Forecast {
             }
             var own = selected.stream()
                     .filter(pod -> isEvicted(pod)
-                            && !pod.json.at("/status/phase").asText().equals("Pending"))
+                            && !asText(pod.json.at("/status/phase")).equals("Pending"))
                     .toList();
-            if (budget.at("/status/desiredHealthy").asInt() > 0) {
+            if (budget.at("/status/desiredHealthy").asInt(0) > 0) {
                 guarded.addAll(own);
             }
             var found = new ArrayList<Problem>();
@@ -173,11 +175,11 @@ final class Forecast {
 
     /** Whether a budget keeps one of the pods of a drain. */
     private Optional<Problem> block(JsonNode budget, List<Pod> evicted) {
-        int expected = budget.at("/status/expectedPods").asInt();
-        int healthy = budget.at("/status/currentHealthy").asInt();
+        int expected = budget.at("/status/expectedPods").asInt(0);
+        int healthy = budget.at("/status/currentHealthy").asInt(0);
         int most = Math.max(expected, healthy)
-                - budget.at("/status/desiredHealthy").asInt();
-        int now = budget.at("/status/disruptionsAllowed").asInt();
+                - budget.at("/status/desiredHealthy").asInt(0);
+        int now = budget.at("/status/disruptionsAllowed").asInt(0);
         var kubectl = "`kubectl -n " + Budgets.namespace(budget) + " edit pdb " + ApiLists.name(budget) + "`";
         var relax = evicted.stream().allMatch(pod -> pod.ready)
                 ? "let the PDB allow more disruptions: "
@@ -275,7 +277,7 @@ final class Forecast {
         var problems = new TreeMap<String, Problem>();
         for (var service : services) {
             var selector = service.at("/spec/selector");
-            if (selector.isEmpty() || service.at("/spec/type").asText().equals("ExternalName")) {
+            if (selector.isEmpty() || asText(service.at("/spec/type")).equals("ExternalName")) {
                 continue;
             }
             var own = pods.candidates(Budgets.namespace(service), selector, selector).stream()

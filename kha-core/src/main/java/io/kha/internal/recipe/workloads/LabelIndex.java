@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.workloads;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -10,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /** Finds pods or nodes by their labels, so that no selector is compared with every object. */
 final class LabelIndex<T> {
@@ -34,10 +36,10 @@ final class LabelIndex<T> {
         labels.properties()
                 .forEach(label -> choices.add(List.of(get(key(namespace, label.getKey(), label.getValue())))));
         for (var requirement : selector.findParents("operator")) {
-            if (requirement.path("operator").asText().equals("In") && requirement.has("values")) {
+            if (asText(requirement.path("operator")).equals("In") && requirement.has("values")) {
                 choices.add(Lists.stream(requirement.path("values"))
                         .distinct()
-                        .map(value -> get(key(namespace, requirement.path("key").asText(), value)))
+                        .map(value -> get(key(namespace, asText(requirement.path("key")), value)))
                         .toList());
             }
         }
@@ -55,6 +57,6 @@ final class LabelIndex<T> {
     }
 
     private static String key(String namespace, String label, JsonNode value) {
-        return namespace + " " + label + "=" + value.asText();
+        return namespace + " " + label + "=" + asText(value);
     }
 }

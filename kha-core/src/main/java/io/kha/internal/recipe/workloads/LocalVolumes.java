@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.workloads;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.recipe.base.ApiLists;
@@ -19,6 +20,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the claimed local and hostPath PersistentVolumes whose data is on some nodes. */
 final class LocalVolumes {
@@ -40,7 +42,7 @@ final class LocalVolumes {
             ApiLists.object(fleet, ApiLists.node(host)).ifPresent(node -> {
                 nodes.put(name, node);
                 index(byValue, name, name);
-                node.at("/metadata/labels").forEach(value -> index(byValue, value.asText(), name));
+                node.at("/metadata/labels").forEach(value -> index(byValue, asText(value), name));
                 for (var pod : pods.apply(name)) {
                     claims(pod).forEach(claim -> index(byClaim, claim, name));
                 }
@@ -54,8 +56,8 @@ final class LocalVolumes {
 
     /** The claims of a pod, as {@code namespace/name}. */
     static Stream<String> claims(JsonNode pod) {
-        return pod.at("/spec/volumes").findValuesAsText("claimName").stream()
-                .map(claim -> pod.at("/metadata/namespace").asText() + "/" + claim);
+        return pod.at("/spec/volumes").findValuesAsString("claimName").stream()
+                .map(claim -> asText(pod.at("/metadata/namespace")) + "/" + claim);
     }
 
     /** The claims that lose their data. */
@@ -89,14 +91,13 @@ final class LocalVolumes {
                         .map(volume -> new Claimed(
                                 ApiLists.name(volume),
                                 claim(volume),
-                                source(volume).path("path").asText(),
+                                asText(source(volume).path("path")),
                                 volume.at("/spec/nodeAffinity/required/nodeSelectorTerms")))
                         .toList());
     }
 
     static String claim(JsonNode volume) {
-        return volume.at("/spec/claimRef/namespace").asText() + "/"
-                + volume.at("/spec/claimRef/name").asText();
+        return asText(volume.at("/spec/claimRef/namespace")) + "/" + asText(volume.at("/spec/claimRef/name"));
     }
 
     private static JsonNode source(JsonNode volume) {
@@ -117,10 +118,10 @@ final class LocalVolumes {
     private List<String> selected(JsonNode term) {
         var requirements = term.findParents("operator");
         var candidates = requirements.stream()
-                .filter(requirement -> requirement.path("operator").asText().equals("In"))
+                .filter(requirement -> asText(requirement.path("operator")).equals("In"))
                 .findFirst()
                 .map(requirement -> Lists.stream(requirement.path("values"))
-                        .flatMap(value -> byValue.getOrDefault(value.asText(), Set.of()).stream()))
+                        .flatMap(value -> byValue.getOrDefault(asText(value), Set.of()).stream()))
                 .orElseGet(() -> requirements.isEmpty() ? Stream.empty() : nodes.keySet().stream());
         return candidates
                 .filter(name -> selects(term, Objects.requireNonNull(nodes.get(name))))
@@ -134,7 +135,7 @@ final class LocalVolumes {
     }
 
     private static boolean holds(JsonNode requirement, JsonNode node) {
-        var key = requirement.path("key").asText();
+        var key = asText(requirement.path("key"));
         return Budgets.holds(
                 requirement,
                 key.equals("metadata.name")

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.workloads;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.Taint;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Finds the pods and volumes that a node loses by other labels and new taints.
@@ -87,11 +89,11 @@ public record MarkLosses(Host host, JsonNode before, JsonNode after, List<Taint>
     }
 
     public static boolean tolerates(JsonNode toleration, Taint taint) {
-        var key = toleration.path("key").asText("");
-        var effect = toleration.path("effect").asText("");
+        var key = toleration.path("key").asString("");
+        var effect = toleration.path("effect").asString("");
         return (key.isEmpty() || key.equals(taint.key()))
                 && (effect.isEmpty() || effect.equals(taint.effect()))
-                && (toleration.path("operator").asText().equals("Exists")
-                        || toleration.path("value").asText("").equals(taint.value()));
+                && (asText(toleration.path("operator")).equals("Exists")
+                        || toleration.path("value").asString("").equals(taint.value()));
     }
 }

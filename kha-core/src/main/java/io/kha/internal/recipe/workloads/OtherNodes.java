@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.workloads;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Taint;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.NodeRoles;
@@ -17,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the evicted pods that no other node takes. It tests what a pod requires, and does not tell where the scheduler will put it. */
 final class OtherNodes {
@@ -62,9 +64,7 @@ final class OtherNodes {
         }
         for (var volume : persistent) {
             var terms = volume.at("/spec/nodeAffinity/required/nodeSelectorTerms");
-            if (!terms.isEmpty()
-                    && !Set.of("Released", "Failed")
-                            .contains(volume.at("/status/phase").asText())) {
+            if (!terms.isEmpty() && !Set.of("Released", "Failed").contains(asText(volume.at("/status/phase")))) {
                 volumes.put(LocalVolumes.claim(volume), terms);
             }
         }
@@ -117,7 +117,7 @@ final class OtherNodes {
             return Optional.empty();
         }
         var certain =
-                pod.json.at("/spec/schedulerName").asText("default-scheduler").equals("default-scheduler")
+                pod.json.at("/spec/schedulerName").asString("default-scheduler").equals("default-scheduler")
                         && left.emptied().find(pod, Map.of(), other).isEmpty();
         var claims = LocalVolumes.claims(pod.json).filter(volumes::containsKey).toList();
         String words;
@@ -195,7 +195,7 @@ final class OtherNodes {
     private boolean isOpen(Pod pod, String name) {
         var node = node(name);
         return (returning.contains(name) && isCordonedByKha(node))
-                || (!node.at("/spec/unschedulable").asBoolean()
+                || (!node.at("/spec/unschedulable").asBoolean(false)
                         && ReadyWorkloads.isReady(node)
                         && untolerated(pod, name).findAny().isEmpty());
     }
@@ -215,12 +215,10 @@ final class OtherNodes {
         for (var term : antiAffinity(pod)) {
             if (term.has("namespaces")
                     ? Lists.stream(term.path("namespaces"))
-                            .anyMatch(name -> name.asText().equals(namespace))
+                            .anyMatch(name -> asText(name).equals(namespace))
                     : term.path("namespaceSelector").isEmpty()) {
-                Function<String, JsonNode> domain = node -> node(node)
-                        .path("metadata")
-                        .path("labels")
-                        .path(term.path("topologyKey").asText());
+                Function<String, JsonNode> domain =
+                        node -> node(node).path("metadata").path("labels").path(asText(term.path("topologyKey")));
                 var taken = occupied.computeIfAbsent(
                         namespace + term,
                         key -> Pod.selected(pods, namespace, term.path("labelSelector")).stream()

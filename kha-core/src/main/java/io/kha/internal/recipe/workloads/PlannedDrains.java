@@ -1,6 +1,5 @@
 package io.kha.internal.recipe.workloads;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Host;
 import io.kha.Problem;
 import io.kha.internal.model.ObjectConditions;
@@ -31,6 +30,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The drains of a plan, whichever steps make them.
@@ -136,8 +136,9 @@ public record PlannedDrains(
 
     private static Optional<Set<String>> withNodeName(Fleet fleet, String list) {
         return Known.asked(() -> ApiLists.items(fleet, new Read.Api(list)).stream()
-                .filter(workload ->
-                        !workload.at("/spec/template/spec/nodeName").asText("").isEmpty())
+                .filter(workload -> !workload.at("/spec/template/spec/nodeName")
+                        .asString("")
+                        .isEmpty())
                 .map(ObjectConditions::name)
                 .collect(Collectors.toSet()));
     }

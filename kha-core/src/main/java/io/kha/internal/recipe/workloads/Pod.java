@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.workloads;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Taint;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.recipe.base.ApiLists;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** A pod that has not ended, as the forecast of drains needs it. */
 final class Pod {
@@ -25,7 +27,7 @@ final class Pod {
     Pod(JsonNode json) {
         this.json = json;
         var spec = json.path("spec");
-        node = spec.path("nodeName").asText();
+        node = asText(spec.path("nodeName"));
         ready = ReadyWorkloads.isReady(json);
         evicted = Workloads.runs(json) && !Workloads.isOfDaemonSet(json);
         // An init container runs beside the sidecars before it; the containers run beside all sidecars.
@@ -33,7 +35,7 @@ final class Pod {
         for (var init : spec.path("initContainers")) {
             var own = amounts(init.at("/resources/requests"));
             own.forEach((name, amount) -> peak.merge(name, amount + requests.getOrDefault(name, 0.0), Math::max));
-            if (init.path("restartPolicy").asText().equals("Always")) {
+            if (asText(init.path("restartPolicy")).equals("Always")) {
                 add(own);
             }
         }
@@ -44,7 +46,7 @@ final class Pod {
         requests.values().removeIf(amount -> amount == 0);
         // What a DeviceClass provides is not among the resources of nodes.
         json.at("/status/extendedResourceClaimStatus")
-                .findValuesAsText("resourceName")
+                .findValuesAsString("resourceName")
                 .forEach(requests::remove);
         requests.put("pods", 1000.0);
     }
@@ -57,7 +59,7 @@ final class Pod {
     static Map<String, Double> amounts(JsonNode resources) {
         var amounts = new HashMap<String, Double>();
         for (var resource : resources.properties()) {
-            Quantities.amount(resource.getValue().asText())
+            Quantities.amount(asText(resource.getValue()))
                     .ifPresent(amount -> amounts.put(
                             resource.getKey(), amount.movePointRight(3).doubleValue()));
         }

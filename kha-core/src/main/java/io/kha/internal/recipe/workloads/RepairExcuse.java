@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.workloads;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.objects.Doc;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Tells the workloads whose rollout lacks only pods that need a node which is out for repair. */
 public final class RepairExcuse {
@@ -55,12 +57,12 @@ public final class RepairExcuse {
             return false;
         }
         // A rolling Deployment replaces a pod without waiting for its end, which on a dead node never comes.
-        boolean replacesAtOnce = workload.at("/spec/strategy/type").asText().equals("RollingUpdate");
+        boolean replacesAtOnce = asText(workload.at("/spec/strategy/type")).equals("RollingUpdate");
         var name = ApiLists.name(workload);
         var namespace = Budgets.namespace(workload);
         var unready = items("/api/v1/namespaces/" + namespace + "/pods")
                 .filter(pod -> !ReadyWorkloads.isReady(pod)
-                        && !pod.at("/status/phase").asText().matches("Succeeded|Failed"))
+                        && !asText(pod.at("/status/phase")).matches("Succeeded|Failed"))
                 .filter(pod -> !replacesAtOnce || Workloads.lives(pod))
                 .filter(pod -> Budgets.namespace(pod).equals(namespace) && belongsTo(pod, kind + "/" + name))
                 .map(Pod::new)
@@ -71,8 +73,7 @@ public final class RepairExcuse {
     /** The owners count too, because the controller's name leaves out a Job's time stamp. */
     private static boolean belongsTo(JsonNode pod, String workload) {
         var owners = Lists.stream(pod.at("/metadata/ownerReferences"))
-                .map(owner ->
-                        owner.path("kind").asText() + "/" + owner.path("name").asText());
+                .map(owner -> asText(owner.path("kind")) + "/" + asText(owner.path("name")));
         return Stream.concat(ReadyWorkloads.controller(pod).stream(), owners).anyMatch(workload::equals);
     }
 

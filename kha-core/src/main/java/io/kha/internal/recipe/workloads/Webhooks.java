@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.workloads;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.model.ObjectConditions;
@@ -11,6 +12,7 @@ import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Finds admission webhooks that would keep evicted pods from being created again. */
 public final class Webhooks {
@@ -79,8 +82,8 @@ public final class Webhooks {
                                                                         .detail(
                                                                                 ": ",
                                                                                 "the webhook "
-                                                                                        + hook.path("name")
-                                                                                                .asText() + " of "
+                                                                                        + asText(hook.path("name"))
+                                                                                        + " of "
                                                                                         + ApiLists.name(configuration)
                                                                                         + " has to admit them, and "
                                                                                         + trouble),
@@ -93,7 +96,7 @@ public final class Webhooks {
 
     /** Whether no pod is created while a webhook in the cluster does not answer. */
     private static boolean guardsPods(JsonNode hook) {
-        return !hook.path("failurePolicy").asText().equals("Ignore")
+        return !asText(hook.path("failurePolicy")).equals("Ignore")
                 && hook.path("clientConfig").has("service")
                 && Lists.stream(hook.path("rules"))
                         .anyMatch(rule -> has(rule.path("operations"), "CREATE", "*")
@@ -102,17 +105,17 @@ public final class Webhooks {
     }
 
     private static boolean has(JsonNode list, String... any) {
-        return Lists.stream(list).map(JsonNode::asText).anyMatch(List.of(any)::contains);
+        return Lists.stream(list).map(JsonTrees::asText).anyMatch(List.of(any)::contains);
     }
 
     private static Optional<String> trouble(JsonNode hook, Fleet fleet, Set<String> drained) {
-        var namespace = hook.at("/clientConfig/service/namespace").asText();
-        var service = namespace + "/" + hook.at("/clientConfig/service/name").asText();
+        var namespace = asText(hook.at("/clientConfig/service/namespace"));
+        var service = namespace + "/" + asText(hook.at("/clientConfig/service/name"));
         var nodes = ApiLists.items(fleet, ENDPOINTS).stream()
                 .filter(endpoints -> ObjectConditions.name(endpoints).equals(service))
                 .flatMap(endpoints -> Lists.stream(endpoints.path("subsets")))
                 .flatMap(subset -> Lists.stream(subset.path("addresses")))
-                .map(address -> address.path("nodeName").asText())
+                .map(address -> asText(address.path("nodeName")))
                 .distinct()
                 .toList();
         if (nodes.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.workloads;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.model.ReadyWorkloads;
@@ -18,6 +19,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Finds the pods and volumes that are lost with a node. Each list of the API is read once, for all nodes, and only when it is needed. */
 public record Workloads(Fleet fleet) {
@@ -35,7 +37,7 @@ public record Workloads(Fleet fleet) {
         var losses = new ArrayList<Loss>();
         var withData = new TreeMap<String, Set<String>>();
         for (var pod : pods) {
-            var namespace = pod.at("/metadata/namespace").asText();
+            var namespace = asText(pod.at("/metadata/namespace"));
             var controller = ReadyWorkloads.controller(pod);
             if (controller.isEmpty()) {
                 losses.add(Loss.of(
@@ -92,7 +94,7 @@ public record Workloads(Fleet fleet) {
     }
 
     static boolean isOfDaemonSet(JsonNode pod) {
-        return pod.at("/metadata/ownerReferences").findValuesAsText("kind").stream()
+        return pod.at("/metadata/ownerReferences").findValuesAsString("kind").stream()
                 .anyMatch(kind -> kind.contains("DaemonSet"));
     }
 
@@ -102,8 +104,7 @@ public record Workloads(Fleet fleet) {
                 ApiLists.PODS,
                 () -> ApiLists.items(fleet, ApiLists.PODS).stream()
                         .filter(pod -> runs(pod) && !isProbe(pod))
-                        .collect(Collectors.groupingBy(
-                                pod -> pod.at("/spec/nodeName").asText())));
+                        .collect(Collectors.groupingBy(pod -> asText(pod.at("/spec/nodeName")))));
         return byNode.getOrDefault(node, List.of());
     }
 
@@ -114,19 +115,18 @@ public record Workloads(Fleet fleet) {
 
     static boolean lives(JsonNode pod) {
         return !pod.path("metadata").hasNonNull("deletionTimestamp")
-                && !Set.of("Succeeded", "Failed")
-                        .contains(pod.at("/status/phase").asText());
+                && !Set.of("Succeeded", "Failed").contains(asText(pod.at("/status/phase")));
     }
 
     /** A deep verification that was killed leaves these, and nobody misses them. */
     static boolean isProbe(JsonNode pod) {
-        return pod.at("/metadata/namespace").asText().equals("kube-system")
+        return asText(pod.at("/metadata/namespace")).equals("kube-system")
                 && pod.at("/metadata/labels").has(PROBE_LABEL);
     }
 
     /** Whether data goes with a pod that its controller replaces. The add-ons in kube-system keep only temporary files. */
     public static boolean losesData(JsonNode pod) {
-        return !pod.at("/metadata/namespace").asText().equals("kube-system")
+        return !asText(pod.at("/metadata/namespace")).equals("kube-system")
                 && Lists.stream(pod.at("/spec/volumes"))
                         .anyMatch(volume -> volume.has("emptyDir") && !isScratch(volume, pod));
     }
@@ -134,14 +134,14 @@ public record Workloads(Fleet fleet) {
     /** Charts already mark their scratch volumes for the cluster autoscaler. One in memory would not outlast a reboot either. */
     private static boolean isScratch(JsonNode volume, JsonNode pod) {
         var annotations = pod.at("/metadata/annotations");
-        var safe = annotations.path(SAFE_TO_EVICT).asText();
-        var listed = annotations.path(SAFE_TO_EVICT + "-local-volumes").asText().split(",", -1);
+        var safe = asText(annotations.path(SAFE_TO_EVICT));
+        var listed = asText(annotations.path(SAFE_TO_EVICT + "-local-volumes")).split(",", -1);
         return safe.equals("true")
                 || (!safe.equals("false")
-                        && (volume.at("/emptyDir/medium").asText().equals("Memory")
+                        && (asText(volume.at("/emptyDir/medium")).equals("Memory")
                                 || Stream.of(listed)
                                         .anyMatch(name ->
-                                                name.equals(volume.path("name").textValue()))));
+                                                name.equals(volume.path("name").stringValue(null)))));
     }
 
     private static boolean hasEmptyDir(JsonNode pod) {

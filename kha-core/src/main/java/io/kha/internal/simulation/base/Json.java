@@ -1,14 +1,8 @@
 package io.kha.internal.simulation.base;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import static io.kha.internal.util.JsonTrees.JSON;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.util.Resources;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlTrees;
@@ -18,15 +12,21 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.util.JsonRecyclerPools;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.dataformat.yaml.YAMLFactory;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Documents in JSON, or in YAML, which is more of it. */
 public final class Json {
-    private static final YAMLMapper YAML = new YAMLMapper(YAMLFactory.builder()
-            .disable(JsonFactory.Feature.USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING)
-            .build());
-    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
-            .disable(JsonFactory.Feature.USE_THREAD_LOCAL_FOR_BUFFER_RECYCLING)
-            .build());
+    private static final YAMLMapper YAML = YAMLMapper.builder(YAMLFactory.builder()
+                    .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
+                    .build())
+            .build();
 
     private Json() {}
 
@@ -39,7 +39,7 @@ public final class Json {
         if (text.startsWith("{\"")) { // the parser for YAML takes many times as long
             try {
                 return (ObjectNode) JSON.readTree(text);
-            } catch (JsonProcessingException e) {
+            } catch (JacksonException e) {
                 return one(text);
             }
         }
@@ -67,11 +67,7 @@ public final class Json {
     }
 
     public static String yaml(ObjectNode document) {
-        try {
-            return YAML.writeValueAsString(document);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
+        return YAML.writeValueAsString(document);
     }
 
     /** The documents of a template, with its {@code ${names}} put in. */
@@ -90,18 +86,14 @@ public final class Json {
 
     /** The text with sorted keys, so that equal documents give equal bytes. */
     public static String sorted(ObjectNode document) {
-        try {
-            return JSON.writer()
-                    .with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
-                    .writeValueAsString(JSON.treeToValue(document, Object.class));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
-        }
+        return JSON.writer()
+                .with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                .writeValueAsString(JSON.treeToValue(document, Object.class));
     }
 
     public static List<String> texts(JsonNode list) {
         var texts = new ArrayList<String>();
-        list.forEach(t -> texts.add(t.asText()));
+        list.forEach(t -> texts.add(asText(t)));
         return texts;
     }
 

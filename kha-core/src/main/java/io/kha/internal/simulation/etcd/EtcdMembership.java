@@ -1,7 +1,5 @@
 package io.kha.internal.simulation.etcd;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.host.Defaults;
 import io.kha.testing.Program;
@@ -9,6 +7,8 @@ import io.kha.transport.CommandAnswer;
 import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** etcdctl's member commands on a cluster that has a quorum. What would cost it is refused as etcd refuses it. */
 final class EtcdMembership {

@@ -1,5 +1,6 @@
 package io.kha.internal.simulation.etcd;
 
+import static io.kha.internal.util.JsonTrees.asText;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.kha.internal.pki.LeafCheck;
@@ -58,8 +59,7 @@ public final class EtcdTxn {
     /** The authority is that of cluster-info: simulated apiservers publish none themselves. */
     private static Protobuf response(EtcdCluster etcd) {
         var info = etcd.objects.get("configmaps", "kube-public", "cluster-info");
-        var authority = AUTHORITY.matcher(
-                info == null ? "" : info.at("/data/kubeconfig").asText());
+        var authority = AUTHORITY.matcher(info == null ? "" : asText(info.at("/data/kubeconfig")));
         var value = authority.find() ? Base64.getDecoder().decode(authority.group(1)) : new byte[0];
         var count = Protobuf.EMPTY.with(4, etcd.objects.get("namespaces", "", "kube-system") == null ? 0 : 200);
         var owner = Protobuf.EMPTY.with(2, Protobuf.EMPTY.with(5, value));

@@ -1,7 +1,5 @@
 package io.kha.internal.simulation.etcd;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.simulation.objects.ApiObjects;
@@ -14,6 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /** etcdctl of API 3: endpoint health and status, member list, add, promote and remove, and what makes room in a full database. */
 public final class EtcdctlProgram implements Program {

@@ -1,5 +1,7 @@
 package io.kha.internal.simulation.etcd;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.util.Ip;
 import io.kha.testing.Daemon;
@@ -22,8 +24,8 @@ public final class FlannelDaemon implements Daemon {
                 .findFirst()
                 .ifPresent(keys -> {
                     var config = Json.read(keys.getOrDefault(prefix + "/config", ""));
-                    int length = config.path("SubnetLen").asInt();
-                    var subnet = Ip.network(config.path("Network").asText())
+                    int length = config.path("SubnetLen").asInt(0);
+                    var subnet = Ip.network(asText(config.path("Network")))
                             .orElseThrow()
                             .getLower()
                             .withoutPrefixLength()
@@ -44,6 +46,6 @@ public final class FlannelDaemon implements Daemon {
     public static void bridge(SimulatedHost host) {
         host.write(
                 BRIDGE,
-                Json.read(host.text("/etc/docker/daemon.json")).path("bip").asText(""));
+                Json.read(host.text("/etc/docker/daemon.json")).path("bip").asString(""));
     }
 }

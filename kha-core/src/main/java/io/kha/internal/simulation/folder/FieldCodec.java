@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.folder;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.testing.Daemon;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -24,6 +24,8 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * The simulation's state as JSON, field by field, so that a new field is kept without a change here. Caches and references to other parts
@@ -68,7 +70,7 @@ record FieldCodec(Map<String, Daemon> daemons) {
                 || value instanceof Number
                 || value instanceof Boolean
                 || SCALARS.containsKey(value.getClass())) {
-            return NODES.textNode(value.toString());
+            return NODES.stringNode(value.toString());
         }
         var object = NODES.objectNode();
         try {
@@ -110,14 +112,14 @@ record FieldCodec(Map<String, Daemon> daemons) {
         } else if (JsonNode.class.isAssignableFrom(raw)) {
             return raw.cast(node);
         } else if (SCALARS.containsKey(raw)) {
-            return SCALARS.get(raw).apply(node.asText());
+            return SCALARS.get(raw).apply(asText(node));
         } else if (raw.isEnum()) {
             return Stream.of(raw.getEnumConstants())
                     .filter(each -> write(each).equals(node))
                     .findFirst()
                     .orElseThrow();
         } else if (raw == Daemon.class) {
-            return daemons.getOrDefault(node.asText(), (host, launch) -> Daemon.State.ACTIVE);
+            return daemons.getOrDefault(asText(node), (host, launch) -> Daemon.State.ACTIVE);
         } else if (raw == Map.Entry.class) {
             return Map.entry(made(node.required(0), of[0]), made(node.required(1), of[1]));
         } else if (Map.class.isAssignableFrom(raw)) {

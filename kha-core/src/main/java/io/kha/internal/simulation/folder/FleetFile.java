@@ -1,6 +1,5 @@
 package io.kha.internal.simulation.folder;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.download.Lock;
@@ -16,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The one document in a folder of simulated hosts. One program has it at a time, and replaces it whole. gzip's checksum shows damage. */
 record FleetFile(Path file, Lock lock) implements AutoCloseable {

@@ -1,8 +1,5 @@
 package io.kha.internal.simulation.folder;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
@@ -26,6 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A fleet that a folder keeps. The folder can have several, because two clusters may give their hosts the same names; addresses tell which

@@ -1,12 +1,14 @@
 package io.kha.internal.simulation.host;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.util.Lists;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import tools.jackson.databind.JsonNode;
 
 /** What systemd and cloud-init do at a boot before any service starts, by the host's files. Called with the fleet's lock held. */
 record Boot(Files files, Kernel kernel, Units units) {
@@ -89,12 +91,12 @@ record Boot(Files files, Kernel kernel, Units units) {
                 .forEach(path -> Json.readAll(files.text(path)).forEach(settings::setAll));
         var previous = "/var/lib/cloud/data/previous-hostname";
         var had = files.text(files.isFile(previous) ? previous : HOST_NAME);
-        var name = settings.path("hostname").asText(had.strip());
-        if (!settings.path("preserve_hostname").asBoolean() && had.equals(files.text(HOST_NAME))) {
+        var name = settings.path("hostname").asString(had.strip());
+        if (!settings.path("preserve_hostname").asBoolean(false) && had.equals(files.text(HOST_NAME))) {
             write(HOST_NAME, name + "\n"); // a name that the user has set stays
             write(previous, name + "\n");
         }
-        if (settings.path("manage_etc_hosts").asBoolean()) {
+        if (settings.path("manage_etc_hosts").asBoolean(false)) {
             write(
                     "/etc/hosts",
                     files.text("/etc/cloud/templates/hosts." + family(settings) + ".tmpl")
@@ -105,7 +107,7 @@ record Boot(Files files, Kernel kernel, Units units) {
     }
 
     private static String family(JsonNode settings) {
-        return settings.path("system_info").path("distro").asText().matches("debian|ubuntu") ? "debian" : "redhat";
+        return asText(settings.path("system_info").path("distro")).matches("debian|ubuntu") ? "debian" : "redhat";
     }
 
     private void write(String path, String text) {

@@ -1,6 +1,5 @@
 package io.kha.internal.simulation.host;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.inventory.Elf;
 import io.kha.internal.simulation.base.Changes;
 import io.kha.internal.simulation.base.Late;
@@ -19,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** The parts of a simulated host. Guarded by the fleet's lock. */
 public final class HostParts {

@@ -1,6 +1,5 @@
 package io.kha.internal.simulation.host;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.testing.SimulatedHost;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The flags with which a kubelet has started, and what they make of its node. */
 public record KubeletOptions(List<String> words) {

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.host;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedHost;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A machine as a distribution's installer or cloud image leaves it. The resource {@code portraits.yaml} has them, and explains its keys.
@@ -62,14 +64,14 @@ public record Portrait(List<JsonNode> parts) {
             host.write(Repository.UNITS + unit, Repository.unit(name, "/usr/libexec/" + name));
             of.units.enable(unit);
         });
-        of.kernel.release = last("kernel").asText();
+        of.kernel.release = asText(last("kernel"));
         each("modules", (module, name) -> {
             var file = "/usr/lib/modules/" + of.kernel.release + "/" + module + ".ko";
             of.kernel.packaged.put(module, file);
             repository.add(name, of.kernel.release, file, "", "");
         });
-        of.diskKib = last("disk").required("size").asLong() * 1024;
-        of.freeKib = last("disk").required("free").asLong() * 1024;
+        of.diskKib = last("disk").required("size").asLong(0) * 1024;
+        of.freeKib = last("disk").required("free").asLong(0) * 1024;
         of.boot();
     }
 
@@ -78,9 +80,8 @@ public record Portrait(List<JsonNode> parts) {
     }
 
     private void each(String key, BiConsumer<String, String> use) {
-        parts.forEach(part -> part.path(key)
-                .properties()
-                .forEach(entry -> use.accept(entry.getKey(), entry.getValue().asText())));
+        parts.forEach(part ->
+                part.path(key).properties().forEach(entry -> use.accept(entry.getKey(), asText(entry.getValue()))));
     }
 
     private JsonNode last(String key) {
@@ -92,7 +93,7 @@ public record Portrait(List<JsonNode> parts) {
     }
 
     private static Stream<String> words(JsonNode text) {
-        return UnitFile.words(text.asText()).stream();
+        return UnitFile.words(asText(text)).stream();
     }
 
     private static JsonNode read() {

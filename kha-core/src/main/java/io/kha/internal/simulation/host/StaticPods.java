@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.host;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.util.YamlTrees;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 
 /** The static pods of one host: manifests that its kubelet runs. Guarded by the fleet's lock. */
 public final class StaticPods {
@@ -69,7 +71,7 @@ public final class StaticPods {
     public @Nullable JsonNode manifest(SimulatedHost host, String name) {
         return texts(host)
                 .flatMap(text -> HostParts.of(host).documents(text).stream())
-                .filter(pod -> pod.path("metadata").path("name").asText().equals(name)
+                .filter(pod -> asText(pod.path("metadata").path("name")).equals(name)
                         && pod.path("spec").isObject())
                 .findFirst()
                 .orElse(null);
@@ -88,20 +90,18 @@ public final class StaticPods {
         }
         var pod = documents.get(0);
         var folders = new HashMap<String, String>();
-        pod.at("/spec/volumes")
-                .forEach(v -> folders.put(
-                        v.path("name").asText(), v.at("/hostPath/path").asText()));
+        pod.at("/spec/volumes").forEach(v -> folders.put(asText(v.path("name")), asText(v.at("/hostPath/path"))));
         var user = pod.at("/spec/securityContext").has("runAsUser")
                 ? Map.of(Accounts.USER, EtcdUser.NAME)
                 : Map.<String, String>of();
         var launches = new ArrayList<Launch>();
         for (var container : pod.at("/spec/containers")) {
             var argv = new ArrayList<String>();
-            container.path("command").forEach(a -> argv.add(a.asText()));
-            container.path("args").forEach(a -> argv.add(a.asText()));
+            container.path("command").forEach(a -> argv.add(asText(a)));
+            container.path("args").forEach(a -> argv.add(asText(a)));
             if (!argv.isEmpty()) {
                 launches.add(
-                        new Launch(pod.at("/metadata/name").asText(), argv, user, mounts(container, folders), true));
+                        new Launch(asText(pod.at("/metadata/name")), argv, user, mounts(container, folders), true));
             }
         }
         return launches;
@@ -111,9 +111,8 @@ public final class StaticPods {
         var mounts = new LinkedHashMap<String, String>();
         container
                 .path("volumeMounts")
-                .forEach(m -> mounts.put(
-                        folders.getOrDefault(m.path("name").asText(), ""),
-                        m.path("mountPath").asText()));
+                .forEach(
+                        m -> mounts.put(folders.getOrDefault(asText(m.path("name")), ""), asText(m.path("mountPath"))));
         return mounts;
     }
 }

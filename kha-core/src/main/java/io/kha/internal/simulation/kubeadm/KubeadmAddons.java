@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.kubeadm;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.kubernetes.ApiServers;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** kube-proxy and CoreDNS, as kubeadm writes them and as kha's scripts change them. Called with the fleet's lock held. */
 public record KubeadmAddons(SimulatedHost host, ApiObjects objects) {
@@ -24,13 +26,11 @@ public record KubeadmAddons(SimulatedHost host, ApiObjects objects) {
 
     public ObjectNode stored() {
         var map = objects.get(CONFIG);
-        return map == null
-                ? Json.object()
-                : Json.read(map.at("/data/ClusterConfiguration").asText());
+        return map == null ? Json.object() : Json.read(asText(map.at("/data/ClusterConfiguration")));
     }
 
     private boolean disabled(String addon) {
-        return stored().path(PARTS.get(addon)).path("disabled").asBoolean();
+        return stored().path(PARTS.get(addon)).path("disabled").asBoolean(false);
     }
 
     /** kubeadm's DaemonSet and Deployment for the stored configuration, except those that it disables. */
@@ -38,13 +38,13 @@ public record KubeadmAddons(SimulatedHost host, ApiObjects objects) {
         return !stored().has("kubernetesVersion")
                 ? List.of()
                 : KubeadmInit.objects(host, stored(), "").stream()
-                        .filter(object -> object.path("path").asText().startsWith("/apis/apps/"))
+                        .filter(object -> asText(object.path("path")).startsWith("/apis/apps/"))
                         .filter(object -> !disabled(path(object).name()))
                         .toList();
     }
 
     private static ApiPath path(ObjectNode object) {
-        return ApiPath.of(object.path("path").asText());
+        return ApiPath.of(asText(object.path("path")));
     }
 
     /** An upgrade writes both anew, and keeps only the number of pods. From 1.19 to 1.31 it leaves out one without a ConfigMap. */

@@ -1,6 +1,5 @@
 package io.kha.internal.simulation.kubeadm;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.pki.LeafRequest;
@@ -18,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /** Creates and renews kubeadm's certificates on a host, each for a year. Called with the fleet's lock held. */
 public record KubeadmCertificates(SimulatedHost host) {

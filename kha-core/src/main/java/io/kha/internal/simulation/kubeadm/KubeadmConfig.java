@@ -1,8 +1,7 @@
 package io.kha.internal.simulation.kubeadm;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.node.TextNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.base.Json;
@@ -14,6 +13,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+import tools.jackson.databind.node.StringNode;
 
 /** kubeadm's settings from its command line and the documents of {@code --config}. Immutable. */
 final class KubeadmConfig {
@@ -41,9 +43,9 @@ final class KubeadmConfig {
 
     /** Where the images of a cluster come from. */
     static String repository(ObjectNode cluster) {
-        int minor = KubernetesPrograms.minor(cluster.path("kubernetesVersion").asText());
+        int minor = KubernetesPrograms.minor(asText(cluster.path("kubernetesVersion")));
         return cluster.path("imageRepository")
-                .asText(minor >= 25 ? "registry.k8s.io" : minor >= 10 ? "k8s.gcr.io" : "gcr.io/google_containers");
+                .asString(minor >= 25 ? "registry.k8s.io" : minor >= 10 ? "k8s.gcr.io" : "gcr.io/google_containers");
     }
 
     /** How kubeadm refuses what it is told: with a status of its own in 1.20, with another word before it in 1.36. */
@@ -56,7 +58,7 @@ final class KubeadmConfig {
 
     /** Refuses a pods' network that nodes' shares do not fit into. From 1.21 on kubeadm looks, at the flag of the family alone. */
     static void shares(SimulatedHost host, ObjectNode cluster) {
-        for (var pods : cluster.at("/networking/podSubnet").asText().split(",", -1)) {
+        for (var pods : asText(cluster.at("/networking/podSubnet")).split(",", -1)) {
             shares(host, pods, cluster.at("/controllerManager/extraArgs"));
         }
     }
@@ -87,17 +89,17 @@ final class KubeadmConfig {
     /** Further flags are a map up to v1beta3, then a list. */
     private static String flag(JsonNode flags, String name, String otherwise) {
         for (var flag : flags) {
-            if (flag.path("name").asText().equals(name)) {
-                return flag.path("value").asText();
+            if (asText(flag.path("name")).equals(name)) {
+                return asText(flag.path("value"));
             }
         }
-        return flags.path(name).asText(otherwise);
+        return flags.path(name).asString(otherwise);
     }
 
     /** The document of a kind; empty when there is none. */
     ObjectNode document(String kind) {
         return documents.stream()
-                .filter(d -> d.path("kind").asText().equals(kind))
+                .filter(d -> asText(d.path("kind")).equals(kind))
                 .findFirst()
                 .orElseGet(Json::object);
     }
@@ -110,7 +112,7 @@ final class KubeadmConfig {
     /** Checks whose failure does not matter, from the command line and from the node's registration. */
     Set<String> ignored(ObjectNode node) {
         var ignored = list("--ignore-preflight-errors");
-        node.at("/nodeRegistration/ignorePreflightErrors").forEach(i -> ignored.add(i.asText()));
+        node.at("/nodeRegistration/ignorePreflightErrors").forEach(i -> ignored.add(asText(i)));
         return ignored;
     }
 
@@ -138,8 +140,7 @@ final class KubeadmConfig {
     /** The flag with which a program gets its network, as a line of its manifest. */
     static String networks(String program, JsonNode cluster) {
         var apiserver = program.equals("kube-apiserver");
-        var subnet = cluster.at(apiserver ? "/networking/serviceSubnet" : "/networking/podSubnet")
-                .asText();
+        var subnet = asText(cluster.at(apiserver ? "/networking/serviceSubnet" : "/networking/podSubnet"));
         return subnet.isEmpty() || program.equals("kube-scheduler")
                 ? ""
                 : "        - --" + (apiserver ? "service-cluster-ip-range=" : "cluster-cidr=") + subnet + "\n";
@@ -150,14 +151,9 @@ final class KubeadmConfig {
         var mounts = Json.object().arrayNode();
         var volumes = Json.object().arrayNode();
         for (var volume : program.path("extraVolumes")) {
-            var name = volume.path("name").asText();
-            mounts.addObject()
-                    .put("name", name)
-                    .put("mountPath", volume.path("mountPath").asText());
-            volumes.addObject()
-                    .put("name", name)
-                    .putObject("hostPath")
-                    .put("path", volume.path("hostPath").asText());
+            var name = asText(volume.path("name"));
+            mounts.addObject().put("name", name).put("mountPath", asText(volume.path("mountPath")));
+            volumes.addObject().put("name", name).putObject("hostPath").put("path", asText(volume.path("hostPath")));
         }
         return mounts.isEmpty() ? "" : "      volumeMounts: " + mounts + "\n  volumes: " + volumes + "\n";
     }
@@ -170,7 +166,7 @@ final class KubeadmConfig {
         }
         return manifest
                 + flags.entrySet().stream()
-                        .map(flag -> "        - " + new TextNode("--" + flag) + "\n")
+                        .map(flag -> "        - " + new StringNode("--" + flag) + "\n")
                         .collect(Collectors.joining());
     }
 }

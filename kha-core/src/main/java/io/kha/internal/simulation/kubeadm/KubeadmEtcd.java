@@ -1,7 +1,5 @@
 package io.kha.internal.simulation.kubeadm;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdCluster;
 import io.kha.internal.simulation.etcd.EtcdClusters;
@@ -17,6 +15,8 @@ import io.kha.transport.CommandAnswer;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** kubeadm's own etcd member on a master. Called with the fleet's lock held. */
 public record KubeadmEtcd(SimulatedHost host, ObjectNode cluster) {
@@ -78,7 +78,7 @@ public record KubeadmEtcd(SimulatedHost host, ObjectNode cluster) {
                         "name",
                         host.name(),
                         "data",
-                        local.path("dataDir").asText("/var/lib/etcd"),
+                        local.path("dataDir").asString("/var/lib/etcd"),
                         "url",
                         url(),
                         "members",

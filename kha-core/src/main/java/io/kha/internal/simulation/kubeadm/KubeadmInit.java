@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.kubeadm;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.host.KubernetesPrograms;
@@ -15,6 +16,7 @@ import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code kubeadm init}. Done again over what it left it ends in the same state. */
 public final class KubeadmInit implements Program {
@@ -34,7 +36,7 @@ public final class KubeadmInit implements Program {
         certificates(node, host);
         node.phase("kubeconfig");
         node.kubelet(host);
-        if (KubernetesPrograms.minor(cluster.path("kubernetesVersion").asText()) >= 29) {
+        if (KubernetesPrograms.minor(asText(cluster.path("kubernetesVersion"))) >= 29) {
             node.kubeconfig("/etc/kubernetes/super-admin.conf", "kubernetes-super-admin");
         }
         new KubeadmEtcd(host, cluster).found();
@@ -63,14 +65,14 @@ public final class KubeadmInit implements Program {
     private static String kubeletSettings(KubeadmConfig config, ObjectNode cluster) {
         return Json.yaml(config.document("KubeletConfiguration")
                 .deepCopy()
-                .put("clusterDomain", cluster.at("/networking/dnsDomain").asText("cluster.local")));
+                .put("clusterDomain", cluster.at("/networking/dnsDomain").asString("cluster.local")));
     }
 
     private static KubeadmChecks preflight(SimulatedHost host, ObjectNode init, ObjectNode cluster) {
         var checks = new KubeadmChecks(host).node();
         checks.noControlPlane().port(init.at("/localAPIEndpoint/bindPort").asInt(6443), "kube-apiserver");
         checks.port(10257, "kube-controller-manager").port(10259, "kube-scheduler");
-        var version = cluster.path("kubernetesVersion").asText();
+        var version = asText(cluster.path("kubernetesVersion"));
         var own = "v" + KubernetesPrograms.version(host, "kubeadm");
         checks.check("KubernetesVersion", version.equals(own), "kubeadm is " + own + ", the cluster " + version);
         var etcd = cluster.at("/etcd/external");
@@ -78,7 +80,7 @@ public final class KubeadmInit implements Program {
             return checks;
         }
         for (var file : List.of("caFile", "certFile", "keyFile")) {
-            var path = etcd.path(file).asText();
+            var path = asText(etcd.path(file));
             checks.check("ExternalEtcdClientCertificates", host.file(path).isFile(), path + " doesn't exist");
         }
         for (var url : Json.texts(etcd.path("endpoints"))) {
@@ -123,7 +125,7 @@ public final class KubeadmInit implements Program {
 
     /** What kubeadm puts into the API, each with its {@code path}. */
     static List<ObjectNode> objects(SimulatedHost host, ObjectNode cluster, String endpoint) {
-        var version = cluster.path("kubernetesVersion").asText();
+        var version = asText(cluster.path("kubernetesVersion"));
         var repository = KubeadmConfig.repository(cluster);
         boolean old = KubernetesPrograms.minor(version) < 21;
         var values = Map.of(
@@ -144,9 +146,9 @@ public final class KubeadmInit implements Program {
 
     private static void addons(ApiServer api, ObjectNode cluster, String endpoint, KubeadmConfig config) {
         boolean skipped = config.skips("addon");
-        int minor = KubernetesPrograms.minor(cluster.path("kubernetesVersion").asText());
+        int minor = KubernetesPrograms.minor(asText(cluster.path("kubernetesVersion")));
         for (var object : objects(api.host(), cluster, endpoint)) {
-            var path = object.remove("path").asText();
+            var path = asText(object.remove("path"));
             if ((skipped && path.contains("/kube-system/")) || (minor < 11 && path.endsWith("/configmaps/coredns"))) {
                 continue;
             }

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.kubeadm;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.KubernetesPrograms;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.ObjectNode;
 
 /** {@code kubeadm join} over a discovery file, as a worker or, where the certificates are there, with a control plane. */
 public final class KubeadmJoin implements Program {
@@ -29,7 +31,7 @@ public final class KubeadmJoin implements Program {
         var config = new KubeadmConfig(host, argv);
         var join = config.document("JoinConfiguration");
         boolean master = join.path("controlPlane").isObject();
-        var discovery = join.at("/discovery/file/kubeConfigPath").asText();
+        var discovery = asText(join.at("/discovery/file/kubeConfigPath"));
         if (!host.file(discovery).isFile()) {
             throw KubeadmConfig.refused(
                     host,
@@ -46,7 +48,7 @@ public final class KubeadmJoin implements Program {
             throw new OpFailure(
                     1, "unable to fetch the kubeadm-config ConfigMap: configmaps \"kubeadm-config\" not found");
         }
-        var cluster = Json.read(stored.at("/data/ClusterConfiguration").asText());
+        var cluster = Json.read(asText(stored.at("/data/ClusterConfiguration")));
         var node = new KubeadmNode(host, "join", cluster);
         new KubeadmFiles(host).requireReadable();
         if (master) {
@@ -82,15 +84,15 @@ public final class KubeadmJoin implements Program {
             checks.noControlPlane()
                     .port(join.at("/controlPlane/localAPIEndpoint/bindPort").asInt(6443), "kube-apiserver");
         } else {
-            checks.available(join.path("caCertPath").asText(Trust.PKI + "ca.crt"));
+            checks.available(join.path("caCertPath").asString(Trust.PKI + "ca.crt"));
         }
         return checks;
     }
 
     private static ApiServer discover(SimulatedHost host, ObjectNode join) {
-        var path = join.at("/discovery/file/kubeConfigPath").asText();
+        var path = asText(join.at("/discovery/file/kubeConfigPath"));
         var cluster = Json.read(host.text(path)).at("/clusters/0/cluster");
-        var endpoint = cluster.path("server").asText().replaceFirst("^https://", "");
+        var endpoint = asText(cluster.path("server")).replaceFirst("^https://", "");
         var node = new KubeadmNode(host, "join", Json.object());
         var api = ApiServers.in(host.fleet())
                 .at(host, endpoint)
@@ -102,9 +104,9 @@ public final class KubeadmJoin implements Program {
     }
 
     private static String discovered(SimulatedHost host, ObjectNode join) {
-        var data = Json.read(host.text(join.at("/discovery/file/kubeConfigPath").asText()))
+        var data = Json.read(host.text(asText(join.at("/discovery/file/kubeConfigPath"))))
                 .at("/clusters/0/cluster/certificate-authority-data");
-        return new String(Base64.getDecoder().decode(data.asText()), StandardCharsets.UTF_8);
+        return new String(Base64.getDecoder().decode(asText(data)), StandardCharsets.UTF_8);
     }
 
     private static void certificates(SimulatedHost host, ApiServer api, ObjectNode cluster) {
@@ -115,7 +117,7 @@ public final class KubeadmJoin implements Program {
             }
         }
         for (var file : List.of("caFile", "certFile", "keyFile")) {
-            var path = cluster.at("/etcd/external").path(file).asText(Trust.PKI + "etcd/ca.key");
+            var path = cluster.at("/etcd/external").path(file).asString(Trust.PKI + "etcd/ca.key");
             if (!host.file(path).isFile()) {
                 throw new OpFailure(1, "failure loading certificate: " + path + ": no such file or directory");
             }
@@ -145,8 +147,7 @@ public final class KubeadmJoin implements Program {
         node.kubeconfig(Kubelet.BOOTSTRAP, "tls-bootstrap-token-user");
         var stored = api.etcd().objects.get("configmaps", "kube-system", "kubelet-config");
         node.startKubelet(
-                join.withObject("/nodeRegistration"),
-                stored == null ? "" : stored.at("/data/kubelet").asText());
+                join.withObject("/nodeRegistration"), stored == null ? "" : asText(stored.at("/data/kubelet")));
         node.phase("kubelet-bootstrap");
         if (!host.unit("kubelet.service").isActive()) {
             throw node.timedOut("the kubelet is not healthy");

@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.kubeadm;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.PkiFiles;
@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The common part of kubeadm's init and join: files and objects that both make. Called with the fleet's lock held. */
 public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
@@ -38,7 +40,7 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
 
     /** A cluster without a controlPlaneEndpoint is reached at its only master. */
     String endpoint() {
-        var named = cluster.path("controlPlaneEndpoint").asText();
+        var named = asText(cluster.path("controlPlaneEndpoint"));
         if (!named.isEmpty()) {
             return named;
         }
@@ -90,12 +92,12 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
 
     /** Configures the kubelet and starts it anew. */
     void startKubelet(ObjectNode registration, String configuration) {
-        var folder = cluster.path("certificatesDir").asText(PkiFiles.USUAL);
+        var folder = cluster.path("certificatesDir").asString(PkiFiles.USUAL);
         if (!folder.equals(PkiFiles.USUAL) && !host.file(folder + "/ca.crt").isFile()) {
             throw timedOut("the kubelet is not healthy, because " + folder + "/ca.crt is missing");
         }
         write(Kubelet.CONFIG, "0644", configuration);
-        var socket = registration.path("criSocket").asText();
+        var socket = asText(registration.path("criSocket"));
         boolean instance = KubernetesPrograms.kubeadm(host) >= 36;
         if (KubernetesPrograms.kubeadm(host) >= 34) {
             write(Kubelet.INSTANCE, "0644", "containerRuntimeEndpoint: \"" + socket + "\"\n");
@@ -120,18 +122,18 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
 
     /** Writes the static pod of a program of the control plane. */
     public void manifest(String pod, ObjectNode local) {
-        var address = local.at("/advertiseAddress").asText(host.address());
-        var port = local.at("/bindPort").asText("6443");
+        var address = local.at("/advertiseAddress").asString(host.address());
+        var port = local.at("/bindPort").asString("6443");
         var etcd = new KubeadmEtcd(host, cluster).client();
         var values = Map.of(
                 "address", address,
                 "port", port,
                 "repository", KubeadmConfig.repository(cluster),
-                "version", cluster.path("kubernetesVersion").asText(),
+                "version", asText(cluster.path("kubernetesVersion")),
                 "etcd", String.join(",", Json.texts(etcd.path("endpoints"))),
-                "etcd-ca", etcd.path("caFile").asText(),
-                "etcd-cert", etcd.path("certFile").asText(),
-                "etcd-key", etcd.path("keyFile").asText());
+                "etcd-ca", asText(etcd.path("caFile")),
+                "etcd-cert", asText(etcd.path("certFile")),
+                "etcd-key", asText(etcd.path("keyFile")));
 
         var section = switch (pod) {
             case "kube-apiserver" -> "apiServer";
@@ -154,7 +156,7 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
         var path = new ApiPath("v1", "", "nodes", host.name(), "", Map.of());
         var there = api.etcd().objects.get(path);
         var node = there == null ? Json.object() : there.deepCopy();
-        int minor = KubernetesPrograms.minor(cluster.path("kubernetesVersion").asText());
+        int minor = KubernetesPrograms.minor(asText(cluster.path("kubernetesVersion")));
         var labels = node.withObject("/metadata/labels");
         if (minor >= 20) {
             labels.put("node-role.kubernetes.io/control-plane", "");
@@ -169,7 +171,7 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
                 ? List.of(NodeRoles.MASTER, NodeRoles.CONTROL_PLANE)
                 : List.of(minor < 24 ? NodeRoles.MASTER : NodeRoles.CONTROL_PLANE);
         for (var key : registration.has("taints") ? List.<String>of() : keys) {
-            if (!node.at("/spec/taints").findValuesAsText("key").contains(key)) {
+            if (!node.at("/spec/taints").findValuesAsString("key").contains(key)) {
                 node.withArray("/spec/taints").addObject().put("key", key).put("effect", "NoSchedule");
             }
         }

@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.kubeadm;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.render.Patches;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
@@ -14,6 +14,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * kubeadm's patches of manifests that it has just written. Of their content only annotations, and the program's arguments, variables and resources, are modelled.
@@ -25,7 +27,7 @@ public record KubeadmPatches(SimulatedHost host, String folder) {
 
     /** Those of an InitConfiguration or a JoinConfiguration. */
     public static KubeadmPatches of(SimulatedHost host, JsonNode document) {
-        return new KubeadmPatches(host, document.at("/patches/directory").asText());
+        return new KubeadmPatches(host, asText(document.at("/patches/directory")));
     }
 
     public void apply(List<String> pods) {
@@ -64,15 +66,15 @@ public record KubeadmPatches(SimulatedHost host, String folder) {
                 .filter(JsonNode::isArray)
                 .flatMap(Lists::stream)
                 .toList()) {
-            var line = "        - " + operation.path("value").asText() + "\n";
-            if (operation.path("path").asText().equals("/spec/containers/0/command/-") && !text.contains(line)) {
+            var line = "        - " + asText(operation.path("value")) + "\n";
+            if (asText(operation.path("path")).equals("/spec/containers/0/command/-") && !text.contains(line)) {
                 text = text.replaceFirst("\n      command:\n( {8}.*\n)++", "$0" + Matcher.quoteReplacement(line));
             }
         }
         for (var container : merged.at("/spec/containers")) {
-            var name = "\n    - name: " + container.path("name").asText() + "\n";
+            var name = "\n    - name: " + asText(container.path("name")) + "\n";
             var args = Lists.stream(container.path("args"))
-                    .map(word -> "        - " + word.asText() + "\n")
+                    .map(word -> "        - " + asText(word) + "\n")
                     .collect(Collectors.joining());
             if (!args.isEmpty() && !text.contains("\n      args:")) { // in lines, because kha edits these
                 text = text.replace(name, name + "      args:\n" + args);

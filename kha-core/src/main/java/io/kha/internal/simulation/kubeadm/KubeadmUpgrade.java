@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.kubeadm;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
@@ -15,6 +16,7 @@ import io.kha.testing.SimulatedHost;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Changes of a control plane that exists: its manifests and the ConfigMap kubeadm-config. Called with the fleet's lock held. */
 public record KubeadmUpgrade(SimulatedHost host) {
@@ -43,9 +45,7 @@ public record KubeadmUpgrade(SimulatedHost host) {
         var config = Flags.value(arguments, "--config");
         var patches = config.isEmpty()
                 ? Flags.value(arguments, "--patches")
-                : Json.read(host.text(config))
-                        .at("/" + arguments.get(3) + "/patches/directory")
-                        .asText();
+                : asText(Json.read(host.text(config)).at("/" + arguments.get(3) + "/patches/directory"));
         // Each manifest is written anew from the ConfigMap, whatever it had before.
         new KubeadmEtcd(host, cluster).found();
         new KubeadmPatches(host, patches).apply(List.of("etcd"));
@@ -66,7 +66,7 @@ public record KubeadmUpgrade(SimulatedHost host) {
     private void writeKubeletFile() {
         var stored = ApiServers.objects(host).get(KUBELETS);
         if (stored != null) {
-            host.write(Kubelet.CONFIG, stored.at("/data/kubelet").asText());
+            host.write(Kubelet.CONFIG, asText(stored.at("/data/kubelet")));
         }
     }
 
@@ -76,7 +76,7 @@ public record KubeadmUpgrade(SimulatedHost host) {
         if (old != null) {
             var map = old.deepCopy();
             map.withObject("/data")
-                    .put("kubelet", old.at("/data/kubelet").asText().replaceAll("(?m)^" + line + "\n", ""));
+                    .put("kubelet", asText(old.at("/data/kubelet")).replaceAll("(?m)^" + line + "\n", ""));
             objects.put(KUBELETS, map);
         }
     }
@@ -86,7 +86,7 @@ public record KubeadmUpgrade(SimulatedHost host) {
         var path = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
         var old = objects.get(path);
         if (old != null) {
-            var cluster = Json.read(old.at("/data/ClusterConfiguration").asText());
+            var cluster = Json.read(asText(old.at("/data/ClusterConfiguration")));
             change.accept(cluster);
             var map = old.deepCopy();
             map.withObject("/data").put("ClusterConfiguration", Json.yaml(cluster));

@@ -1,13 +1,15 @@
 package io.kha.internal.simulation.kubeadm;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The documents of kubeadm before 1.13, read as those of 1.13. A field that a release does not have is an error here, where the real one
@@ -61,8 +63,8 @@ final class OlderKubeadm {
     static List<ObjectNode> read(List<ObjectNode> documents, int minor) {
         var all = new ArrayList<ObjectNode>();
         for (var document : documents) {
-            var version = document.path("apiVersion").asText();
-            var kind = document.path("kind").asText();
+            var version = asText(document.path("apiVersion"));
+            var kind = asText(document.path("kind"));
             if (!version.startsWith("kubeadm.k8s.io/")) {
                 all.add(document);
                 continue;
@@ -82,7 +84,7 @@ final class OlderKubeadm {
     }
 
     private static List<ObjectNode> master(ObjectNode document, String version, int minor) {
-        for (var field : (Iterable<String>) document::fieldNames) {
+        for (var field : document.propertyNames()) {
             if (!OF_1_7.contains(field) && LATER.getOrDefault(field, Integer.MAX_VALUE) > minor) {
                 throw new IllegalStateException("kubeadm 1." + minor + " has no field " + field);
             }
@@ -103,7 +105,7 @@ final class OlderKubeadm {
         var api = document.path("api"); // kubeadm's clients on this host use its own apiserver
         cluster.put(
                 "controlPlaneEndpoint",
-                api.path("advertiseAddress").asText() + ":"
+                asText(api.path("advertiseAddress")) + ":"
                         + api.path("bindPort").asInt(6443));
         return List.of(init, cluster);
     }
@@ -116,7 +118,7 @@ final class OlderKubeadm {
             copy(document, "apiEndpoint", newer, "/localAPIEndpoint");
         } else {
             newer.remove("controlPlane");
-            if (document.path("controlPlane").asBoolean()) {
+            if (document.path("controlPlane").asBoolean(false)) {
                 copy(document, "apiEndpoint", newer, "/controlPlane/localAPIEndpoint");
             }
             copy(document, "discoveryFile", newer, "/discovery/file/kubeConfigPath");

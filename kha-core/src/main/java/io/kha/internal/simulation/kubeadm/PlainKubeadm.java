@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.kubeadm;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ErrorCode;
@@ -20,6 +21,7 @@ import io.kha.testing.SimulatedHost;
 import io.kha.transport.ForwardingTransport;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** A cluster as {@code kubeadm init} and {@code kubeadm join} leave it. kha builds it, and then its traces are removed. */
 public final class PlainKubeadm {
@@ -58,7 +60,7 @@ public final class PlainKubeadm {
             List.of("apiServer", "controllerManager").forEach(settings::putObject);
             addons.upload(settings);
             addons.rewrite(cluster.kubernetes().minor());
-            addons.objects().put(ApiPath.of(given.path("path").asText()), given.withObject("/flannel"));
+            addons.objects().put(ApiPath.of(asText(given.path("path"))), given.withObject("/flannel"));
             // The edits reach the manifests but not the ConfigMap, as edits by hand do.
             var node = new KubeadmNode(first, "init", settings.deepCopy().setAll(edits.withObject("/manifests")));
             StaticPods.CONTROL_PLANE.forEach(pod -> node.manifest(pod, Json.object()));
@@ -78,7 +80,7 @@ public final class PlainKubeadm {
 
     private static void append(SimulatedHost host, JsonNode files) {
         for (var file : files.properties()) {
-            host.write(file.getKey(), host.text(file.getKey()) + file.getValue().asText());
+            host.write(file.getKey(), host.text(file.getKey()) + asText(file.getValue()));
         }
     }
 

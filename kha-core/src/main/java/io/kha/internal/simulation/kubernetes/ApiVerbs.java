@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.objects.Admission;
@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The simulated API's answer to a request. Called with the fleet's lock held. */
 public record ApiVerbs(ApiObjects objects, String version) {
@@ -126,9 +128,9 @@ public record ApiVerbs(ApiObjects objects, String version) {
         if (!list.sub().isEmpty()) {
             throw new IllegalStateException("the simulated API cannot create " + list);
         }
-        var name = object.at("/metadata/name").asText();
+        var name = asText(object.at("/metadata/name"));
         if (name.isEmpty()) {
-            name = object.at("/metadata/generateName").asText() + String.format("%05d", objects.version() % 100_000);
+            name = asText(object.at("/metadata/generateName")) + String.format("%05d", objects.version() % 100_000);
         }
         var path = list.named(name);
         if (path.resource().equals("pods")) {
@@ -245,7 +247,7 @@ public record ApiVerbs(ApiObjects objects, String version) {
             if (item.at("/metadata/deletionTimestamp").isMissingNode()) {
                 there++;
                 if (!Selectors.has(item, op.condition())) {
-                    lacking.add(item.at("/metadata/name").asText() + ": not " + op.condition());
+                    lacking.add(asText(item.at("/metadata/name")) + ": not " + op.condition());
                 }
             }
         }

@@ -1,12 +1,12 @@
 package io.kha.internal.simulation.kubernetes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.objects.ApiKinds;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.transport.ApiAnswer;
 import java.util.Set;
 import java.util.regex.Pattern;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What the official client requires of answers besides the stored objects: their kinds, a Status, a Scale and the version. */
 public final class ClientAnswers {
@@ -61,7 +61,7 @@ public final class ClientAnswers {
         if (method.equals("PUT") && path.sub().equals("scale")) {
             var patch = Json.object();
             patch.putObject("spec")
-                    .put("replicas", Json.read(body).at("/spec/replicas").asInt());
+                    .put("replicas", Json.read(body).at("/spec/replicas").asInt(0));
             return read(text, verbs.change("PATCH", text, "application/merge-patch+json", patch.toString()));
         }
         var answer = verbs.change(method, text, contentType, body);
@@ -83,7 +83,7 @@ public final class ClientAnswers {
         scale.set("metadata", workload.withObject("/metadata").retain("name", "namespace", "uid", "resourceVersion"));
         scale.putObject("spec").put("replicas", workload.at("/spec/replicas").asInt(1));
         scale.putObject("status")
-                .put("replicas", workload.at("/status/replicas").asInt());
+                .put("replicas", workload.at("/status/replicas").asInt(0));
         return scale;
     }
 }

@@ -1,8 +1,7 @@
 package io.kha.internal.simulation.kubernetes;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.FlannelDaemon;
@@ -29,6 +28,9 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The work of kubelets and controllers, done at once whenever the API is asked: nodes are Ready or not, pods are there,
@@ -73,8 +75,8 @@ public final class Controllers {
                 Json.readAll(CALICO)
                         .forEach(object -> objects.put(
                                 path(
-                                        object.path("apiVersion").asText(),
-                                        ApiKinds.plural(object.path("kind").asText()),
+                                        asText(object.path("apiVersion")),
+                                        ApiKinds.plural(asText(object.path("kind"))),
                                         object),
                                 object));
             }
@@ -113,9 +115,9 @@ public final class Controllers {
 
     /** Whether a pod is somebody's own, and its node has not been deleted. */
     private boolean stays(ObjectNode pod) {
-        var node = pod.at("/spec/nodeName").asText();
+        var node = asText(pod.at("/spec/nodeName"));
         return !pod.at("/metadata/annotations").has(MIRROR)
-                && !pod.at("/metadata/ownerReferences/0/kind").asText().matches("DaemonSet|ReplicaSet")
+                && !asText(pod.at("/metadata/ownerReferences/0/kind")).matches("DaemonSet|ReplicaSet")
                 && (node.isEmpty() || objects.get("nodes", "", node) != null);
     }
 
@@ -125,8 +127,7 @@ public final class Controllers {
     }
 
     static String key(ObjectNode pod) {
-        return pod.at("/metadata/namespace").asText() + "/"
-                + pod.at("/metadata/name").asText();
+        return asText(pod.at("/metadata/namespace")) + "/" + asText(pod.at("/metadata/name"));
     }
 
     private boolean alive(String node) {
@@ -148,7 +149,7 @@ public final class Controllers {
             return true;
         }
         var daemonSet = objects.list("daemonsets", "").stream()
-                .map(d -> d.at("/metadata/name").asText())
+                .map(d -> asText(d.at("/metadata/name")))
                 .flatMap(name -> NETWORK.matcher(name).results())
                 .map(found -> found.group().replace("-", ""))
                 .findFirst();
@@ -177,7 +178,7 @@ public final class Controllers {
     private void nodes() {
         register();
         for (var node : objects.list("nodes", "")) {
-            var name = node.at("/metadata/name").asText();
+            var name = asText(node.at("/metadata/name"));
             boolean alive = alive(name);
             boolean ready = alive && networked(fleet.host(name));
             var next = node.deepCopy();
@@ -215,7 +216,7 @@ public final class Controllers {
     }
 
     private static void secondAddress(ArrayNode addresses, SimulatedHost host) {
-        if (addresses.path(1).path("type").asText().equals("InternalIP")) {
+        if (asText(addresses.path(1).path("type")).equals("InternalIP")) {
             addresses.remove(1);
         }
         HostParts.of(host)
@@ -258,8 +259,8 @@ public final class Controllers {
                             .map(Launch::name)
                             .toList()
                     : objects.list("pods", "kube-system").stream()
-                            .filter(p -> p.at("/spec/nodeName").asText().equals(node))
-                            .map(p -> p.at("/metadata/labels/component").asText())
+                            .filter(p -> asText(p.at("/spec/nodeName")).equals(node))
+                            .map(p -> asText(p.at("/metadata/labels/component")))
                             .filter(component -> !component.isEmpty())
                             .toList();
             for (var name : names) {
@@ -284,15 +285,15 @@ public final class Controllers {
     public static ApiPath path(String apiVersion, String resource, ObjectNode object) {
         return new ApiPath(
                 apiVersion,
-                object.at("/metadata/namespace").asText(),
+                asText(object.at("/metadata/namespace")),
                 resource,
-                object.at("/metadata/name").asText(),
+                asText(object.at("/metadata/name")),
                 "",
                 Map.of());
     }
 
     private static List<String> names(List<ObjectNode> list) {
-        return list.stream().map(o -> o.at("/metadata/name").asText()).toList();
+        return list.stream().map(o -> asText(o.at("/metadata/name"))).toList();
     }
 
     static String digest(String text, int length) {
@@ -310,7 +311,7 @@ public final class Controllers {
     /** Tokens whose time is over go. */
     private void expire() {
         for (var secret : objects.list("secrets", "kube-system")) {
-            var until = secret.at("/stringData/expiration").asText();
+            var until = asText(secret.at("/stringData/expiration"));
             if (!until.isEmpty() && !Instant.parse(until).isAfter(fleet.clock().instant())) {
                 objects.remove(path("v1", "secrets", secret));
             }

@@ -1,12 +1,14 @@
 package io.kha.internal.simulation.kubernetes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.Trust;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.testing.SimulatedFleet;
 import java.util.Map;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The tokens and authorities that the control plane gives to pods, ConfigMaps and Secrets. Called with the fleet's lock held. */
 public record Credentials(SimulatedFleet fleet, ApiObjects objects) {
@@ -41,13 +43,12 @@ public record Credentials(SimulatedFleet fleet, ApiObjects objects) {
         }
         var authorities = leader.get().text(Trust.PKI + "ca.crt");
         for (var namespace : objects.list("namespaces", "")) {
-            var name = namespace.at("/metadata/name").asText();
+            var name = asText(namespace.at("/metadata/name"));
             set("/api/v1/namespaces/" + name + "/configmaps/kube-root-ca.crt", "ca.crt", authorities);
             for (var secret : objects.list("secrets", name)) {
-                if (secret.path("type").asText().equals("kubernetes.io/service-account-token")) {
+                if (asText(secret.path("type")).equals("kubernetes.io/service-account-token")) {
                     set(
-                            "/api/v1/namespaces/" + name + "/secrets/"
-                                    + secret.at("/metadata/name").asText(),
+                            "/api/v1/namespaces/" + name + "/secrets/" + asText(secret.at("/metadata/name")),
                             "ca.crt",
                             Json.base64(authorities));
                 }
@@ -57,8 +58,7 @@ public record Credentials(SimulatedFleet fleet, ApiObjects objects) {
 
     private void add(String entry, String authorities) {
         var map = objects.get(ApiPath.of(EXTENSIONS));
-        var all = new StringBuilder(
-                map == null ? "" : map.path("data").path(entry).asText());
+        var all = new StringBuilder(map == null ? "" : asText(map.path("data").path(entry)));
         for (var certificate : all.indexOf(authorities) < 0 ? authorities.split("(?=-----BEGIN)", -1) : new String[0]) {
             all.append(all.indexOf(certificate) < 0 ? certificate : "");
         }
@@ -67,7 +67,7 @@ public record Credentials(SimulatedFleet fleet, ApiObjects objects) {
 
     private void set(String path, String key, String value) {
         var old = objects.get(ApiPath.of(path));
-        if (old == null || !old.path("data").path(key).asText().equals(value)) {
+        if (old == null || !asText(old.path("data").path(key)).equals(value)) {
             var next = old == null ? Json.object().put("apiVersion", "v1").put("kind", "ConfigMap") : old.deepCopy();
             next.withObject("/data").put(key, value);
             objects.put(ApiPath.of(path), next);

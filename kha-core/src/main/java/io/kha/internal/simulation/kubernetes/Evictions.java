@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.recipe.workloads.Budgets;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The evictions of a drain. Called with the fleet's lock held. */
 public final class Evictions {
@@ -23,7 +25,7 @@ public final class Evictions {
     public static void drain(SimulatedHost host, String node, Duration limit) {
         var objects = ApiServers.objects(host);
         var left = new ArrayList<>(objects.list("pods", ""));
-        left.removeIf(pod -> !pod.at("/spec/nodeName").asText().equals(node) || !isEvicted(pod));
+        left.removeIf(pod -> !asText(pod.at("/spec/nodeName")).equals(node) || !isEvicted(pod));
         while (left.removeIf(pod -> evict(objects, pod))) {
             new Controllers(host.fleet(), objects).run();
         }
@@ -48,13 +50,13 @@ public final class Evictions {
 
     /** Whether the budgets of a pod can do without it. */
     static boolean isAllowed(ApiObjects objects, ObjectNode pod) {
-        return pod.at("/status/phase").asText().matches("Pending|Succeeded|Failed")
-                || budgets(objects, pod.at("/metadata/namespace").asText())
+        return asText(pod.at("/status/phase")).matches("Pending|Succeeded|Failed")
+                || budgets(objects, asText(pod.at("/metadata/namespace")))
                         .filter(budget -> Budgets.selects(budget.at("/spec/selector"), pod))
                         .map(budget -> budget.deepCopy().<JsonNode>set("status", status(objects, budget)))
                         .filter(budget -> Selectors.has(pod, "Ready") || Budgets.keepsUnready(budget))
                         .allMatch(budget ->
-                                budget.at("/status/disruptionsAllowed").asInt() > 0);
+                                budget.at("/status/disruptionsAllowed").asInt(0) > 0);
     }
 
     /** Gives each budget its status. */
@@ -72,7 +74,7 @@ public final class Evictions {
     }
 
     private static ObjectNode status(ApiObjects objects, ObjectNode budget) {
-        var namespace = budget.at("/metadata/namespace").asText();
+        var namespace = asText(budget.at("/metadata/namespace"));
         var spec = budget.path("spec");
         var pods = objects.list("pods", namespace).stream()
                 .filter(pod -> Budgets.selects(spec.path("selector"), pod))
@@ -96,14 +98,14 @@ public final class Evictions {
 
     /** A number, or a percentage that is rounded up. */
     private static int share(JsonNode value, int all) {
-        return value.asText().endsWith("%")
-                ? (Integer.parseInt(value.asText().replace("%", "")) * all + 99) / 100
-                : value.asInt();
+        return asText(value).endsWith("%")
+                ? (Integer.parseInt(asText(value).replace("%", "")) * all + 99) / 100
+                : value.asInt(0);
     }
 
     private static boolean isEvicted(JsonNode pod) {
-        return !pod.at("/metadata/ownerReferences").findValuesAsText("kind").contains("DaemonSet")
+        return !pod.at("/metadata/ownerReferences").findValuesAsString("kind").contains("DaemonSet")
                 && !pod.at("/metadata/annotations").has(Controllers.MIRROR)
-                && !pod.at("/status/phase").asText().matches("Succeeded|Failed");
+                && !asText(pod.at("/status/phase")).matches("Succeeded|Failed");
     }
 }

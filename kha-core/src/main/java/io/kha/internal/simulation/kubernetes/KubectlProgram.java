@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.kubernetes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.Defaults;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.node.ObjectNode;
 
 /** kubectl on a host: knows the questions for the health of programs, for locks, metrics and the default rights. */
 public final class KubectlProgram implements Program {
@@ -128,9 +130,8 @@ public final class KubectlProgram implements Program {
     }
 
     private static CommandAnswer replace(ApiObjects objects, ObjectNode map) {
-        var path =
-                ApiPath.of("/api/v1/namespaces/" + map.at("/metadata/namespace").asText() + "/configmaps/"
-                        + map.at("/metadata/name").asText());
+        var path = ApiPath.of("/api/v1/namespaces/" + asText(map.at("/metadata/namespace")) + "/configmaps/"
+                + asText(map.at("/metadata/name")));
         var old = objects.get(path);
         if (old == null) {
             return NOT_FOUND;

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.kubernetes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.simulation.base.ClientCertificates;
 import io.kha.internal.simulation.base.Flags;
@@ -32,6 +33,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The kubelet: up when it has its configuration, a certificate that has not expired, and a runtime that shares its cgroup driver. */
 public final class Kubelet implements Daemon {
@@ -89,8 +91,8 @@ public final class Kubelet implements Daemon {
         var fields = Json.object();
         HostParts.of(host).kubeletFiles.stream()
                 .filter(text -> isReadable(host, text))
-                .forEach(text -> Merges.merge(
-                        fields, HostParts.of(host).documents(text).get(0).deepCopy()));
+                .forEach(text -> Merges.merge(fields, (ObjectNode)
+                        HostParts.of(host).documents(text).get(0).deepCopy()));
         return fields;
     }
 
@@ -199,7 +201,7 @@ public final class Kubelet implements Daemon {
         if (node == null) {
             return ApiVerbs.status(404, "NotFound", "nodes \"" + name + "\" not found");
         }
-        var address = node.at("/status/addresses/0/address").asText();
+        var address = asText(node.at("/status/addresses/0/address"));
         var kubelet = KubeletPort.at(fleet, address);
         var failure = kubelet.isEmpty()
                 ? Optional.of("dial tcp " + address + ":10250: connect: no route to host")

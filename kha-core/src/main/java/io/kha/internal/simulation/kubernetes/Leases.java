@@ -1,5 +1,7 @@
 package io.kha.internal.simulation.kubernetes;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.Processes;
@@ -36,12 +38,10 @@ record Leases(SimulatedFleet fleet, ApiObjects objects) {
         }
         var path = new ApiPath(GROUP, "kube-system", "leases", component, "", Map.of());
         var old = objects.get(path);
-        var holder = old == null ? "" : old.at("/spec/holderIdentity").asText();
+        var holder = old == null ? "" : asText(old.at("/spec/holderIdentity"));
         var next = running.contains(holder) ? holder : running.get(0);
-        var since = old == null || !next.equals(holder)
-                ? now().toString()
-                : old.at("/spec/acquireTime").asText();
-        int changes = old == null ? 0 : old.at("/spec/leaseTransitions").asInt() + (next.equals(holder) ? 0 : 1);
+        var since = old == null || !next.equals(holder) ? now().toString() : asText(old.at("/spec/acquireTime"));
+        int changes = old == null ? 0 : old.at("/spec/leaseTransitions").asInt(0) + (next.equals(holder) ? 0 : 1);
         hold(path, next, 15, since, changes);
         annotate(component, next, since, changes);
         return true;
@@ -55,7 +55,7 @@ record Leases(SimulatedFleet fleet, ApiObjects objects) {
 
     boolean holds(SimulatedHost host, String component) {
         var lease = objects.get("leases", "kube-system", component);
-        return lease != null && lease.at("/spec/holderIdentity").asText().equals(identity(host, component));
+        return lease != null && asText(lease.at("/spec/holderIdentity")).equals(identity(host, component));
     }
 
     /** Writes a lease; only leaders' leases have an acquire time. */

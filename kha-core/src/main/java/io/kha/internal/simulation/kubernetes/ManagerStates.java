@@ -1,10 +1,10 @@
 package io.kha.internal.simulation.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.SimulatedHost;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /** The state files of a kubelet's managers of CPUs and memory, by their policies alone. */
 final class ManagerStates {
@@ -19,7 +19,7 @@ final class ManagerStates {
     private static String state(SimulatedHost host, JsonNode fields, String kind, String otherwise) {
         var flag = Flags.value(HostParts.of(host).kubeletOptions.words(), "--" + kind + "-manager-policy");
         return "{\"policyName\":\""
-                + (flag.isEmpty() ? fields.path(kind + "ManagerPolicy").asText(otherwise) : flag) + "\"}";
+                + (flag.isEmpty() ? fields.path(kind + "ManagerPolicy").asString(otherwise) : flag) + "\"}";
     }
 
     /** A kubelet that starts writes those that are missing. */

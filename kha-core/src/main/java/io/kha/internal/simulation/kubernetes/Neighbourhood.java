@@ -1,5 +1,7 @@
 package io.kha.internal.simulation.kubernetes;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Processes;
@@ -19,13 +21,13 @@ public final class Neighbourhood {
             var pod = HostParts.of(host).pods.manifest(host, name);
             if (pod != null
                     && host.unit("kubelet.service").isActive()
-                    && pod.findValuesAsText("path").stream()
+                    && pod.findValuesAsString("path").stream()
                             .allMatch(path -> !path.endsWith("admin.conf")
                                     || host.file(path).isFile())) {
                 out.append("runs:" + name + "\nin-pod:" + name + "\n");
                 Lists.stream(pod.at("/spec/containers/0/env"))
-                        .filter(it -> it.path("name").asText().endsWith("address"))
-                        .forEach(it -> out.append(name + ":" + it.path("value").asText() + "\n"));
+                        .filter(it -> asText(it.path("name")).endsWith("address"))
+                        .forEach(it -> out.append(name + ":" + asText(it.path("value")) + "\n"));
             } else if (Processes.runs(host, name)) {
                 out.append("runs:" + name + "\n");
             }

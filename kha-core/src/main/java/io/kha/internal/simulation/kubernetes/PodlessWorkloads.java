@@ -1,12 +1,14 @@
 package io.kha.internal.simulation.kubernetes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.model.GateJob;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.Scheduler;
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.function.Predicate;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Gives a status to the StatefulSets, Jobs and APIServices of manifests, charts and gates, for which an apply waits. They get claims, but no pods.
@@ -18,7 +20,7 @@ record PodlessWorkloads(ApiObjects objects, Predicate<String> alive) {
             int ready = hasNode(set) ? set.at("/spec/replicas").asInt(1) : 0;
             claims(set);
             set.putObject("status")
-                    .put("observedGeneration", set.at("/metadata/generation").asLong())
+                    .put("observedGeneration", set.at("/metadata/generation").asLong(0))
                     .put("replicas", ready)
                     .put("updatedReplicas", ready)
                     .put("readyReplicas", ready);
@@ -31,9 +33,7 @@ record PodlessWorkloads(ApiObjects objects, Predicate<String> alive) {
         }
         for (var api : applied("apiservices")) {
             var service = objects.get(
-                    "services",
-                    api.at("/spec/service/namespace").asText(),
-                    api.at("/spec/service/name").asText());
+                    "services", asText(api.at("/spec/service/namespace")), asText(api.at("/spec/service/name")));
             objects.put(
                     Controllers.path("apiregistration.k8s.io/v1", "apiservices", api),
                     with(api, "Available", service != null));
@@ -44,24 +44,24 @@ record PodlessWorkloads(ApiObjects objects, Predicate<String> alive) {
     private void claims(ObjectNode set) {
         int wanted = set.at("/spec/replicas").asInt(1);
         var policy = set.at("/spec/persistentVolumeClaimRetentionPolicy");
-        var name = set.at("/metadata/name").asText();
+        var name = asText(set.at("/metadata/name"));
         for (var template : set.at("/spec/volumeClaimTemplates")) {
-            for (int i = 0; i < Math.max(wanted, set.at("/status/replicas").asInt()); i++) {
+            for (int i = 0; i < Math.max(wanted, set.at("/status/replicas").asInt(0)); i++) {
                 var path = Controllers.path("v1", "persistentvolumeclaims", set)
-                        .named(template.at("/metadata/name").asText() + "-" + name + "-"
-                                + (set.at("/spec/ordinals/start").asInt() + i));
+                        .named(asText(template.at("/metadata/name")) + "-" + name + "-"
+                                + (set.at("/spec/ordinals/start").asInt(0) + i));
                 var there = objects.get(path);
-                if (i >= wanted && policy.path("whenScaled").asText().equals("Delete")) {
+                if (i >= wanted && asText(policy.path("whenScaled")).equals("Delete")) {
                     objects.remove(path);
                 } else if (there != null || (i < wanted && template.has("spec"))) {
-                    ObjectNode claim = (there == null ? template : there).deepCopy();
+                    var claim = (ObjectNode) (there == null ? template : there).deepCopy();
                     claim.put("apiVersion", "v1").put("kind", "PersistentVolumeClaim");
                     var owners = claim.withArray("/metadata/ownerReferences");
                     var others = Lists.stream(owners)
-                            .filter(owner -> !owner.path("kind").asText().equals("StatefulSet"))
+                            .filter(owner -> !asText(owner.path("kind")).equals("StatefulSet"))
                             .toList();
                     owners.removeAll().addAll(others);
-                    if (policy.path("whenDeleted").asText().equals("Delete")) {
+                    if (asText(policy.path("whenDeleted")).equals("Delete")) {
                         owners.addObject()
                                 .put("apiVersion", "apps/v1")
                                 .put("kind", "StatefulSet")
@@ -89,7 +89,7 @@ record PodlessWorkloads(ApiObjects objects, Predicate<String> alive) {
 
     private boolean hasNode(ObjectNode workload) {
         return objects.list("nodes", "").stream()
-                .filter(node -> alive.test(node.at("/metadata/name").asText()))
+                .filter(node -> alive.test(asText(node.at("/metadata/name"))))
                 .anyMatch(node -> Scheduler.obstacle(node, workload.at("/spec/template/spec"))
                         .isEmpty());
     }

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.kubernetes;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.operations.ProbeObjects;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.simulation.base.Json;
@@ -13,6 +14,7 @@ import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The pods of a deep verification, and what {@code verify-pod.sh} finds in them. Called with the fleet's lock held. */
 public record ProbePods(SimulatedFleet fleet, ApiObjects objects) {
@@ -48,7 +50,7 @@ public record ProbePods(SimulatedFleet fleet, ApiObjects objects) {
     }
 
     private SimulatedHost node(ObjectNode pod) {
-        return fleet.host(pod.at("/spec/nodeName").asText());
+        return fleet.host(asText(pod.at("/spec/nodeName")));
     }
 
     /** The function {@code node}, on a host. */
@@ -66,9 +68,7 @@ public record ProbePods(SimulatedFleet fleet, ApiObjects objects) {
         var kubelet = Kubelet.proxied(fleet, server, node.name(), "healthz");
         if (!kubelet.found()) {
             return Program.failed(
-                    1,
-                    "Error from server: "
-                            + Json.read(kubelet.body()).path("message").asText());
+                    1, "Error from server: " + asText(Json.read(kubelet.body()).path("message")));
         }
         var signal = forbidsSignals(node) ? "signal Permission denied\n" : "signal ok\n";
         return Program.ok(
@@ -86,7 +86,7 @@ public record ProbePods(SimulatedFleet fleet, ApiObjects objects) {
 
     private String probe(SimulatedHost node, List<String> arguments) {
         var peer = own("pods")
-                .filter(pod -> pod.at("/status/podIP").asText().equals(arguments.get(0)))
+                .filter(pod -> asText(pod.at("/status/podIP")).equals(arguments.get(0)))
                 .map(this::node)
                 .findFirst()
                 .orElseThrow();
@@ -128,7 +128,7 @@ public record ProbePods(SimulatedFleet fleet, ApiObjects objects) {
     private Stream<SimulatedHost> runs(String application) {
         return objects.list("pods", "kube-system").stream()
                 .filter(pod ->
-                        pod.at("/metadata/labels/k8s-app").asText().equals(application) && Selectors.has(pod, "Ready"))
+                        asText(pod.at("/metadata/labels/k8s-app")).equals(application) && Selectors.has(pod, "Ready"))
                 .map(this::node);
     }
 

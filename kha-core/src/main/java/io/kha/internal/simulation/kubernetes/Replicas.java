@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.kubernetes;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.objects.Admission;
 import io.kha.internal.simulation.objects.ApiObjects;
@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The pods of DaemonSets and Deployments. An instance serves one request. Called with the fleet's lock held. */
 final class Replicas {
@@ -57,7 +59,7 @@ final class Replicas {
         }
         var next = set.deepCopy();
         next.putObject("status")
-                .put("observedGeneration", set.at("/metadata/generation").asLong())
+                .put("observedGeneration", set.at("/metadata/generation").asLong(0))
                 .put("desiredNumberScheduled", wanted)
                 .put("currentNumberScheduled", there)
                 .put("updatedNumberScheduled", there)
@@ -77,7 +79,7 @@ final class Replicas {
         for (int i = 0; i < deployment.at("/spec/replicas").asInt(1); i++) {
             var pod = pod(deployment, String.valueOf(i), true);
             var old = stored(pod);
-            var was = old == null ? "" : old.at("/spec/nodeName").asText();
+            var was = old == null ? "" : asText(old.at("/spec/nodeName"));
             var node = objects.get("nodes", "", was);
             var stays = node != null
                     && alive.test(was)
@@ -98,7 +100,7 @@ final class Replicas {
         }
         var next = deployment.deepCopy();
         var status = next.putObject("status")
-                .put("observedGeneration", deployment.at("/metadata/generation").asLong())
+                .put("observedGeneration", deployment.at("/metadata/generation").asLong(0))
                 .put("replicas", there)
                 .put("updatedReplicas", there)
                 .put("readyReplicas", ready)
@@ -119,7 +121,7 @@ final class Replicas {
         var message = "ReplicaSet \"" + name(deployment) + "-" + hash(deployment.at("/spec/template"))
                 + "\" has successfully progressed.";
         var old = Lists.stream(deployment.at("/status/conditions"))
-                .filter(condition -> condition.path("message").asText().equals(message))
+                .filter(condition -> asText(condition.path("message")).equals(message))
                 .findFirst();
         if (old.isPresent() || ready < deployment.at("/spec/replicas").asInt(1)) {
             return old;
@@ -134,7 +136,7 @@ final class Replicas {
     }
 
     private Optional<String> obstacle(ObjectNode node, JsonNode spec) {
-        if (node.at("/spec/unschedulable").asBoolean()) {
+        if (node.at("/spec/unschedulable").asBoolean(false)) {
             return Optional.of("node(s) were unschedulable");
         }
         return alive.test(name(node))
@@ -143,12 +145,12 @@ final class Replicas {
     }
 
     private Optional<String> refusal(ObjectNode pod) {
-        return admission.refusal(pod.at("/metadata/namespace").asText(), pod);
+        return admission.refusal(asText(pod.at("/metadata/namespace")), pod);
     }
 
     @Nullable
     private ObjectNode stored(ObjectNode pod) {
-        return objects.get("pods", pod.at("/metadata/namespace").asText(), name(pod));
+        return objects.get("pods", asText(pod.at("/metadata/namespace")), name(pod));
     }
 
     /** Returns whether the pod is Ready. */
@@ -158,7 +160,7 @@ final class Replicas {
     }
 
     private static String name(ObjectNode object) {
-        return object.at("/metadata/name").asText();
+        return asText(object.at("/metadata/name"));
     }
 
     private ObjectNode pod(ObjectNode owner, String which, boolean replicas) {
@@ -170,7 +172,7 @@ final class Replicas {
         pod.put("apiVersion", "v1").put("kind", "Pod");
         pod.withObject("/metadata")
                 .put("name", controller + "-" + Controllers.digest(template + which, 5))
-                .put("namespace", owner.at("/metadata/namespace").asText());
+                .put("namespace", asText(owner.at("/metadata/namespace")));
         if (replicas) {
             pod.withObject("/metadata/labels").put("pod-template-hash", hash);
         }
@@ -179,7 +181,7 @@ final class Replicas {
                 .put("apiVersion", "apps/v1")
                 .put("kind", replicas ? "ReplicaSet" : "DaemonSet")
                 .put("name", controller)
-                .put("uid", owner.at("/metadata/uid").asText())
+                .put("uid", asText(owner.at("/metadata/uid")))
                 .put("controller", true);
         // Among a thousand pods, two often get the same five digits.
         return pods.containsKey(Controllers.key(pod)) ? pod(owner, which + "+", replicas) : pod;

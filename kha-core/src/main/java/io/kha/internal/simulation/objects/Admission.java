@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.objects;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.recipe.workloads.Budgets;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.util.Lists;
@@ -9,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /** Admission webhooks for pods. One admits every pod while its service has a ready pod. Called with the fleet's lock held. */
 public record Admission(ApiObjects objects) {
@@ -16,13 +18,13 @@ public record Admission(ApiObjects objects) {
     public Optional<String> refusal(String namespace, JsonNode pod) {
         var own = Objects.requireNonNullElseGet(objects.get("namespaces", "", namespace), Json::object);
         return webhooks()
-                .filter(hook -> !hook.path("failurePolicy").asText().equals("Ignore"))
+                .filter(hook -> !asText(hook.path("failurePolicy")).equals("Ignore"))
                 .filter(hook -> Lists.stream(hook.path("rules")).anyMatch(Admission::isForNewPods))
                 .filter(hook -> Budgets.selects(hook.path("namespaceSelector"), own)
                         && Budgets.selects(hook.path("objectSelector"), pod))
                 .flatMap(hook -> silence(hook.at("/clientConfig/service")).stream()
-                        .map(why -> "Internal error occurred: failed calling webhook \""
-                                + hook.path("name").asText() + "\": failed to call webhook: " + why))
+                        .map(why -> "Internal error occurred: failed calling webhook \"" + asText(hook.path("name"))
+                                + "\": failed to call webhook: " + why))
                 .findFirst();
     }
 
@@ -40,7 +42,7 @@ public record Admission(ApiObjects objects) {
     }
 
     private Optional<String> silence(JsonNode service) {
-        var name = service.path("name").asText();
+        var name = asText(service.path("name"));
         if (objects.get(path(service, "services")) == null) {
             return Optional.of("service \"" + name + "\" not found");
         }
@@ -60,7 +62,7 @@ public record Admission(ApiObjects objects) {
             }
             var selector = Json.object().set("matchLabels", service.at("/spec/selector"));
             var endpoints = Json.object();
-            objects.list("pods", named.path("namespace").asText()).stream()
+            objects.list("pods", asText(named.path("namespace"))).stream()
                     .filter(pod -> Selectors.has(pod, "Ready") && Budgets.selects(selector, pod))
                     .forEach(pod -> endpoints
                             .withArray("/subsets/0/addresses")
@@ -73,11 +75,6 @@ public record Admission(ApiObjects objects) {
 
     private static ApiPath path(JsonNode service, String resource) {
         return new ApiPath(
-                "v1",
-                service.path("namespace").asText(),
-                resource,
-                service.path("name").asText(),
-                "",
-                Map.of());
+                "v1", asText(service.path("namespace")), resource, asText(service.path("name")), "", Map.of());
     }
 }

@@ -1,12 +1,14 @@
 package io.kha.internal.simulation.objects;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedFleet;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.node.ObjectNode;
 
 /** What the simulated API adds to objects: new kinds are established, and services of type NodePort get a port. */
 public final class ApiDefaults {
@@ -34,13 +36,13 @@ public final class ApiDefaults {
         int last = FIRST_PORT;
         for (var service : objects.list("services", "")) {
             for (var port : service.at("/spec/ports")) {
-                last = Math.max(last, port.path("nodePort").asInt());
+                last = Math.max(last, port.path("nodePort").asInt(0));
             }
         }
         for (var service : objects.list("services", "")) {
             var next = service.deepCopy();
             for (var port : next.at("/spec/ports")) {
-                if (next.at("/spec/type").asText().equals("NodePort") && !port.has("nodePort")) {
+                if (asText(next.at("/spec/type")).equals("NodePort") && !port.has("nodePort")) {
                     ((ObjectNode) port).put("nodePort", ++last);
                 }
             }
@@ -53,13 +55,12 @@ public final class ApiDefaults {
         return fleet.hosts().stream().anyMatch(host -> host.address().equals(url.getHost()) && host.reachable())
                 && objects.list("services", "").stream()
                         .flatMap(service -> Lists.stream(service.at("/spec/ports")))
-                        .anyMatch(port -> port.path("nodePort").asInt() == url.getPort());
+                        .anyMatch(port -> port.path("nodePort").asInt(0) == url.getPort());
     }
 
     private static void put(ApiObjects objects, String version, String resource, ObjectNode object) {
         var metadata = object.path("metadata");
-        var namespace = metadata.path("namespace").asText();
-        objects.put(
-                new ApiPath(version, namespace, resource, metadata.path("name").asText(), "", Map.of()), object);
+        var namespace = asText(metadata.path("namespace"));
+        objects.put(new ApiPath(version, namespace, resource, asText(metadata.path("name")), "", Map.of()), object);
     }
 }

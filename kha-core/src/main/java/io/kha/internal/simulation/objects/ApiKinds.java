@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.objects;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.objects.Kinds;
 import io.kha.internal.simulation.base.Json;
 import io.kha.transport.ApiAnswer;
@@ -11,6 +11,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The kinds of objects that the simulated API lists: the usual ones of Kubernetes, and those that somebody has defined. */
 public final class ApiKinds {
@@ -60,19 +62,19 @@ public final class ApiKinds {
                 .forEach(kind ->
                         add(kinds, plural(kind.replace("*", "")), kind.replace("*", ""), !kind.startsWith("*")));
         defined(objects)
-                .filter(kind -> version.startsWith(kind.at("/spec/group").asText() + "/"))
+                .filter(kind -> version.startsWith(asText(kind.at("/spec/group")) + "/"))
                 .forEach(kind -> add(
                         kinds,
-                        kind.at("/spec/names/plural").asText(),
-                        kind.at("/spec/names/kind").asText(),
-                        kind.at("/spec/scope").asText().equals("Namespaced")));
+                        asText(kind.at("/spec/names/plural")),
+                        asText(kind.at("/spec/names/kind")),
+                        asText(kind.at("/spec/scope")).equals("Namespaced")));
         if (!Kinds.isStrategic(
                 version)) { // a chart from a repository is empty here, so the CRDs that others use may be absent
             objects.all().values().stream()
-                    .filter(it -> it.path("apiVersion").asText().equals(version)
+                    .filter(it -> asText(it.path("apiVersion")).equals(version)
                             && it.at("/metadata/annotations").has("meta.helm.sh/release-name"))
-                    .map(it -> it.path("kind").asText())
-                    .filter(kind -> !kinds.findValuesAsText("kind").contains(kind))
+                    .map(it -> asText(it.path("kind")))
+                    .filter(kind -> !kinds.findValuesAsString("kind").contains(kind))
                     .forEach(kind -> add(kinds, plural(kind), kind, true));
         }
         return Optional.of(
@@ -105,7 +107,7 @@ public final class ApiKinds {
     public static boolean isServed(String kind, ApiObjects objects) {
         return kind(plural(kind)).isPresent()
                 || defined(objects)
-                        .anyMatch(it -> it.at("/spec/names/kind").asText().equals(kind));
+                        .anyMatch(it -> asText(it.at("/spec/names/kind")).equals(kind));
     }
 
     public static boolean isOfNoNamespace(String kind) {

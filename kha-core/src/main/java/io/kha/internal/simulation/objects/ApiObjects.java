@@ -1,6 +1,5 @@
 package io.kha.internal.simulation.objects;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.faults.OpFailure;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The objects of a Kubernetes cluster, as its etcd has them. Guarded by the fleet's lock. */
 public final class ApiObjects {
@@ -62,7 +62,7 @@ public final class ApiObjects {
         var round = last;
         if (!changed && round != null && round.end() == start && round.inputs().equals(inputs)) {
             for (var object : objects.values()) {
-                long written = object.path("metadata").path("resourceVersion").asLong();
+                long written = object.path("metadata").path("resourceVersion").asLong(0);
                 if (written > start - round.writes()) {
                     ((ObjectNode) object.path("metadata"))
                             .put("resourceVersion", String.valueOf(written + round.writes()));
@@ -100,7 +100,7 @@ public final class ApiObjects {
             if (old.path("metadata").has("creationTimestamp")) {
                 metadata.set("creationTimestamp", old.at("/metadata/creationTimestamp"));
             }
-            metadata.put("generation", old.at("/metadata/generation").asLong() + (same ? 0 : 1));
+            metadata.put("generation", old.at("/metadata/generation").asLong(0) + (same ? 0 : 1));
             FieldManagers.updated(old, object, now());
             if (old.equals(object)) {
                 return old;
@@ -117,7 +117,7 @@ public final class ApiObjects {
     public void restore(String key, ObjectNode object) {
         changed = true;
         objects.put(key, object);
-        version = Math.max(version, object.at("/metadata/resourceVersion").asLong());
+        version = Math.max(version, object.at("/metadata/resourceVersion").asLong(0));
     }
 
     public boolean remove(ApiPath path) {

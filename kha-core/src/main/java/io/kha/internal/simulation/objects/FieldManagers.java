@@ -1,8 +1,7 @@
 package io.kha.internal.simulation.objects;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
@@ -12,6 +11,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Server-side apply, and an object's {@code managedFields}. An object has them from its first apply on, like one that is older than
@@ -28,10 +30,9 @@ public final class FieldManagers {
 
     private FieldManagers(ObjectNode object) {
         for (var entry : object.at("/metadata/managedFields")) {
-            var manager = new Manager(
-                    entry.path("manager").asText(), entry.path("operation").asText());
+            var manager = new Manager(asText(entry.path("manager")), asText(entry.path("operation")));
             read(entry.path("fieldsV1"), List.of(), of(manager));
-            times.put(manager, entry.path("time").asText());
+            times.put(manager, asText(entry.path("time")));
         }
     }
 
@@ -51,10 +52,9 @@ public final class FieldManagers {
         dropped.forEach(field -> remove(next, field));
         Merges.apply(next, patch);
         // The API converts these after it has noted their manager, so nobody has the keys in data.
-        if (patch.path("kind").asText().equals("Secret") && next.remove("stringData") instanceof ObjectNode texts) {
+        if (asText(patch.path("kind")).equals("Secret") && next.remove("stringData") instanceof ObjectNode texts) {
             texts.properties()
-                    .forEach(text -> next.withObject("/data")
-                            .put(text.getKey(), Json.base64(text.getValue().asText())));
+                    .forEach(text -> next.withObject("/data").put(text.getKey(), Json.base64(asText(text.getValue()))));
         }
         var changed = changed(old, next);
         if (patch.has("stringData")) {

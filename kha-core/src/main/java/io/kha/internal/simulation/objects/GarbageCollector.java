@@ -1,10 +1,12 @@
 package io.kha.internal.simulation.objects;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Deletes the objects whose last owner has been deleted, and those of a deleted CRD. An owner that never existed counts as being there, so
@@ -14,8 +16,8 @@ public record GarbageCollector(ApiObjects objects) {
     public void run() {
         for (var gone = objects.takeDeleted(); !gone.isEmpty(); gone = objects.takeDeleted()) {
             for (var definition : gone) {
-                if (definition.path("kind").asText().equals("CustomResourceDefinition")) {
-                    var resource = definition.at("/spec/names/plural").asText();
+                if (asText(definition.path("kind")).equals("CustomResourceDefinition")) {
+                    var resource = asText(definition.at("/spec/names/plural"));
                     objects.list(resource, "").forEach(object -> objects.remove(path(resource, object)));
                 }
             }
@@ -61,11 +63,6 @@ public record GarbageCollector(ApiObjects objects) {
     private static ApiPath path(String resource, JsonNode object) {
         var metadata = object.path("metadata");
         return new ApiPath(
-                "v1",
-                metadata.path("namespace").asText(),
-                resource,
-                metadata.path("name").asText(),
-                "",
-                Map.of());
+                "v1", asText(metadata.path("namespace")), resource, asText(metadata.path("name")), "", Map.of());
     }
 }

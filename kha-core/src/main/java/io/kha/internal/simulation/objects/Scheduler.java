@@ -1,12 +1,14 @@
 package io.kha.internal.simulation.objects;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.util.Lists;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Which nodes a pod may run on, by their labels and taints. */
 public final class Scheduler {
@@ -18,9 +20,8 @@ public final class Scheduler {
                 .allMatch(label ->
                         label.getValue().equals(node.at("/metadata/labels").path(label.getKey())));
         return untolerated(node, spec, "NoSchedule|NoExecute")
-                .map(taint ->
-                        "node(s) had untolerated taint {" + taint.path("key").asText() + ": "
-                                + taint.path("value").asText() + "}")
+                .map(taint -> "node(s) had untolerated taint {" + asText(taint.path("key")) + ": "
+                        + asText(taint.path("value")) + "}")
                 .or(() ->
                         selected ? Optional.empty() : Optional.of("node(s) didn't match Pod's node affinity/selector"));
     }
@@ -32,7 +33,7 @@ public final class Scheduler {
 
     private static Optional<JsonNode> untolerated(JsonNode node, JsonNode spec, String effects) {
         return Lists.stream(node.at("/spec/taints"))
-                .filter(taint -> taint.path("effect").asText().matches(effects))
+                .filter(taint -> asText(taint.path("effect")).matches(effects))
                 .filter(taint ->
                         Lists.stream(spec.path("tolerations")).noneMatch(toleration -> tolerates(toleration, taint)))
                 .findFirst();
@@ -40,13 +41,10 @@ public final class Scheduler {
 
     private static boolean tolerates(JsonNode toleration, JsonNode taint) {
         return Stream.of("key", "effect")
-                        .allMatch(field -> toleration.path(field).asText().isEmpty()
+                        .allMatch(field -> asText(toleration.path(field)).isEmpty()
                                 || toleration.path(field).equals(taint.path(field)))
-                && (toleration.path("operator").asText().equals("Exists")
-                        || toleration
-                                .path("value")
-                                .asText()
-                                .equals(taint.path("value").asText()));
+                && (asText(toleration.path("operator")).equals("Exists")
+                        || asText(toleration.path("value")).equals(asText(taint.path("value"))));
     }
 
     /** Gives a pod the status of one that no node takes, for these reasons of the nodes. */

@@ -1,8 +1,10 @@
 package io.kha.internal.simulation.objects;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Which objects of a list are asked for. */
 public final class Selectors {
@@ -19,7 +21,7 @@ public final class Selectors {
     /** Whether a list has an object of a name whose condition is True. */
     public static boolean has(ObjectNode list, String name, String condition) {
         for (var item : list.path("items")) {
-            if (item.at("/metadata/name").asText().equals(name)) {
+            if (asText(item.at("/metadata/name")).equals(name)) {
                 return has(item, condition);
             }
         }
@@ -29,8 +31,8 @@ public final class Selectors {
     /** Whether a condition of an object is True. */
     public static boolean has(JsonNode object, String condition) {
         for (var c : object.at("/status/conditions")) {
-            if (c.path("type").asText().equals(condition)) {
-                return c.path("status").asText().equals("True");
+            if (asText(c.path("type")).equals(condition)) {
+                return asText(c.path("status")).equals("True");
             }
         }
         return false;
@@ -49,7 +51,7 @@ public final class Selectors {
             boolean not = equals > 0 && term.charAt(equals - 1) == '!';
             var key = term.substring(0, not ? equals - 1 : equals).strip();
             var wanted = term.substring(equals + 1).replaceFirst("^=", "").strip();
-            if (value.apply(key).asText().equals(wanted) == not) {
+            if (asText(value.apply(key)).equals(wanted) == not) {
                 return false;
             }
         }

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.scripts;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.simulation.base.Json;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** kha's scripts for settings and rotations, by the files and objects that they leave. Pods and Secrets stay as they are. Called with the fleet's lock held. */
 record ChangeScripts(SimulatedHost host) {
@@ -46,7 +48,7 @@ record ChangeScripts(SimulatedHost host) {
 
     private static ObjectNode document(String documents, String kind) {
         return Json.readAll(documents).stream()
-                .filter(each -> each.path("kind").asText().equals(kind))
+                .filter(each -> asText(each.path("kind")).equals(kind))
                 .findFirst()
                 .orElseThrow();
     }
@@ -82,7 +84,7 @@ record ChangeScripts(SimulatedHost host) {
 
     void restoreConfig(byte[] script, String version) {
         var addons = new KubeadmAddons(host);
-        if (!addons.stored().path("kubernetesVersion").asText().equals(version)) {
+        if (!asText(addons.stored().path("kubernetesVersion")).equals(version)) {
             addons.upload(document(script, "ClusterConfiguration"));
             addons.setImage("kube-proxy");
         }
@@ -164,12 +166,10 @@ record ChangeScripts(SimulatedHost host) {
         }
         var stored = objects.get("configmaps", "kube-system", "kubelet-config");
         if (!arguments.get(0).equals("keep") && stored != null) {
-            var domain = document(script, "ClusterConfiguration")
-                    .at("/networking/dnsDomain")
-                    .asText();
+            var domain = asText(document(script, "ClusterConfiguration").at("/networking/dnsDomain"));
             host.write(
                     Kubelet.CONFIG,
-                    Json.yaml(Json.read(stored.at("/data/kubelet").asText()).put("clusterDomain", domain)));
+                    Json.yaml(Json.read(asText(stored.at("/data/kubelet"))).put("clusterDomain", domain)));
         }
         if (arguments.size() > 2) {
             var note = Notes.SETTINGS + "kubelet-flag-names"; // whatever a definition has ever named is replaced
@@ -201,7 +201,7 @@ record ChangeScripts(SimulatedHost host) {
             var objects = ApiServers.objects(host);
             var path = ApiPath.of("/api/v1/namespaces/kube-public/configmaps/cluster-info");
             Optional.ofNullable(objects.get(path)).map(ObjectNode::deepCopy).ifPresent(info -> {
-                var text = info.at("/data/kubeconfig").asText();
+                var text = asText(info.at("/data/kubeconfig"));
                 info.withObject("/data")
                         .put("kubeconfig", text.replaceFirst("https://[^\\s\"]+", "https://" + hostPort));
                 objects.put(path, info);

@@ -1,7 +1,7 @@
 package io.kha.internal.simulation.scripts;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.ArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Renders a chart into Helm's record of a release. Of the language of templates this knows only values and the release's name and
@@ -66,7 +68,7 @@ record ChartTemplates(SimulatedHost host, String name, String namespace) {
         files.forEach((file, text) -> {
             var filled = PLACE.matcher(text)
                     .replaceAll(place -> Matcher.quoteReplacement(
-                            scope.at(place.group(1).replace('.', '/')).asText()));
+                            asText(scope.at(place.group(1).replace('.', '/')))));
             if (file.matches("(charts/[^/]+/)*crds/.*")) {
                 crds.append("---\n" + text + "\n");
             }
@@ -91,7 +93,7 @@ record ChartTemplates(SimulatedHost host, String name, String namespace) {
         var annotations = object.at("/metadata/annotations");
         if (annotations.has("helm.sh/hook")) {
             var hook = release.withArray("/hooks").addObject().put("manifest", Json.yaml(object));
-            Stream.of(annotations.path("helm.sh/hook-delete-policy").asText().split(","))
+            Stream.of(asText(annotations.path("helm.sh/hook-delete-policy")).split(","))
                     .forEach(hook.putArray("delete_policies")::add);
         } else {
             manifest.append(text);

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.scripts;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.HostParts;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** kha's scripts around Helm. Hooks are recorded and not run. Called with the fleet's lock held. */
 final class HelmScripts {
@@ -71,15 +73,15 @@ final class HelmScripts {
             var helm = new HelmScripts(host, arguments.get(1), arguments.get(2));
             var release = new ChartTemplates(host, helm.name, helm.namespace).rendered(arguments);
             var mode = arguments.get(0).replaceFirst(".*-", "").replace("try", "client");
-            var kinds = mode.equals("client") ? "" : release.path("crds").asText();
+            var kinds = mode.equals("client") ? "" : asText(release.path("crds"));
             if (mode.matches("server|kinds")) {
                 helm.makeMissing(kinds);
             }
-            var hooks =
-                    release.path("hooks").findValuesAsText("manifest").stream().map("---\n"::concat);
+            var hooks = release.path("hooks").findValuesAsString("manifest").stream()
+                    .map("---\n"::concat);
             var text = "# " + mode.replace("kinds", "try") + " " + arguments.get(3) + "\n"
                     + hooks.collect(Collectors.joining("\n", "", "\n"))
-                    + release.path("manifest").asText() + "\n# kha: kinds\n" + kinds;
+                    + asText(release.path("manifest")) + "\n# kha: kinds\n" + kinds;
             files.mkdir(RENDERED, "0700", "root:root");
             files.write(RENDERED + "/" + helm.name + ".gz", "0600", "root:root", gzip(text));
         } finally {
@@ -125,22 +127,20 @@ final class HelmScripts {
     private void upgrade(List<String> arguments) {
         for (var secret : records()) {
             var labels = secret.at("/metadata/labels");
-            var state = labels.path("status").asText() + " "
-                    + labels.path("version").asText();
+            var state = asText(labels.path("status")) + " " + asText(labels.path("version"));
             if (labels.has("io.kha/chart") && state.matches("pending-.*|uninstalling .*|failed 1")) {
                 objects.remove(Controllers.path("v1", "secrets", secret));
             }
         }
         var earlier = records();
         if (earlier.stream()
-                .anyMatch(
-                        secret -> secret.at("/metadata/labels/status").asText().startsWith("pending-"))) {
+                .anyMatch(secret -> asText(secret.at("/metadata/labels/status")).startsWith("pending-"))) {
             throw new OpFailure(
                     1, "Error: UPGRADE FAILED: another operation (install/upgrade/rollback) is in progress");
         }
         var release = new ChartTemplates(host, name, namespace).rendered(arguments);
-        var wanted = Json.readAll(release.path("manifest").asText());
-        release.path("hooks").findValuesAsText("manifest").stream() // Helm deletes what has a hook's name
+        var wanted = Json.readAll(asText(release.path("manifest")));
+        release.path("hooks").findValuesAsString("manifest").stream() // Helm deletes what has a hook's name
                 .filter(hook -> !earlier.isEmpty() && hook.contains("pre-upgrade"))
                 .forEach(hook -> objects.remove(path(Json.read(hook))));
         wanted.forEach(this::requireOurs);
@@ -148,11 +148,11 @@ final class HelmScripts {
         if (objects.get(own) == null) {
             objects.put(own, Json.object().put("apiVersion", "v1").put("kind", "Namespace"));
         }
-        makeMissing(release.remove("crds").asText());
+        makeMissing(asText(release.remove("crds")));
         int number = 0;
         for (var secret : earlier) {
-            number = secret.at("/metadata/labels/version").asInt();
-            if (secret.at("/metadata/labels/status").asText().equals("deployed")) {
+            number = secret.at("/metadata/labels/version").asInt(0);
+            if (asText(secret.at("/metadata/labels/status")).equals("deployed")) {
                 manifest(secret).stream()
                         .map(this::path)
                         .filter(path -> wanted.stream().map(this::path).noneMatch(path::equals))
@@ -194,8 +194,7 @@ final class HelmScripts {
 
     private void makeMissing(String documents) {
         for (var object : Json.readAll(documents)) {
-            if (objects.get(path(object)) == null
-                    && ApiKinds.isServed(object.path("kind").asText(), objects)) {
+            if (objects.get(path(object)) == null && ApiKinds.isServed(asText(object.path("kind")), objects)) {
                 encode(object);
                 if (path(object).namespace().isEmpty()) {
                     object.withObject("/metadata").remove("namespace");
@@ -210,7 +209,7 @@ final class HelmScripts {
         if (object.remove("stringData") instanceof ObjectNode texts) {
             texts.properties()
                     .forEach(text -> object.withObject("/data")
-                            .put(text.getKey(), Json.base64(text.getValue().asText(""))));
+                            .put(text.getKey(), Json.base64(text.getValue().asString(""))));
         }
     }
 
@@ -223,20 +222,19 @@ final class HelmScripts {
         if (there == null) {
             return;
         }
-        if (wanted.path("apiVersion").asText().equals("apps/v1")
+        if (asText(wanted.path("apiVersion")).equals("apps/v1")
                 && !there.at("/spec/selector").equals(wanted.at("/spec/selector"))) {
             throw new OpFailure(
                     1, "Error: cannot patch " + there.at("/metadata/name") + ": spec.selector: field is immutable");
         }
         var marks = there.at("/metadata/annotations");
-        if (!marks.path("meta.helm.sh/release-name").asText().equals(name)
-                || !marks.path("meta.helm.sh/release-namespace").asText().equals(namespace)
-                || !there.at("/metadata/labels/app.kubernetes.io~1managed-by")
-                        .asText()
+        if (!asText(marks.path("meta.helm.sh/release-name")).equals(name)
+                || !asText(marks.path("meta.helm.sh/release-namespace")).equals(namespace)
+                || !asText(there.at("/metadata/labels/app.kubernetes.io~1managed-by"))
                         .equals("Helm")) {
             throw new OpFailure(
                     1,
-                    "Error: " + wanted.path("kind").asText() + " " + there.at("/metadata/name")
+                    "Error: " + asText(wanted.path("kind")) + " " + there.at("/metadata/name")
                             + " exists and cannot be imported into the current release: invalid ownership metadata");
         }
     }
@@ -247,12 +245,12 @@ final class HelmScripts {
             return;
         }
         var last = records.get(records.size() - 1);
-        if (!last.at("/metadata/labels/status").asText().equals("uninstalled")) {
+        if (!asText(last.at("/metadata/labels/status")).equals("uninstalled")) {
             mark(last, "uninstalling");
             var going = manifest(last).stream()
                     .filter(object -> object.at(KEEP).isMissingNode())
                     .toList();
-            if (!going.stream().allMatch(it -> ApiKinds.isServed(it.path("kind").asText(), objects))) {
+            if (!going.stream().allMatch(it -> ApiKinds.isServed(asText(it.path("kind")), objects))) {
                 throw new OpFailure(1, "Error: failed to delete release: " + name);
             }
             going.forEach(object -> objects.remove(path(object)));
@@ -266,9 +264,9 @@ final class HelmScripts {
 
     private List<ObjectNode> records() {
         return objects.list("secrets", namespace).stream()
-                .filter(secret -> secret.at("/metadata/name").asText().startsWith("sh.helm.release.v1." + name + ".v"))
+                .filter(secret -> asText(secret.at("/metadata/name")).startsWith("sh.helm.release.v1." + name + ".v"))
                 .sorted(Comparator.comparingInt(
-                        secret -> secret.at("/metadata/labels/version").asInt()))
+                        secret -> secret.at("/metadata/labels/version").asInt(0)))
                 .toList();
     }
 
@@ -280,12 +278,10 @@ final class HelmScripts {
     }
 
     private static List<ObjectNode> manifest(ObjectNode secret) {
-        var packed = Base64.getDecoder()
-                .decode(Base64.getDecoder().decode(secret.at("/data/release").asText()));
+        var packed = Base64.getDecoder().decode(Base64.getDecoder().decode(asText(secret.at("/data/release"))));
         try (var in = new GZIPInputStream(new ByteArrayInputStream(packed))) {
-            return Json.readAll(Json.read(new String(in.readAllBytes(), StandardCharsets.UTF_8))
-                    .path("manifest")
-                    .asText());
+            return Json.readAll(asText(Json.read(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                    .path("manifest")));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -306,14 +302,14 @@ final class HelmScripts {
     }
 
     private ApiPath path(ObjectNode object) {
-        var kind = object.path("kind").asText();
+        var kind = asText(object.path("kind"));
         var ofCluster = objects.list("customresourcedefinitions", "").stream()
-                .anyMatch(it -> it.at("/spec/names/kind").asText().equals(kind)
-                        && it.at("/spec/scope").asText().equals("Cluster"));
+                .anyMatch(it -> asText(it.at("/spec/names/kind")).equals(kind)
+                        && asText(it.at("/spec/scope")).equals("Cluster"));
         return path(
                 kind,
-                ofCluster ? "" : object.at("/metadata/namespace").asText(namespace),
-                object.at("/metadata/name").asText());
+                ofCluster ? "" : object.at("/metadata/namespace").asString(namespace),
+                asText(object.at("/metadata/name")));
     }
 
     private static ApiPath path(String kind, String namespace, String name) {

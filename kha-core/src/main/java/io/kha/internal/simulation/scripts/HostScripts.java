@@ -1,5 +1,7 @@
 package io.kha.internal.simulation.scripts;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.recipe.network.SharedResolver;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.NginxConfig;
@@ -236,7 +238,7 @@ final class HostScripts implements Program {
         }
         var node = old.deepCopy();
         var annotations = node.withObject("/metadata/annotations");
-        if (on && !node.at("/spec/unschedulable").asBoolean()) {
+        if (on && !node.at("/spec/unschedulable").asBoolean(false)) {
             annotations.put("io.kha/cordoned", "true");
             node.withObject("/spec").put("unschedulable", true);
         } else if (!on && annotations.remove("io.kha/cordoned") != null) {
@@ -277,11 +279,11 @@ final class HostScripts implements Program {
             return list;
         }
         for (var member : Json.read(list.out()).path("members")) {
-            if (member.at("/peerURLs/0").asText().equals(peer)) {
+            if (asText(member.at("/peerURLs/0")).equals(peer)) {
                 var due = verb.equals("remove") || verb.equals("promote") && member.has("isLearner");
                 return due
                         ? ask.apply(
-                                verb + " " + Long.toHexString(member.path("ID").asLong()))
+                                verb + " " + Long.toHexString(member.path("ID").asLong(0)))
                         : Program.ok("");
             }
         }

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.scripts;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.recipe.backup.RehearsalHost;
 import io.kha.internal.util.JsonTrees;
 import io.kha.testing.Program;
@@ -12,6 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
 
 /** Counts the objects of a simulated snapshot, which is never encrypted. */
 final class RehearseScript {
@@ -33,13 +36,13 @@ final class RehearseScript {
             var out = new StringBuilder("total " + objects.size() + " " + counts.size() + "\n");
             counts.forEach((kind, count) -> out.append("count " + count + " " + kind + "\n"));
             return Program.ok(out.toString());
-        } catch (IOException e) {
+        } catch (IOException | JacksonException e) {
             return Program.failed(RehearsalHost.BAD_BACKUP, "etcd cannot restore the database, so it is damaged\n");
         }
     }
 
     private static String kind(String key, JsonNode object) {
-        var version = object.path("apiVersion").asText().split("/", -1);
+        var version = asText(object.path("apiVersion")).split("/", -1);
         return key.substring(0, key.indexOf('|')) + (version.length > 1 ? "." + version[0] : "");
     }
 }

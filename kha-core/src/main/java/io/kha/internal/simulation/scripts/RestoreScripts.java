@@ -1,6 +1,5 @@
 package io.kha.internal.simulation.scripts;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.faults.OpFailure;
@@ -11,6 +10,7 @@ import io.kha.testing.SimulatedHost;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import tools.jackson.databind.node.ObjectNode;
 
 /** kha's scripts that move a member's data in a restore. Called with the fleet's lock held. */
 final class RestoreScripts {

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.scripts;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdCluster;
@@ -31,6 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import tools.jackson.databind.node.ObjectNode;
 
 /** kha's scripts for backups. A simulated snapshot is JSON, with etcd's checksum at its end. Called with the fleet's lock held. */
 final class Snapshots {
@@ -131,8 +133,8 @@ final class Snapshots {
         host.write(
                 folder + "/nodes",
                 cluster.objects.all().values().stream()
-                        .filter(object -> object.path("kind").asText().equals("Node"))
-                        .map(node -> node.at("/metadata/name").asText() + "\n")
+                        .filter(object -> asText(object.path("kind")).equals("Node"))
+                        .map(node -> asText(node.at("/metadata/name")) + "\n")
                         .sorted()
                         .collect(Collectors.joining()));
         all.putObject("objects").setAll(cluster.objects.all());
@@ -202,13 +204,10 @@ final class Snapshots {
         all.path("objects")
                 .properties()
                 .forEach(each -> cluster.objects.restore(each.getKey(), (ObjectNode) each.getValue()));
-        all.path("keys")
-                .properties()
-                .forEach(each -> cluster.keys.put(each.getKey(), each.getValue().asText()));
+        all.path("keys").properties().forEach(each -> cluster.keys.put(each.getKey(), asText(each.getValue())));
         all.path("alarms")
                 .properties()
-                .forEach(each -> cluster.alarms.put(
-                        Long.valueOf(each.getKey()), each.getValue().asText()));
+                .forEach(each -> cluster.alarms.put(Long.valueOf(each.getKey()), asText(each.getValue())));
         host.delete(data + "/restored/member");
     }
 }

@@ -1,5 +1,7 @@
 package io.kha.internal.simulation.transport;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.objects.DryRun;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.Faults;
@@ -116,7 +118,7 @@ public final class SimulatedApi extends BatchingConnection {
                             1,
                             "",
                             "HTTP " + answer.status() + ": "
-                                    + Json.read(answer.body()).path("message").asText());
+                                    + asText(Json.read(answer.body()).path("message")));
         }
         if (op instanceof Op.AwaitCondition await) {
             return await(await, watch);

@@ -55,7 +55,7 @@ class StaticPodsTest {
                     YamlTrees.ifReadable(text)
                             .get(0)
                             .at("/spec/containers/0/command/1")
-                            .asText());
+                            .asString());
             assertEquals(Optional.of(MANIFEST), StaticPods.withoutFlag(text, "a.b"));
         }
     }

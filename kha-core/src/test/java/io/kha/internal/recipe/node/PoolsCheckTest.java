@@ -2,10 +2,10 @@ package io.kha.internal.recipe.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.kha.internal.util.YamlTrees;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
 
 /** A pool's fields against what a kubelet says of them. */
 class PoolsCheckTest {

@@ -1,19 +1,17 @@
 package io.kha.internal.recipe.workloads;
 
-import com.fasterxml.jackson.core.json.JsonReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Diagnostic;
 import io.kha.Problem;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import tools.jackson.core.json.JsonReadFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The lists of a cluster's API, for forecasts. */
 final class GivenWorkloads {
@@ -22,7 +20,7 @@ final class GivenWorkloads {
     private static final JsonMapper JSON = JsonMapper.builder()
             .enable(
                     JsonReadFeature.ALLOW_SINGLE_QUOTES,
-                    JsonReadFeature.ALLOW_UNQUOTED_FIELD_NAMES,
+                    JsonReadFeature.ALLOW_UNQUOTED_PROPERTY_NAMES,
                     JsonReadFeature.ALLOW_TRAILING_COMMA)
             .build();
 
@@ -36,11 +34,7 @@ final class GivenWorkloads {
             Cluster.of("prod", c -> c.kubernetes("1.36.4").masters("10.0.0.1").network(Cni.bridge("10.244.0.0/16")));
 
     static ObjectNode json(String text) {
-        try {
-            return (ObjectNode) JSON.readTree(text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return (ObjectNode) JSON.readTree(text);
     }
 
     private static ObjectNode add(List<JsonNode> list, String text) {

@@ -1,12 +1,12 @@
 package io.kha.k8s.internal.application;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.Version;
 import io.kha.internal.objects.Doc;
 import io.kha.k8s.internal.client.ApiRelease;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A Deployment whose pods can be replaced without a failed request. A new pod must answer before an old one goes, and an old one must

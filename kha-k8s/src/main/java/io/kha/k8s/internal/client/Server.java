@@ -1,7 +1,8 @@
 package io.kha.k8s.internal.client;
 
 import java.net.MalformedURLException;
-import java.net.URL;
+import java.net.URI;
+import java.net.URISyntaxException;
 
 /**
  * An apiserver as a URL names it, or a program in the cluster.
@@ -19,7 +20,7 @@ public record Server(String host, int port, String path, boolean tls) {
      */
     static Server of(String text) {
         try {
-            var url = new URL(text);
+            var url = new URI(text.strip()).toURL();
             if (url.getProtocol().matches("https?") && !url.getHost().isEmpty()) {
                 return new Server(
                         url.getHost().replaceAll("[\\[\\]]", ""),
@@ -27,7 +28,7 @@ public record Server(String host, int port, String path, boolean tls) {
                         url.getPath().replaceAll("/$", ""),
                         url.getProtocol().equals("https"));
             }
-        } catch (MalformedURLException e) {
+        } catch (MalformedURLException | URISyntaxException | IllegalArgumentException e) {
             throw new IllegalArgumentException("not an http or https URL", e);
         }
         throw new IllegalArgumentException("not an http or https URL");

@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Addon;
 import io.kha.Chart;
 import io.kha.Cluster;
@@ -40,6 +41,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * {@code addons/objects-removed}: the objects that manifests had, and that nothing in the definition has any more, are deleted. An object
@@ -160,7 +162,7 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
         deleted.putAll(removal.deleted());
         charts.forEach(step -> step.first(fleet)
                 .forEach((path, live) ->
-                        deleted.put(new Installed("charts", live.path("kind").asText(), path), new Doc(live))));
+                        deleted.put(new Installed("charts", asText(live.path("kind")), path), new Doc(live))));
         var staying = new ArrayList<ObjectName>();
         removal.staying().forEach(each -> staying.add(each.object()));
         Lists.only(Chart.class, AllAddons.of(cluster)).forEach(chart -> staying.add(ObjectName.release(chart)));

@@ -1,8 +1,8 @@
 package io.kha.k8s.internal.cluster;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.k8s.internal.json.Yamls;
 import java.util.List;
+import tools.jackson.databind.node.ObjectNode;
 
 /** The addresses of the API in the text of a kubeconfig. */
 final class Servers {

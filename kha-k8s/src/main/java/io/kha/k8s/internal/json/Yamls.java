@@ -2,9 +2,6 @@ package io.kha.k8s.internal.json;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.YamlDocuments;
@@ -18,6 +15,9 @@ import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.YAMLException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.BooleanNode;
+import tools.jackson.databind.node.StringNode;
 
 /** YAML texts as documents and back: plain data only, never types that a text names. */
 public final class Yamls {
@@ -66,7 +66,7 @@ public final class Yamls {
                 ? decimal(((Number) value).doubleValue())
                 : value;
         // Parsed, a number has the node type that it has in the API's answers, so the two are equal.
-        return sent instanceof String text ? TextNode.valueOf(text) : JsonTrees.orMissing(String.valueOf(sent));
+        return sent instanceof String text ? StringNode.valueOf(text) : JsonTrees.orMissing(String.valueOf(sent));
     }
 
     /** kubectl sends 2.0 as 2, which the API takes for a field of whole numbers. */

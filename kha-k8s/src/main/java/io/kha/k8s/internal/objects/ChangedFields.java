@@ -125,7 +125,7 @@ public final class ChangedFields {
             return Stream.empty();
         }
         var values = (there.has() ? there.toString() : "unset") + " -> " + wanted;
-        if (!wanted.isScalar() || there.node().isContainerNode() || values.length() > 2 * LONGEST) {
+        if (!wanted.isScalar() || there.node().isContainer() || values.length() > 2 * LONGEST) {
             return Stream.of(path);
         }
         return Stream.of(

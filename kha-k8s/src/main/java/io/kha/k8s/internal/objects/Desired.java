@@ -1,6 +1,5 @@
 package io.kha.k8s.internal.objects;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.kha.KhaException;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Kinds;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An object as a manifest wants it. What kha has applied carries the manifest's digest as an annotation; it is applied again when the
@@ -85,7 +85,7 @@ public record Desired(String name, String list, String path, String digest, Stri
         copy.edit("metadata", "annotations").put(ObjectOps.DIGEST, digest);
         if (object.text("apiVersion").equals("v1") && object.kind().equals("Secret")) {
             // No apply removes a key that came as stringData. What is no string stays, for the API to refuse.
-            ObjectChanges.encoded(copy.edit(), JsonNode::isTextual);
+            ObjectChanges.encoded(copy.edit(), JsonNode::isString);
         }
         return copy;
     }

@@ -1,9 +1,9 @@
 package io.kha.k8s.internal.objects;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Kinds;
 import java.util.stream.Stream;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The protocol of a port that names none is TCP. Before Kubernetes 1.20, server-side apply refuses such a port. Later releases get the
