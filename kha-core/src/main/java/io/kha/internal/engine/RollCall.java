@@ -34,9 +34,8 @@ final class RollCall {
             throw known;
         }
         long start = System.nanoTime();
-        patience.lendToThread();
         try {
-            var connection = connect.run();
+            var connection = patience.lendTo(connect::run);
             loginNanos.put(host, System.nanoTime() - start);
             answered(host);
             return connection;
@@ -45,8 +44,6 @@ final class RollCall {
                 missing.put(host, e);
             }
             throw e;
-        } finally {
-            Patience.takeBack();
         }
     }
 

@@ -1,7 +1,6 @@
 package io.kha.internal.util;
 
 import java.time.Duration;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,22 +13,19 @@ public final class Patience {
     /** TCP sends its third SYN after three seconds. */
     public static final Duration SILENCE = Duration.ofSeconds(4);
 
-    /** By the thread, so that it reaches a transport through the wrappers of programs. */
-    private static final ThreadLocal<Patience> LENT = new ThreadLocal<>();
+    /** A scoped value, so that it reaches a transport through the wrappers of programs. */
+    private static final ScopedValue<Patience> LENT = ScopedValue.newInstance();
 
     private volatile @Nullable Long lastArrival;
 
     /** That of the call for which this thread connects; an endless one if there is none. */
     public static Patience current() {
-        return Objects.requireNonNullElseGet(LENT.get(), Patience::new);
+        return LENT.isBound() ? LENT.get() : new Patience();
     }
 
-    public void lendToThread() {
-        LENT.set(this);
-    }
-
-    public static void takeBack() {
-        LENT.remove();
+    /** Runs work on this thread, with this as the {@link #current()} one. */
+    public <T, X extends Throwable> T lendTo(ScopedValue.CallableOp<T, X> work) throws X {
+        return ScopedValue.where(LENT, this).call(work);
     }
 
     /** Notes that a host has answered for the first time. */
