@@ -11,7 +11,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Calls that might wait for a host for ever. Each runs beside the caller, so that the caller can give up. */
+/**
+ * Calls that might wait for a host for ever. Each runs beside the caller, so that the caller can give up.
+ *
+ * <p>They need platform threads. A call is cancelled by an interrupt, and interrupting a virtual thread in a blocked write closes the
+ * socket, which would end the connection for everyone who shares it.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // results and exceptions arrive by futures of its own
 final class Bounded {
     private static final Duration POLL = Duration.ofMillis(100);
@@ -103,9 +108,10 @@ final class Bounded {
 
     /** What the work threw; an error, such as a class that a library lacks, is thrown as it is. */
     private static Exception cause(ExecutionException e) {
-        if (e.getCause() instanceof Error error) {
-            throw error;
-        }
-        return e.getCause() instanceof Exception cause ? cause : e;
+        return switch (e.getCause()) {
+            case Error error -> throw error;
+            case Exception cause -> cause;
+            case null, default -> e;
+        };
     }
 }

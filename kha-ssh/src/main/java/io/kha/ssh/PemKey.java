@@ -27,7 +27,7 @@ import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 import org.bouncycastle.pkcs.PKCSException;
 
 /**
- * Reads private keys of OpenSSL: PKCS#1, SEC 1 and PKCS#8. The public half is computed, for not every such key carries one. sshj 0.40
+ * Reads private keys of OpenSSL: PKCS#1, SEC 1 and PKCS#8. The public half is computed, for not every such key carries one. sshj 0.50
  * reads neither Ed25519 nor keys without their public half.
  */
 final class PemKey {
@@ -36,22 +36,30 @@ final class PemKey {
     static KeyPair read(String text, char[] passphrase)
             throws IOException, GeneralSecurityException, OperatorCreationException, PKCSException {
         try (var parser = new PEMParser(new StringReader(text))) {
-            Object read = parser.readObject();
-            if (read instanceof PEMEncryptedKeyPair locked) {
-                read = locked.decryptKeyPair(new BcPEMDecryptorProvider(passphrase));
-            } else if (read instanceof PKCS8EncryptedPrivateKeyInfo locked) {
-                read = locked.decryptPrivateKeyInfo(new JceOpenSSLPKCS8DecryptorProviderBuilder()
-                        .setProvider(new BouncyCastleProvider()) // the JDK's takes ASCII alone
-                        .build(passphrase));
-            }
-            return pair(read instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : PrivateKeyInfo.getInstance(read));
+            return pair(
+                    switch (parser.readObject()) {
+                        case PrivateKeyInfo key -> key;
+                        case PEMKeyPair pair -> pair.getPrivateKeyInfo();
+                        case PEMEncryptedKeyPair locked ->
+                            locked.decryptKeyPair(new BcPEMDecryptorProvider(passphrase))
+                                    .getPrivateKeyInfo();
+                        case PKCS8EncryptedPrivateKeyInfo locked ->
+                            locked.decryptPrivateKeyInfo(new JceOpenSSLPKCS8DecryptorProviderBuilder()
+                                    .setProvider(new BouncyCastleProvider()) // the JDK's takes ASCII alone
+                                    .build(passphrase));
+                        case null, default -> throw new IOException("the text holds no private key");
+                    });
         }
     }
 
     private static KeyPair pair(PrivateKeyInfo key) throws IOException, GeneralSecurityException {
         var half = publicHalf(PrivateKeyFactory.createKey(key));
         var factory = KeyFactory.getInstance(
-                half instanceof RSAKeyParameters ? "RSA" : half instanceof ECPublicKeyParameters ? "EC" : "Ed25519");
+                switch (half) {
+                    case RSAKeyParameters _ -> "RSA";
+                    case ECPublicKeyParameters _ -> "EC";
+                    default -> "Ed25519";
+                });
         byte[] encoded =
                 SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(half).getEncoded();
         // without attributes and the public half, which the JDK does not take
@@ -62,16 +70,15 @@ final class PemKey {
     }
 
     private static AsymmetricKeyParameter publicHalf(AsymmetricKeyParameter key) throws GeneralSecurityException {
-        if (key instanceof RSAPrivateCrtKeyParameters rsa) {
-            return new RSAKeyParameters(false, rsa.getModulus(), rsa.getPublicExponent());
-        }
-        if (key instanceof ECPrivateKeyParameters ec) {
-            var curve = ec.getParameters();
-            return new ECPublicKeyParameters(curve.getG().multiply(ec.getD()).normalize(), curve);
-        }
-        if (key instanceof Ed25519PrivateKeyParameters ed25519) {
-            return ed25519.generatePublicKey();
-        }
-        throw new GeneralSecurityException("SSH has no such kind of key");
+        return switch (key) {
+            case RSAPrivateCrtKeyParameters rsa ->
+                new RSAKeyParameters(false, rsa.getModulus(), rsa.getPublicExponent());
+            case ECPrivateKeyParameters ec -> {
+                var curve = ec.getParameters();
+                yield new ECPublicKeyParameters(curve.getG().multiply(ec.getD()).normalize(), curve);
+            }
+            case Ed25519PrivateKeyParameters ed25519 -> ed25519.generatePublicKey();
+            default -> throw new GeneralSecurityException("SSH has no such kind of key");
+        };
     }
 }

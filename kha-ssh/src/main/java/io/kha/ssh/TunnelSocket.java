@@ -25,9 +25,10 @@ final class TunnelSocket extends Socket {
         this.tunnel = tunnel;
         this.in = new Heard(tunnel.in());
         this.port = host.port();
-        this.watch = new Thread(() -> watch(silence), "kha-" + host.name() + "-watch");
-        watch.setDaemon(true);
-        watch.start();
+        this.watch = Thread.ofPlatform()
+                .daemon()
+                .name("kha-" + host.name() + "-watch")
+                .start(() -> watch(silence));
     }
 
     private void watch(Duration silence) {
