@@ -67,7 +67,7 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-core</artifactId><version>${resilience4j.version}</version></dependency>
       <dependency><groupId>io.github.resilience4j</groupId><artifactId>resilience4j-retry</artifactId><version>${resilience4j.version}</version></dependency>
-      <dependency><groupId>com.hierynomus</groupId><artifactId>sshj</artifactId><version>0.40.0</version></dependency>
+      <dependency><groupId>com.hierynomus</groupId><artifactId>sshj</artifactId><version>0.50.0</version></dependency>
       <dependency><groupId>io.kubernetes</groupId><artifactId>client-java</artifactId><version>27.0.1</version></dependency>
       <!-- client-java's own dependencies disagree on these. -->
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>2.15.0</version></dependency>

@@ -20,12 +20,18 @@
 
   <dependencies>
     <dependency><groupId>io.kha</groupId><artifactId>kha-core</artifactId></dependency>
-    <!-- slf4j and Bouncy Castle come in one version, from kha-core. -->
+    <!-- slf4j comes in one version, from kha-core. -->
     <dependency>
       <groupId>com.hierynomus</groupId><artifactId>sshj</artifactId>
       <exclusions>
         <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion>
-        <exclusion><groupId>org.bouncycastle</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Named here, so that module-info.java can require it. The version is sshj's; the enforcer fails if they differ. -->
+    <dependency>
+      <groupId>com.hierynomus</groupId><artifactId>asn-one</artifactId><version>0.8.0</version>
+      <exclusions>
+        <exclusion><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></exclusion>
       </exclusions>
     </dependency>
     <dependency>

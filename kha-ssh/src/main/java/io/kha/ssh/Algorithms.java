@@ -8,19 +8,17 @@ import com.hierynomus.sshj.transport.mac.Macs;
 import java.util.List;
 import net.schmizz.keepalive.KeepAliveProvider;
 import net.schmizz.sshj.ConfigImpl;
-import net.schmizz.sshj.common.KeyType;
 import net.schmizz.sshj.common.SecurityUtils;
-import net.schmizz.sshj.signature.SignatureRSA;
 import net.schmizz.sshj.transport.compression.NoneCompression;
 import net.schmizz.sshj.transport.kex.Curve25519SHA256;
 import net.schmizz.sshj.transport.kex.ECDHNistP;
+import net.schmizz.sshj.transport.kex.MLKEM768X25519SHA256;
 import net.schmizz.sshj.transport.random.JCERandom;
 import net.schmizz.sshj.transport.random.SingletonRandomFactory;
 
 /**
- * The SSH algorithms that kha supports. Left out: SHA-1, DSA, CBC, ChaCha20 (CVE-2023-48795), and key exchange by groups of the
- * server's choice, under which sshj does not check host certificates. Types of host keys are asked for in this order, but those that
- * {@link HostKeyCheck} names before all others.
+ * The SSH algorithms that kha supports. Left out: SHA-1, DSA, CBC, ChaCha20 (CVE-2023-48795), and Diffie-Hellman over finite fields.
+ * Types of host keys are asked for in this order, but those that {@link HostKeyCheck} names before all others.
  *
  * <p>The JDK's providers do the arithmetic. sshj would put Bouncy Castle into the JVM's list of providers, where everything in the JVM
  * sees it, and ask only it: its AES is plain Java, a tenth as fast as SunJCE's, and its signed classes take a third of a second to load.
@@ -30,7 +28,6 @@ final class Algorithms extends ConfigImpl {
 
     static {
         SecurityUtils.setRegisterBouncyCastle(false);
-        EcdsaName.register();
     }
 
     Algorithms() {
@@ -42,20 +39,17 @@ final class Algorithms extends ConfigImpl {
                 new ECDHNistP.Factory256(),
                 new ECDHNistP.Factory384(),
                 new ECDHNistP.Factory521(),
-                new HybridExchange.Named("mlkem768x25519-sha256", () -> new HybridExchange(Kem.ML_KEM_768)),
-                new HybridExchange.Named("sntrup761x25519-sha512", () -> new HybridExchange(Kem.SNTRUP_761)),
-                new HybridExchange.Named(
-                        "sntrup761x25519-sha512@openssh.com", () -> new HybridExchange(Kem.SNTRUP_761)),
+                new MLKEM768X25519SHA256.Factory(),
+                new NtruPrimeExchange.Named("sntrup761x25519-sha512", () -> new NtruPrimeExchange()),
+                new NtruPrimeExchange.Named("sntrup761x25519-sha512@openssh.com", () -> new NtruPrimeExchange()),
                 new ExtInfoClientFactory()));
         setKeyAlgorithms(List.of(
                 KeyAlgorithms.EdDSA25519CertV01(),
                 KeyAlgorithms.ECDSASHANistp256CertV01(),
                 KeyAlgorithms.ECDSASHANistp384CertV01(),
                 KeyAlgorithms.ECDSASHANistp521CertV01(),
-                new KeyAlgorithms.Factory(
-                        "rsa-sha2-512" + AuthAgent.CERTIFICATE, new SignatureRSA.FactoryRSASHA512(), KeyType.RSA_CERT),
-                new KeyAlgorithms.Factory(
-                        "rsa-sha2-256" + AuthAgent.CERTIFICATE, new SignatureRSA.FactoryRSASHA256(), KeyType.RSA_CERT),
+                KeyAlgorithms.RSASHA512CertV01(),
+                KeyAlgorithms.RSASHA256CertV01(),
                 KeyAlgorithms.EdDSA25519(),
                 KeyAlgorithms.ECDSASHANistp256(),
                 KeyAlgorithms.ECDSASHANistp384(),

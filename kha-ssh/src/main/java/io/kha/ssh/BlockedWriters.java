@@ -8,7 +8,7 @@ import net.schmizz.sshj.common.DisconnectReason;
 import net.schmizz.sshj.transport.DisconnectListener;
 
 /**
- * Wakes those who wait to write when the connection ends. In sshj 0.40 such a thread holds its stream's lock, on which the end of the
+ * Wakes those who wait to write when the connection ends. In sshj 0.50 such a thread holds its stream's lock, on which the end of the
  * connection then waits as well. Thread-safe.
  */
 final class BlockedWriters implements DisconnectListener {

@@ -48,7 +48,7 @@ final class CommandChannel extends SessionChannel {
     /**
      * Both outputs share one window, so reading either lets the host overfill the other's buffer. This waits for its reader instead.
      *
-     * <p>A reader in sshj 0.40 also grants the host more window before it counts that, under the lock of its own output only. Data on the
+     * <p>A reader in sshj 0.50 also grants the host more window before it counts that, under the lock of its own output only. Data on the
      * other output could come in between and seem too much. Asking both outputs waits for their locks.
      */
     @Override
@@ -66,7 +66,7 @@ final class CommandChannel extends SessionChannel {
         super.receiveInto(stream, packet);
     }
 
-    /** Called when sshd has ended it. In sshj 0.40 the whole connection then waits for who writes, and that one for room, for ever. */
+    /** Called when sshd has ended it. In sshj 0.50 the whole connection then waits for who writes, and that one for room, for ever. */
     @Override
     protected void closeAllStreams() {
         try {

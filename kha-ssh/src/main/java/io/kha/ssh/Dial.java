@@ -230,7 +230,7 @@ final class Dial {
         try {
             return client.getTransport().getServerVersion() != null;
         } catch (StringIndexOutOfBoundsException e) {
-            return false; // which is how sshj 0.40 says so
+            return false; // which is how sshj 0.50 says so
         }
     }
 

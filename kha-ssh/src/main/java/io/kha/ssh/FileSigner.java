@@ -4,7 +4,10 @@ import com.hierynomus.sshj.key.KeyAlgorithms;
 import java.security.PrivateKey;
 import net.schmizz.sshj.common.Buffer;
 
-/** Signs with the key of a file, for its certificate: sshj 0.40 has those of RSA keys signed with SHA-1 alone. */
+/**
+ * Signs with the key of a file, for its certificate. sshj would parse the certificate and encode it again, which does not always give
+ * the bytes that the CA signed.
+ */
 final class FileSigner implements AuthAgent.Signer {
     private final PrivateKey own;
 

@@ -26,9 +26,10 @@ import org.jspecify.annotations.Nullable;
  * fingerprints decide, or else known_hosts: any key known for the host makes another one a mismatch.
  */
 final class HostKeyCheck implements HostKeyVerifier {
-    private static final int HOST_CERTIFICATE = 2;
     private static final int SMALLEST_RSA = 1024;
-    private static final List<String> PLAIN = List.of(
+    private static final List<String> PLAIN_TYPES =
+            List.of("ssh-ed25519", "ecdsa-sha2-nistp256", "ecdsa-sha2-nistp384", "ecdsa-sha2-nistp521", "ssh-rsa");
+    private static final List<String> SIGNATURES = List.of(
             "ssh-ed25519",
             "ecdsa-sha2-nistp256",
             "ecdsa-sha2-nistp384",
@@ -78,7 +79,9 @@ final class HostKeyCheck implements HostKeyVerifier {
     @Override
     public boolean verify(String hostname, int port, PublicKey offered) {
         Statement reason;
-        if (offered instanceof Certificate<?> certificate && !small(certificate.getKey())) {
+        if (ofSecurityKey(offered)) {
+            reason = Statement.of("the host key or its CA has the type of a security key, which kha did not ask for");
+        } else if (offered instanceof Certificate<?> certificate && !small(certificate.getKey())) {
             reason = judge(HostKey.inside(certificate), certificate);
         } else if (offered instanceof Certificate<?> || small(offered)) {
             reason = Statement.of("the host key is an RSA key of less than " + SMALLEST_RSA + " bits")
@@ -95,21 +98,21 @@ final class HostKeyCheck implements HostKeyVerifier {
 
     /**
      * The types to ask for first: those of keys that are known of the host with its port, as OpenSSH does, so that both see the same key
-     * of a host that has several; certificates when an authority is known, and otherwise last.
+     * of a host that has several; certificates when an authority is known, and otherwise last. sshj ignores the names of signature
+     * algorithms here, such as {@code rsa-sha2-512}.
      */
     @Override
     public List<String> findExistingAlgorithms(String hostname, int port) {
         if (!pins.isEmpty()) {
-            return PLAIN;
+            return PLAIN_TYPES;
         }
         var keys = known.of(host.address(), host.port(), KnownHosts.Mark.KEY).stream()
                 .map(l -> l.key().type())
-                .flatMap(t -> t.equals("ssh-rsa") ? Stream.of("rsa-sha2-512", "rsa-sha2-256") : Stream.of(t))
                 .toList();
         if (authorities().isEmpty()) {
-            return keys.isEmpty() ? PLAIN : keys;
+            return keys.isEmpty() ? PLAIN_TYPES : keys;
         }
-        var certificates = PLAIN.stream().map(t -> t + "-cert-v01@openssh.com");
+        var certificates = PLAIN_TYPES.stream().map(t -> t + AuthAgent.CERTIFICATE);
         return Stream.concat(certificates, keys.stream()).distinct().toList();
     }
 
@@ -194,15 +197,21 @@ final class HostKeyCheck implements HostKeyVerifier {
         return lines(KnownHosts.Mark.AUTHORITY);
     }
 
+    /**
+     * In a program that has registered Bouncy Castle, sshj verifies a plain ECDSA signature with such a key. OpenSSH refuses that,
+     * because the types differ.
+     */
+    private static boolean ofSecurityKey(PublicKey offered) {
+        HostKey key = offered instanceof Certificate<?> certificate ? HostKey.signer(certificate) : HostKey.of(offered);
+        return key.type().startsWith("sk-");
+    }
+
     private static boolean small(PublicKey key) {
         return key instanceof RSAKey rsa && rsa.getModulus().bitLength() < SMALLEST_RSA;
     }
 
-    /** The fault of a certificate whose signature sshj has checked, or null. */
+    /** The fault of a certificate whose type and signature sshj has checked, or null. */
     private @Nullable String flaw(Certificate<?> c) {
-        if (c.getType() != HOST_CERTIFICATE) {
-            return "is a user certificate, not a host certificate";
-        }
         Instant now = Instant.now();
         if (now.isBefore(c.getValidAfter().toInstant())
                 || !now.isBefore(c.getValidBefore().toInstant())) {
@@ -221,7 +230,9 @@ final class HostKeyCheck implements HostKeyVerifier {
                 return "is signed with an RSA key of less than " + SMALLEST_RSA + " bits";
             }
             String signature = new Buffer.PlainBuffer(c.getSignature()).readString();
-            return PLAIN.contains(signature) ? null : "is signed with " + signature + ", which is known to be weak";
+            return SIGNATURES.contains(signature)
+                    ? null
+                    : "is signed with " + signature + ", which is known to be weak";
         } catch (Buffer.BufferException e) {
             return "has a signature that cannot be read";
         }

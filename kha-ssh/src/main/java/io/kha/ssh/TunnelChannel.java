@@ -50,7 +50,7 @@ final class TunnelChannel extends DirectConnection {
         }
     }
 
-    /** Called when sshd has ended it. In sshj 0.40 the whole connection then waits for who writes, and that one for room, for ever. */
+    /** Called when sshd has ended it. In sshj 0.50 the whole connection then waits for who writes, and that one for room, for ever. */
     @Override
     protected void closeAllStreams() {
         try {

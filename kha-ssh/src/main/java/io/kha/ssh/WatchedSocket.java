@@ -11,7 +11,7 @@ import java.time.Duration;
 
 /**
  * A socket that closes when nothing has come for a time, although signs of life are asked for. This is noticed by the thread that
- * reads. One that writes may wait in the kernel meanwhile, for a host that is gone takes no bytes, and in sshj 0.40 it holds the lock
+ * reads. One that writes may wait in the kernel meanwhile, for a host that is gone takes no bytes, and in sshj 0.50 it holds the lock
  * that the end of the connection waits for: closing lets go of it.
  */
 final class WatchedSocket extends Socket {

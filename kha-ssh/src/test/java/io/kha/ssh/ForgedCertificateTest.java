@@ -1,29 +1,44 @@
 package io.kha.ssh;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.kha.Host;
 import io.kha.transport.TransportException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.sshd.common.NamedFactory;
 import org.apache.sshd.common.config.keys.OpenSshCertificate;
 import org.apache.sshd.common.config.keys.OpenSshCertificateImpl;
+import org.apache.sshd.common.kex.BuiltinDHFactories;
 import org.apache.sshd.common.keyprovider.FileHostKeyCertificateProvider;
 import org.apache.sshd.common.keyprovider.FileKeyPairProvider;
 import org.apache.sshd.common.signature.BuiltinSignatures;
 import org.apache.sshd.common.signature.Signature;
 import org.apache.sshd.common.signature.SignatureECDSA;
+import org.apache.sshd.server.ServerBuilder;
 import org.apache.sshd.server.SshServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** A host certificate that its authority did not sign. OpenSSH's sshd serves none; another server does. */
+/**
+ * A host certificate that its authority did not sign. OpenSSH's sshd serves none; another server does. Each kind of key exchange has its
+ * own code for this check.
+ */
+@ParameterizedClass
+@EnumSource(names = {"curve25519", "mlkem768x25519", "sntrup761x25519"})
 class ForgedCertificateTest {
+    @Parameter
+    BuiltinDHFactories exchange;
+
     @TempDir
     Path folder;
 
@@ -81,6 +96,7 @@ class ForgedCertificateTest {
         logins.set(0);
         try (var server = SshServer.setUpDefaultServer()) {
             server.setHost("127.0.0.1");
+            server.setKeyExchangeFactories(List.of(ServerBuilder.DH2KEX.apply(exchange)));
             server.setKeyPairProvider(new FileKeyPairProvider(folder.resolve("host")));
             server.setSignatureFactories(List.of(new CertifiedSignature(), BuiltinSignatures.nistp256));
             server.setHostKeyCertificateProvider(session -> List.of(certificate));
@@ -101,6 +117,7 @@ class ForgedCertificateTest {
     void oneThatItsAuthoritySigned_isTaken() throws Exception {
         assertEquals("", verdict(certificate()));
         assertEquals(1, logins.get());
+        assertNull(Security.getProvider("BC"), "no key exchange registers Bouncy Castle");
     }
 
     @Test

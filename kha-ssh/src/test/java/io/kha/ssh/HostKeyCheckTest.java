@@ -3,6 +3,8 @@ package io.kha.ssh;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.hierynomus.sshj.userauth.certificate.Certificate;
+import com.hierynomus.sshj.userauth.fido.SecurityKeyPublicKey;
 import io.kha.Host;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
@@ -11,6 +13,7 @@ import java.nio.file.Path;
 import java.security.KeyPairGenerator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -150,6 +153,26 @@ class HostKeyCheckTest {
             var settings = new Settings("root").with(s -> s.knownHosts = List.of(file));
             var check = new HostKeyCheck(settings, Host.of("here", Sshd.ADDRESS));
             assertEquals(bits >= 1024, check.verify(Sshd.ADDRESS, 22, key), "bits: " + bits);
+        }
+    }
+
+    @Test
+    void a_known_key_is_refused_if_it_or_its_ca_has_the_type_of_a_security_key() throws Exception {
+        var generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        var key = generator.generateKeyPair().getPublic();
+        var securityKey = new SecurityKeyPublicKey(key, "ssh:");
+        var lines = Stream.of(key, securityKey).map(HostKey::of).map(k -> "* " + k.type() + " " + k.encoded());
+        Path file = Files.write(folder.resolve("security"), lines.toList());
+        var settings = new Settings("root").with(s -> s.knownHosts = List.of(file));
+        var check = new HostKeyCheck(settings, Host.of("here", Sshd.ADDRESS));
+        for (var each : List.of(key, securityKey)) {
+            var certificate = Certificate.getBuilder()
+                    .publicKey(key)
+                    .signatureKey(HostKey.of(each).bytes())
+                    .build();
+            assertEquals(each.equals(key), check.verify(Sshd.ADDRESS, 22, each));
+            assertEquals(each.equals(key), check.verify(Sshd.ADDRESS, 22, certificate));
         }
     }
 

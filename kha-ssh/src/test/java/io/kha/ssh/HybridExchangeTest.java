@@ -16,13 +16,13 @@ import org.junit.jupiter.api.Timeout;
 class HybridExchangeTest extends WithSshd {
     @Test
     void a_bouncy_castle_that_lacks_the_algorithm_is_named() {
-        var named = new HybridExchange.Named("mlkem768x25519-sha256", () -> {
-            throw new NoClassDefFoundError("org/bouncycastle/crypto/kems/MLKEMExtractor");
+        var named = new NtruPrimeExchange.Named("sntrup761x25519-sha512", () -> {
+            throw new NoClassDefFoundError("org/bouncycastle/pqc/crypto/ntruprime/SNTRUPrimeKEMExtractor");
         });
 
         var said = assertThrows(IllegalStateException.class, named::create).getMessage();
 
-        assertTrue(said.startsWith("mlkem768x25519-sha256 needs a newer bcprov-jdk18on"), said);
+        assertTrue(said.startsWith("sntrup761x25519-sha512 needs a newer bcprov-jdk18on"), said);
     }
 
     @Tag("slow")

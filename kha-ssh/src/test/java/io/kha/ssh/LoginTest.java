@@ -2,7 +2,6 @@ package io.kha.ssh;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -17,6 +16,7 @@ import java.security.Security;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -71,7 +71,6 @@ class LoginTest extends WithSshd {
             }
         }
         assertNull(Security.getProvider("BC"), "sshj registers it unless it is told not to");
-        assertNotNull(Security.getProvider("kha-ecdsa"));
     }
 
     private static String pin(Sshd sshd, String key) {
@@ -230,6 +229,43 @@ class LoginTest extends WithSshd {
             Ssh ssh = Ssh.as("root").knownHosts().connectAttempts(1).keepAlive(Duration.ofSeconds(1));
             refused(Kind.UNREACHABLE, ssh, host);
             assertTrue(System.nanoTime() - start < 30e9);
+        }
+    }
+
+    @Test
+    void exactly_these_algorithms_are_offered() throws Exception {
+        try (var sshd = Sshd.start(folder)) {
+            assertEquals(Sshd.ME, whoami(sshd.ssh(), sshd.host()));
+            var offer = sshd.log()
+                    .lines()
+                    .dropWhile(line -> !line.contains("peer client KEXINIT proposal"))
+                    .limit(9)
+                    .skip(1)
+                    .filter(line -> !line.contains(" stoc: "))
+                    .map(line -> line.replaceAll("^debug2: | \\[preauth]$", "") + "\n")
+                    .collect(Collectors.joining());
+            assertEquals("""
+                    KEX algorithms: curve25519-sha256,curve25519-sha256@libssh.org,\
+                    ecdh-sha2-nistp256,ecdh-sha2-nistp384,ecdh-sha2-nistp521,\
+                    mlkem768x25519-sha256,sntrup761x25519-sha512,sntrup761x25519-sha512@openssh.com,\
+                    ext-info-c,kex-strict-c-v00@openssh.com
+                    host key algorithms: ssh-ed25519,ssh-ed25519-cert-v01@openssh.com,\
+                    ecdsa-sha2-nistp256-cert-v01@openssh.com,ecdsa-sha2-nistp384-cert-v01@openssh.com,\
+                    ecdsa-sha2-nistp521-cert-v01@openssh.com,\
+                    rsa-sha2-512-cert-v01@openssh.com,rsa-sha2-256-cert-v01@openssh.com,\
+                    ecdsa-sha2-nistp256,ecdsa-sha2-nistp384,ecdsa-sha2-nistp521,rsa-sha2-512,rsa-sha2-256
+                    ciphers ctos: aes256-gcm@openssh.com,aes128-gcm@openssh.com,aes256-ctr,aes192-ctr,aes128-ctr
+                    MACs ctos: hmac-sha2-256-etm@openssh.com,hmac-sha2-512-etm@openssh.com,hmac-sha2-256,hmac-sha2-512
+                    compression ctos: none
+                    """, offer);
+        }
+    }
+
+    @Test
+    void a_known_rsa_key_is_asked_for_before_the_hosts_other_keys() throws Exception {
+        try (var sshd = Sshd.start(folder, List.of("host_ed25519", "host_rsa"))) {
+            Ssh ssh = sshd.ssh().knownHosts(sshd.knownHosts("[127.0.0.1]:PORT {host_rsa}"));
+            assertEquals(Sshd.ME, whoami(ssh, sshd.host()));
         }
     }
 

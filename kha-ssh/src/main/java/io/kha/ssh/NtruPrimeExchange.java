@@ -1,7 +1,6 @@
 package io.kha.ssh;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
-import java.io.Serial;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
@@ -15,31 +14,47 @@ import net.schmizz.sshj.common.Message;
 import net.schmizz.sshj.common.SSHPacket;
 import net.schmizz.sshj.transport.Transport;
 import net.schmizz.sshj.transport.TransportException;
+import net.schmizz.sshj.transport.digest.SHA512;
 import net.schmizz.sshj.transport.kex.KeyExchange;
 import net.schmizz.sshj.transport.kex.KeyExchangeBase;
 import org.bouncycastle.crypto.params.X25519PrivateKeyParameters;
 import org.bouncycastle.crypto.params.X25519PublicKeyParameters;
+import org.bouncycastle.pqc.crypto.ntruprime.SNTRUPrimeKEMExtractor;
+import org.bouncycastle.pqc.crypto.ntruprime.SNTRUPrimeKeyGenerationParameters;
+import org.bouncycastle.pqc.crypto.ntruprime.SNTRUPrimeKeyPairGenerator;
+import org.bouncycastle.pqc.crypto.ntruprime.SNTRUPrimeParameters;
+import org.bouncycastle.pqc.crypto.ntruprime.SNTRUPrimePrivateKeyParameters;
+import org.bouncycastle.pqc.crypto.ntruprime.SNTRUPrimePublicKeyParameters;
 
 /**
- * Key exchange by X25519 and a {@link Kem} together (draft-ietf-sshm-mlkem-hybrid-kex, draft-ietf-sshm-ntruprime-ssh), which sshj 0.40
- * does not have and some hardened hosts alone offer.
+ * Key exchange by Streamlined NTRU Prime and X25519 together (draft-ietf-sshm-ntruprime-ssh). sshj does not have it, and it is the only
+ * post-quantum exchange of OpenSSH before 9.9.
  */
-final class HybridExchange extends KeyExchangeBase {
+final class NtruPrimeExchange extends KeyExchangeBase {
     private static final int X25519 = 32;
 
-    private final Kem kem;
-    private final SecureRandom random = new SecureRandom();
-    private final X25519PrivateKeyParameters mine = new X25519PrivateKeyParameters(random);
-    private final Kem.Pair pair;
-    private BigInteger secret = BigInteger.ZERO;
+    private final X25519PrivateKeyParameters mine;
+    private final SNTRUPrimeKEMExtractor extractor;
 
-    HybridExchange(Kem kem) {
-        super(kem.digest());
-        this.kem = kem;
-        this.pair = kem.pair(random);
+    /** Both public keys. */
+    private final byte[] offer;
+
+    private byte[] secret = {};
+
+    NtruPrimeExchange() {
+        super(new SHA512());
+        var random = new SecureRandom();
+        var generator = new SNTRUPrimeKeyPairGenerator();
+        generator.init(new SNTRUPrimeKeyGenerationParameters(random, SNTRUPrimeParameters.sntrup761));
+        var pair = generator.generateKeyPair();
+        mine = new X25519PrivateKeyParameters(random);
+        extractor = new SNTRUPrimeKEMExtractor((SNTRUPrimePrivateKeyParameters) pair.getPrivate());
+        offer = joined(
+                ((SNTRUPrimePublicKeyParameters) pair.getPublic()).getEncoded(),
+                mine.generatePublicKey().getEncoded());
     }
 
-    /** A name under which one is offered. Bouncy Castle's classes, which take their time to load, are not touched before it is taken. */
+    /** A name under which it is offered. Bouncy Castle's classes are slow to load, so they are loaded only if the host chooses it. */
     record Named(String name, Supplier<KeyExchange> exchange) implements Factory.Named<KeyExchange> {
         @Override
         public String getName() {
@@ -57,34 +72,12 @@ final class HybridExchange extends KeyExchangeBase {
         }
     }
 
-    /** The secret as it is: sshj writes it as a number, which would have leading zeros cut or added. */
-    private static final class Exact extends BigInteger {
-        @Serial
-        private static final long serialVersionUID = 1;
-
-        private final byte[] bytes;
-
-        Exact(byte[] bytes) {
-            super(1, bytes);
-            this.bytes = bytes;
-        }
-
-        @Override
-        public byte[] toByteArray() {
-            return bytes.clone();
-        }
-    }
-
     @Override
     public void init(Transport transport, String server, String client, byte[] serverInit, byte[] clientInit)
             throws GeneralSecurityException, TransportException {
         super.init(transport, server, client, serverInit, clientInit);
         digest.init();
-        trans.write(new SSHPacket(Message.KEXDH_INIT).putBytes(offer()));
-    }
-
-    private byte[] offer() {
-        return joined(pair.publicKey(), mine.generatePublicKey().getEncoded());
+        trans.write(new SSHPacket(Message.KEXDH_INIT).putBytes(offer));
     }
 
     @Override
@@ -97,12 +90,12 @@ final class HybridExchange extends KeyExchangeBase {
             byte[] answer = packet.readBytes();
             byte[] signature = packet.readBytes();
             hostKey = new Buffer.PlainBuffer(key).readPublicKey();
-            secret = new Exact(secret(answer));
+            secret = secret(answer);
             byte[] all = initializedBuffer()
                     .putString(key)
-                    .putBytes(offer())
+                    .putBytes(offer)
                     .putBytes(answer)
-                    .putMPInt(secret)
+                    .putBytes(secret)
                     .getCompactData();
             digest.update(all, 0, all.length);
             H = digest.digest();
@@ -116,16 +109,14 @@ final class HybridExchange extends KeyExchangeBase {
     /** Both secrets in one. */
     private byte[] secret(byte[] answer) {
         int length = answer.length - X25519;
-        if (length != pair.secret().getEncapsulationLength()) {
+        if (length != extractor.getEncapsulationLength()) {
             throw new IllegalArgumentException("an answer of " + answer.length + " bytes");
         }
         byte[] theirs = new byte[X25519];
         mine.generateSecret(new X25519PublicKeyParameters(answer, length), theirs, 0);
-        byte[] both = joined(pair.secret().extractSecret(Arrays.copyOf(answer, length)), theirs);
-        var one = kem.digest();
-        one.init();
-        one.update(both, 0, both.length);
-        return one.digest();
+        byte[] both = joined(extractor.extractSecret(Arrays.copyOf(answer, length)), theirs);
+        digest.update(both, 0, both.length);
+        return digest.digest();
     }
 
     /** Checks that the host has the key it shows, and that a certificate is signed by whom it names, as sshj does elsewhere. */
@@ -152,8 +143,14 @@ final class HybridExchange extends KeyExchangeBase {
         return both;
     }
 
+    /** Writes the secret as a string. As a number, it would have leading zeros cut or added. */
+    @Override
+    public void putSharedSecret(Buffer.PlainBuffer buffer) {
+        buffer.putBytes(secret);
+    }
+
     @Override
     public BigInteger getK() {
-        return secret;
+        throw new UnsupportedOperationException("the secret is a string: use putSharedSecret");
     }
 }
