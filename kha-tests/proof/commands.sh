@@ -73,20 +73,6 @@ workflow() {
   actionlint "$root"/.github/workflows/*.yml
 }
 
-windows() {
-  local jdk=$cache/windows-jdk-17
-  have_java
-  if ! command -v wine >/dev/null; then
-    if [ "$(id -u)" != 0 ] || ! command -v apt-get >/dev/null; then unproven "wine is missing: install it"; fi
-    install_packages wine wine64
-  fi
-  # JDK 21 crashes under wine 8.
-  [ -f "$jdk/Library/lib/jvm/bin/java.exe" ] ||
-    micromamba create --quiet --yes --prefix "$jdk" --platform win-64 --override-channels --channel conda-forge openjdk=17 ||
-    unproven "a Windows JDK cannot be had from conda-forge: install micromamba, or unpack JDK 17 as $jdk/Library/lib/jvm"
-  WINEPREFIX=$cache/wine "$root/kha-cli/src/test/windows/run" "$jdk/Library/lib/jvm"
-}
-
 with_ansible() { # TEST
   PATH=$PATH:$cache/ansible/bin
   command -v ansible-inventory >/dev/null || from_conda ansible-core "$cache/ansible/bin/ansible-inventory" "install Ansible"

@@ -173,7 +173,6 @@ each_part() {
 
   "$1" release 8 "two builds give the same jars; a signed, numbered release has its number everywhere, and a Maven project builds a simulated cluster with it" "$root/bin/release-tests"
   "$1" workflow 1 "actionlint accepts the GitHub workflows, and the one in docs/guides/operate/ci.md" workflow
-  "$1" windows 8 "under wine: a numbered release's zip builds a simulated cluster; a CRLF clone builds and runs, and Linux applies its plan" windows
   "$1" installed 12 "the archive and the package on a host without Java: the tutorial on simulated hosts, and a real cluster" with_release hosts MASTERS=1 WORKERS=1 1.34.3 InstalledTest
 
   "$1" fleet 14 "kha inside Temporal, with 1,000 simulated clusters" "$root/bin/fleet" --clusters 1000

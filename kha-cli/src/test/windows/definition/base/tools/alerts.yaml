@@ -1,6 +1,0 @@
-apiVersion: v1
-kind: ConfigMap
-metadata: {name: alerts, namespace: default}
-data:
-  text: |
-    on
