@@ -58,8 +58,6 @@ public final class Main {
     /** Runs the command. */
     public static void main(String[] args) {
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.defaultLogLevel", "off");
-        // JDK 17 has "?" for a uid without a passwd entry.
-        System.getProperties().replace("user.home", "?", System.getenv().getOrDefault("HOME", "?"));
         var in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
         var terminal = new Terminal(
                 in, System.in, System.out, System.err, Window.open(), System.getenv(), Login::ssh, Clock.systemUTC());

@@ -1,8 +1,6 @@
 package io.kha.cli;
 
 import io.kha.Messages;
-import java.io.Console;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Breaks long lines between words, where a terminal would break them anywhere. */
@@ -15,18 +13,10 @@ record Window(int columns) {
 
     /** The window of this process. */
     static Window open() {
-        return isTerminal(System.console())
+        var console = System.console();
+        return console != null && console.isTerminal()
                 ? new Window(new UsageMessageSpec().autoWidth(true).width())
                 : NONE;
-    }
-
-    private static boolean isTerminal(@Nullable Console console) {
-        try { // since Java 22 there can be a console without a terminal
-            return console != null
-                    && (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (ReflectiveOperationException e) {
-            return e instanceof NoSuchMethodException;
-        }
     }
 
     String fit(String text) {

@@ -4,7 +4,6 @@ import io.kha.Event;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.internal.util.Shown;
-import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,18 +93,8 @@ public final class Screen implements Consumer<Event> {
     /** Whether standard output is a terminal that understands control sequences. */
     public static boolean isAvailable() {
         var terminal = System.getenv("TERM");
-        return terminal != null && !terminal.equals("dumb") && isTerminal(System.console());
-    }
-
-    private static boolean isTerminal(@Nullable Console console) {
-        try { // since Java 22 there can be a console without a terminal
-            return console != null
-                    && (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (NoSuchMethodException e) {
-            return true;
-        } catch (ReflectiveOperationException e) {
-            return false;
-        }
+        var console = System.console();
+        return terminal != null && !terminal.equals("dumb") && console != null && console.isTerminal();
     }
 
     @Override

@@ -10,10 +10,8 @@ import java.nio.file.Path;
 public final class Home {
     private Home() {}
 
-    /** For a uid without a passwd entry, as in many containers, JDK 17 has "?" where later ones take HOME. */
     public static String directory() {
-        var home = System.getProperty("user.home", "?");
-        return home.equals("?") ? System.getenv().getOrDefault("HOME", home) : home;
+        return System.getProperty("user.home");
     }
 
     /** A path with the home directory in place of a leading {@code ~}. */

@@ -1,5 +1,6 @@
 package io.kha.examples.bench;
 
+import com.sun.management.ThreadMXBean;
 import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.Kha;
@@ -16,8 +17,6 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import javax.management.JMException;
-import javax.management.ObjectName;
 
 /** What the plan of an upgrade costs with few workers and with ten times as many, each with thirty pods. Fails if that is over 12 times as much. */
 final class ForecastBench {
@@ -64,7 +63,7 @@ final class ForecastBench {
     }
 
     /** FEW */
-    public static void main(String[] args) throws JMException {
+    public static void main(String[] args) {
         int few = Integer.parseInt(args[0]);
         var large = new ForecastBench(10 * few).figures();
         var small = new ForecastBench(few).figures(); // last, when the JVM is at its quickest
@@ -110,7 +109,7 @@ final class ForecastBench {
         objects.computeIfAbsent(list, path -> new ArrayList<>()).add(object);
     }
 
-    private Map<String, Double> figures() throws JMException {
+    private Map<String, Double> figures() {
         var without = plans(Map.of(), Set.of());
         var figures = plans(objects, pinned);
         figures.put(
@@ -121,7 +120,7 @@ final class ForecastBench {
     }
 
     /** The least of each figure. */
-    private Map<String, Double> plans(Map<String, List<String>> added, Set<String> expected) throws JMException {
+    private Map<String, Double> plans(Map<String, List<String>> added, Set<String> expected) {
         var system = (com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         var figures = new LinkedHashMap<String, Double>();
         var hosts = new FleetWithPods(fleet, added);
@@ -153,9 +152,8 @@ final class ForecastBench {
         }
     }
 
-    /** By all threads, also those that have ended. Java 17 has this since 17.0.9, so it is asked for by name. */
-    private static long allocated() throws JMException {
-        return (long) ManagementFactory.getPlatformMBeanServer()
-                .getAttribute(new ObjectName(ManagementFactory.THREAD_MXBEAN_NAME), "TotalThreadAllocatedBytes");
+    /** By all threads, also those that have ended. */
+    private static long allocated() {
+        return ManagementFactory.getPlatformMXBean(ThreadMXBean.class).getTotalThreadAllocatedBytes();
     }
 }
