@@ -18,10 +18,10 @@ if not exist "%_kha_java%" goto wrong_home
 :version
 for %%j in ("%_kha_java%") do set "_kha_release=%%~dpj..\release"
 if not exist "%_kha_release%" goto run
-set "_kha_version=17"
+set "_kha_version=25"
 for /f "usebackq tokens=1,2 delims==" %%a in ("%_kha_release%") do if "%%a"=="JAVA_VERSION" set _kha_version=%%b
 set "_kha_version=%_kha_version:"=%"
-for /f "delims=.-" %%v in ("%_kha_version%") do if %%v LSS 17 goto old_java
+for /f "delims=.-" %%v in ("%_kha_version%") do if %%v LSS 25 goto old_java
 
 :run
 rem By itself, the JVM writes its warnings among the command's results.
@@ -33,13 +33,13 @@ echo kha: cannot read "%_kha_jar%": keep the directories bin and lib together, a
 exit /b 1
 
 :no_java
-echo kha: no Java found: install version 17 or later, or set JAVA_HOME 1>&2
+echo kha: no Java found: install Java 25 or later, or set JAVA_HOME 1>&2
 exit /b 1
 
 :wrong_home
-echo kha: there is no "%_kha_java%": set JAVA_HOME to Java 17 or later, or unset it 1>&2
+echo kha: there is no "%_kha_java%": set JAVA_HOME to Java 25 or later, or unset it 1>&2
 exit /b 1
 
 :old_java
-echo kha: "%_kha_java%" is too old: install Java 17 or later, or set JAVA_HOME to one 1>&2
+echo kha: "%_kha_java%" is too old: install Java 25 or later, or set JAVA_HOME to one 1>&2
 exit /b 1
