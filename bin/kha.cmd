@@ -25,11 +25,11 @@ rem This does not return. With "call", the arguments would be expanded a second 
 "%_kha_home%\bin\kha.cmd" %*
 
 :no_maven
-echo kha: no Maven found: install version 3.8 or later, and add its bin directory to the PATH 1>&2
+echo kha: no Maven found: install Maven 3.10 or later, and add its bin directory to the PATH 1>&2
 exit /b 1
 
 :failed
-echo kha: building kha failed: see "%_kha_home%\build.log" 1>&2
+echo kha: building kha failed. It needs JDK 25 and Maven 3.10 or later: see "%_kha_home%\build.log" 1>&2
 exit /b 1
 
 :in_use

@@ -7,6 +7,8 @@ short_run=(-XX:+UseSerialGC -XX:TieredStopAtLevel=1) # for a JVM that ends befor
 no_commit=-Dkha.commit=unknown # for builds that tests use: a new commit in kha-core's jar would have the other modules compiled again
 more_releases="give the lab a release's programs: $lab programs FOLDER"
 command -v micromamba >/dev/null || more_releases="install micromamba, with which the lab takes releases from conda-forge, or $more_releases"
+# Maven builds with the JDK of JAVA_HOME, so the scripts run that one too.
+if [[ -n ${JAVA_HOME:-} && ! $JAVA_HOME/bin/java -ef $(command -v java) ]]; then PATH=$JAVA_HOME/bin:$PATH; fi
 
 say() { printf '\n== %s\n' "$*"; }
 die() { printf 'kha: %s\n' "$*" >&2; exit 1; }
@@ -33,18 +35,28 @@ quietly() { # WHAT LOG COMMAND..
   timed "$@" || { tail -40 "$2" >&2; die "$1 failed; all of it is in $2"; }
 }
 
-have_java() {
-  local version hint=''
-  [ -z "${SUDO_USER:-}" ] || hint=". If sudo hides yours, run: sudo env \"PATH=\$PATH\" $0"
-  version=$(java -fullversion 2>&1 | sed -n 's/.*version "\([0-9]*\).*/\1/p') || true
-  if ! command -v javac >/dev/null || [ "${version:-0}" -lt 17 ]; then
-    die "no JDK of version 17 or later found: install one (Debian and Ubuntu: default-jdk-headless; Ubuntu 22.04: openjdk-17-jdk-headless)$hint"
-  fi
-  command -v mvn >/dev/null || die "no Maven found: install it (Debian and Ubuntu: apt-get install maven)$hint"
+lacks() { die "$1${SUDO_USER:+. If sudo hides yours, run: sudo env \"PATH=\$PATH\" \"JAVA_HOME=\$JAVA_HOME\" $0}"; } # MESSAGE
+
+have_jdk() {
+  local version
+  [ -z "${JAVA_HOME:-}" ] || [ -x "$JAVA_HOME/bin/javac" ] || die "JAVA_HOME is $JAVA_HOME, which has no bin/javac: set it to JDK 25 or later, or unset it"
+  version=$(java -fullversion 2>&1 | sed -nE 's/.*version "(1\.)?([0-9]+).*/\2/p') || true # starts no JVM
+  [[ -n $version && -n $(command -v javac) ]] || lacks "no JDK found: install JDK 25 or later, and set JAVA_HOME to it"
+  [ "$version" -ge 25 ] || lacks "$(command -v java) is Java $version, which is too old: install JDK 25 or later, and set JAVA_HOME to it"
 }
 
-# The directory of JDK 25; nothing if there is none.
-java_25() { echo "${KHA_JAVA_25:-$(compgen -G '/usr/lib/jvm/*-25-*' | head -1 || true)}"; }
+# Checks the JDK and Maven. Asking Maven for its version takes half a second, so call this only before a build.
+have_java() {
+  local version
+  have_jdk
+  command -v mvn >/dev/null || lacks "no Maven found: install Maven 3.10 or later, and add its bin directory to the PATH"
+  version=$(mvn -B --version 2>&1 | sed -nE 's/.*Apache Maven ([0-9.]+).*/\1/p') || die "Maven does not start: mvn --version says why"
+  at_least "$version" 3.10 ||
+    lacks "$(command -v mvn) is Maven $version, which is too old: install Maven 3.10 or later, and put its bin directory first on the PATH"
+}
+
+# The directory of the JDK that builds and runs kha.
+jdk_home() { java -XshowSettings:properties -version 2>&1 | sed -n 's/^ *java\.home = //p'; }
 
 # Under sudo, what is written to a user's clone has to stay theirs.
 in_users_clone() { [[ $EUID = 0 && ${SUDO_USER:-root} != root && -n $(find "$root/." -maxdepth 0 -user "$SUDO_USER") ]]; }
@@ -75,13 +87,14 @@ install_packages() (
 # Builds kha, and with `tests` the tests, unless all is older than the last build that ended well. Maven compiles the modules that changed.
 # Leaves the class path in $classpath.
 build() { # [tests]
-  have_java
+  have_jdk
   local kinds=(main) skip=-Dmaven.test.skip
   [ -z "${1:-}" ] || kinds=(main tests) skip=-DskipTests
   if in_users_clone; then
     # shellcheck disable=SC2016 # for the user's shell
     as_user bash -euc '. "$0"; build "$1"' "$root/bin/lib.sh" "${1:-}"
   elif changed "${1:-main}"; then
+    have_java
     build_begins
     quietly "building kha" "$root/target/build.log" mvn -B -f "$root/pom.xml" "$skip" "$no_commit" -Dkha.jar.skip package
     build_ended "${kinds[@]}"

@@ -54,7 +54,7 @@ turns_warm() { # HOSTS
     *' kha-aot '*)
       [ -e "$state/kha.aot" ] || {
         hosts_reset "$1"
-        (java=$(arms_jdk25) arm_java -XX:AOTCacheOutput="$state/kha.aot" -Xlog:aot=off -Xlog:cds=off -- first) >"$state/log" 2>&1 && [ -e "$state/kha.aot" ] || { cat "$state/log" >&2; die "no AOT cache"; }
+        (arm_java -XX:AOTCacheOutput="$state/kha.aot" -Xlog:aot=off -Xlog:cds=off -- first) >"$state/log" 2>&1 && [ -e "$state/kha.aot" ] || { cat "$state/log" >&2; die "no AOT cache"; }
       }
       ;;
   esac
