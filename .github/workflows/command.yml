@@ -16,13 +16,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: | # the last one builds, and 25 is the bundled runtime
-            25
-            17
-      - run: KHA_JAVA_25=$JAVA_HOME_25_X64 bin/release 99.0.0
+      - uses: ./.github/actions/java
+      - run: bin/release 99.0.0
       - uses: actions/upload-artifact@v6
         with:
           name: portable
@@ -41,15 +36,18 @@ jobs:
     env:
       KHA_SIMULATED: hosts
     steps:
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
       - if: matrix.from == 'clone'
         uses: actions/checkout@v5
         with:
           persist-credentials: false
           path: kha
+      - if: matrix.from == 'clone'
+        uses: ./kha/.github/actions/java
+      - if: matrix.from == 'zip'
+        uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
       - if: matrix.from == 'zip'
         uses: actions/download-artifact@v7
         with:

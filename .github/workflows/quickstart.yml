@@ -18,10 +18,7 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
+      - uses: ./.github/actions/java
       # Without --real, a failed download would end in the simulation, and pass.
       - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" bin/quickstart --real
       - if: failure()
@@ -38,9 +35,6 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
+      - uses: ./.github/actions/java
       - run: bin/kha init
       - run: bin/kha bundle --probe --arch amd64,arm64

@@ -15,14 +15,9 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: | # the last one builds, and 25 is the bundled runtime
-            25
-            17
+      - uses: ./.github/actions/java
       - run: bin/test
-      - run: KHA_JAVA_25=$JAVA_HOME_25_X64 bin/release "${GITHUB_REF_NAME#v}"
+      - run: bin/release "${GITHUB_REF_NAME#v}"
         env:
           DEBFULLNAME: ${{ vars.DEBFULLNAME }}
           DEBEMAIL: ${{ vars.DEBEMAIL }}

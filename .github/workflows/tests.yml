@@ -16,14 +16,9 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: | # the last one builds, and some tests also use 25
-            25
-            17
+      - uses: ./.github/actions/java
       # Without root, this leaves out the real hosts. The workflow quickstart has those.
-      - run: KHA_JAVA_25=$JAVA_HOME_25_X64 bin/test --all
+      - run: bin/test --all
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
