@@ -1,6 +1,7 @@
 package io.kha.cli;
 
 import io.kha.Messages;
+import java.io.Console;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Breaks long lines between words, where a terminal would break them anywhere. */
@@ -13,8 +14,7 @@ record Window(int columns) {
 
     /** The window of this process. */
     static Window open() {
-        var console = System.console();
-        return console != null && console.isTerminal()
+        return System.console() instanceof Console console && console.isTerminal()
                 ? new Window(new UsageMessageSpec().autoWidth(true).width())
                 : NONE;
     }

@@ -4,6 +4,7 @@ import io.kha.Event;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.internal.util.Shown;
+import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -93,8 +94,10 @@ public final class Screen implements Consumer<Event> {
     /** Whether standard output is a terminal that understands control sequences. */
     public static boolean isAvailable() {
         var terminal = System.getenv("TERM");
-        var console = System.console();
-        return terminal != null && !terminal.equals("dumb") && console != null && console.isTerminal();
+        return terminal != null
+                && !terminal.equals("dumb")
+                && System.console() instanceof Console console
+                && console.isTerminal();
     }
 
     @Override
