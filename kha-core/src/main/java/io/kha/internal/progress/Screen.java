@@ -94,18 +94,10 @@ public final class Screen implements Consumer<Event> {
     /** Whether standard output is a terminal that understands control sequences. */
     public static boolean isAvailable() {
         var terminal = System.getenv("TERM");
-        return terminal != null && !terminal.equals("dumb") && isTerminal(System.console());
-    }
-
-    private static boolean isTerminal(@Nullable Console console) {
-        try { // since Java 22 there can be a console without a terminal
-            return console != null
-                    && (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (NoSuchMethodException e) {
-            return true;
-        } catch (ReflectiveOperationException e) {
-            return false;
-        }
+        return terminal != null
+                && !terminal.equals("dumb")
+                && System.console() instanceof Console console
+                && console.isTerminal();
     }
 
     @Override
