@@ -37,6 +37,11 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
+        <!-- The files outside any package are compact source files, which the formatter cannot parse. -->
+        <configuration><java><excludes><exclude>src/main/java/*.java</exclude></excludes></java></configuration>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>

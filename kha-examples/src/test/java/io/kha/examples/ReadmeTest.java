@@ -79,8 +79,28 @@ class ReadmeTest {
     @Test
     void javaGuide_beginsWithAWholeProject() throws IOException {
         var page = Files.readString(EMBEDDING);
-        assertTrue(blocks(page, "java").get(0).contains("class TryOut"));
+        assertTrue(blocks(page, "java").get(0).contains("\nvoid main() {"));
         assertTrue(blocks(page, "xml").get(0).endsWith("</project>\n"));
+    }
+
+    @Tag("slow")
+    @Test
+    void javaGuidesProgram_runsAsShown(@TempDir Path folder) throws Exception {
+        var shown = blocks(Files.readString(EMBEDDING), "java").get(0);
+        var said = launch(0, Files.writeString(folder.resolve("TryOut.java"), shown));
+        assertTrue(said.contains("\nhealthy"), said);
+    }
+
+    @Tag("slow")
+    @Test
+    void planFromFile_printsThePlanOrTheMistakes(@TempDir Path folder) throws Exception {
+        var program = Path.of("src/main/java/PlanFromFile.java");
+        var plan = launch(0, program, "cluster.yaml");
+        assertTrue(plan.contains("kubeadm/init"), plan);
+
+        var wrong = Files.writeString(folder.resolve("cluster.yaml"), "wokers: []");
+        var mistakes = launch(1, program, wrong.toString());
+        assertTrue(mistakes.startsWith(wrong + " is not valid:"), mistakes);
     }
 
     @Test
@@ -107,7 +127,6 @@ class ReadmeTest {
     @Tag("slow")
     @Test
     void programs_run() throws Exception {
-        TryOut.main(new String[0]);
         var cluster = Simulated.cluster();
         var recipe = Recipe.standard(new KubernetesApi()).before("kubeadm/init", new Banner("kha\n"), Cluster::hosts);
         var fleet = SimulatedFleet.of(cluster);
@@ -247,11 +266,14 @@ class ReadmeTest {
         var text = Files.readString(example);
         var page = Files.readString(Path.of("../docs/reference/definition.md"));
         assertEquals(List.of(text), blocks(page, "yaml"));
-        PlanFromFile.plan(example);
+        var cluster = Definition.read(example);
+        try (var kha = Kha.over(SimulatedFleet.of(cluster))) {
+            assertEquals(List.of(), kha.plan(cluster).errors());
+        }
 
         var wrong = Files.writeString(
                 folder.resolve("cluster.yaml"), text.replace("1.36.2", "1.36").replace("workers", "wokers"));
-        var thrown = Assertions.assertThrows(InvalidClusterException.class, () -> PlanFromFile.plan(wrong));
+        var thrown = Assertions.assertThrows(InvalidClusterException.class, () -> Definition.read(wrong));
         var shown = thrown.getMessage().replace(folder + "/", "").indent(4);
         assertTrue(page.contains(shown), shown);
     }
@@ -259,14 +281,13 @@ class ReadmeTest {
     @Test
     void coordinates_areThoseOfTheBuild() throws IOException {
         var pom = Files.readString(Path.of("..", "pom.xml"));
-        var version = pom.substring(pom.indexOf("<version>"), pom.indexOf("</version>") + 10);
-        var junit = pom.substring(pom.indexOf("junit-bom</artifactId>") + 22);
-        var surefire = pom.substring(pom.indexOf("maven-surefire-plugin</artifactId>"));
-        for (var line : List.of(
-                "<artifactId>kha-bom</artifactId>" + version,
-                "<artifactId>junit-jupiter</artifactId>" + junit.substring(0, junit.indexOf("</version>")),
-                surefire.substring(0, surefire.indexOf("</version>")))) {
-            assertTrue(Files.readString(EMBEDDING).contains(line), line);
+        var shown = blocks(Files.readString(EMBEDDING), "xml").get(0);
+        assertEquals(valueAfter("<maven.compiler.release>", pom), valueAfter("<maven.compiler.release>", shown));
+        assertEquals(version("kha", pom), version("kha-bom", shown));
+        assertEquals(valueAfter("<slf4j.version>", pom), version("slf4j-nop", shown));
+        assertEquals(version("junit-bom", pom), version("junit-jupiter", shown));
+        for (var plugin : List.of("maven-compiler-plugin", "maven-surefire-plugin")) {
+            assertEquals(version(plugin, pom), version(plugin, shown), plugin);
         }
     }
 
@@ -294,6 +315,30 @@ class ReadmeTest {
         assertTrue(
                 Files.readString(Path.of("../docs/reference/definition.md")).contains(String.join("\n", shown)),
                 e.getMessage());
+    }
+
+    /** Runs a source file with the {@code java} launcher, checks its exit status, and returns its output. */
+    private static String launch(int status, Path source, String... arguments) throws Exception {
+        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        var command = new ArrayList<>(List.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), source.toString()));
+        command.addAll(List.of(arguments));
+        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try (var output = process.inputReader()) {
+            var said = output.readAllAsString();
+            assertEquals(status, process.waitFor(), said);
+            return said;
+        }
+    }
+
+    private static String version(String artifact, String pom) {
+        return valueAfter("<artifactId>" + artifact + "</artifactId>\\s*<version>", pom);
+    }
+
+    private static String valueAfter(String regex, String pom) {
+        var value = Pattern.compile(regex + "([^<]+)").matcher(pom);
+        assertTrue(value.find(), regex);
+        return value.group(1);
     }
 
     private static List<Path> pages() throws IOException {
