@@ -10,13 +10,13 @@ var cluster = Cluster.of("prod", c -> c
     .network(Cni.flannel("10.244.0.0/16")));
 var kha = Kha.over(SimulatedFleet.of(cluster))
 var plan = kha.plan(cluster)
-System.out.println(plan.summary())
+IO.println(plan.summary())
 // end::cluster[]
 // tag::apply[]
 kha.apply(plan).orThrow()
-System.out.println(kha.verify(cluster).orThrow())
+IO.println(kha.verify(cluster).orThrow())
 var newer = cluster.with(c -> c.kubernetes("1.37.0"))
-System.out.println(kha.plan(newer))
+IO.println(kha.plan(newer))
 kha.close()
 // end::apply[]
 /exit

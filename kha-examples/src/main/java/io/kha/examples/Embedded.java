@@ -30,10 +30,11 @@ public final class Embedded {
     static Outcome listened(Kha kha, Cluster cluster, Consumer<String> log) {
         // tag::events[]
         Consumer<Event> listener = event -> {
-            if (event instanceof Event.Proven p) {
-                log.accept(p.host() + ": " + p.step() + " (" + p.done() + " of " + p.planned() + ")");
-            } else if (event instanceof Event.Failed f) {
-                log.accept(f.host() + ": " + f.what());
+            switch (event) {
+                case Event.Proven(var host, var step, var done, var planned) ->
+                    log.accept(host + ": " + step + " (" + done + " of " + planned + ")");
+                case Event.Failed(var host, var _, var what) -> log.accept(host + ": " + what);
+                default -> {}
             }
         };
         var outcome = kha.apply(kha.plan(cluster), listener);
@@ -44,7 +45,7 @@ public final class Embedded {
     static Outcome limited(Kha kha, Plan plan) {
         // tag::deadline[]
         var cancellation = Cancellation.after(Duration.ofMinutes(30));
-        var outcome = kha.apply(plan, event -> {}, cancellation);
+        var outcome = kha.apply(plan, _ -> {}, cancellation);
         // end::deadline[]
         return outcome;
     }
@@ -61,12 +62,12 @@ public final class Embedded {
 
     static String handled(Outcome outcome) {
         // tag::outcome[]
-        var said = outcome.match(
-                applied -> applied.changes() + " changes",
-                failed -> failed.failure().message() + "; left: " + failed.remaining(),
-                cancelled -> "stopped after " + cancelled.changes() + " changes");
+        return switch (outcome) {
+            case Outcome.Applied applied -> applied.changes() + " changes";
+            case Outcome.Failed failed -> failed.failure().message() + "; left: " + failed.remaining();
+            case Outcome.Cancelled cancelled -> "stopped after " + cancelled.changes() + " changes";
+        };
         // end::outcome[]
-        return said;
     }
 
     static List<Outcome> several(List<Cluster> clusters, Function<Cluster, Transport> transports, Executor threads) {
@@ -102,7 +103,7 @@ public final class Embedded {
         // tag::recorded[]
         var cluster = DefinitionReader.confined()
                 .networks("10.0.7.0/24")
-                .text("history", kha.history(master).get(0).definition())
+                .text("history", kha.history(master).getFirst().definition())
                 .read();
         // end::recorded[]
         return cluster;

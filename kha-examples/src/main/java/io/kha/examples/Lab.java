@@ -50,7 +50,7 @@ public record Lab(Map<String, String> env) {
     /** The same hosts with the programs, images and packages of another release in the lab's cache. */
     public Lab at(Version other) {
         var changed = new HashMap<>(env);
-        changed.replaceAll((name, value) -> value.replace(version().toString(), other.toString())
+        changed.replaceAll((_, value) -> value.replace(version().toString(), other.toString())
                 .replace("1." + version().minor() + "/", "1." + other.minor() + "/"));
         return new Lab(changed);
     }
@@ -89,7 +89,7 @@ public record Lab(Map<String, String> env) {
                         .etcd(
                                 hosts("MASTER").size() == 2
                                         ? Etcd.external()
-                                                .members(hosts("MASTER").get(0))
+                                                .members(hosts("MASTER").getFirst())
                                         : Etcd.external())
                         .endpoint(Endpoint.vip(get("LAB_VIP"))
                                 .on(get("LAB_INTERFACE"))

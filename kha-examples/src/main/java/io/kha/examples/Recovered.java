@@ -15,7 +15,7 @@ final class Recovered {
 
     static Plan fromAKeptSnapshot(Kha kha, Cluster cluster) {
         // tag::keptSnapshot[]
-        var newest = kha.snapshots(cluster).get(0);
+        var newest = kha.snapshots(cluster).getFirst();
         kha.copy(cluster, newest, Backup.at(Path.of(newest.name() + ".backup")));
         var plan = kha.restore(cluster, newest);
         // end::keptSnapshot[]
@@ -29,7 +29,7 @@ final class Recovered {
         // end::snapshotTimer[]
         // tag::timersSnapshot[]
         var taken = kha.snapshots(timed).stream().filter(KeptSnapshot::byTimer).toList();
-        kha.apply(kha.restore(timed, taken.get(0))).orThrow();
+        kha.apply(kha.restore(timed, taken.getFirst())).orThrow();
         // end::timersSnapshot[]
     }
 

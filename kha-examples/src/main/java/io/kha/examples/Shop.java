@@ -32,7 +32,7 @@ final class Shop {
     static Recipe smoke() {
         // tag::smoke[]
         var recipe = Recipe.standard(new KubernetesApi())
-                .after("dns/spread", KubernetesApi.smoke("nginx:1.29"), cluster -> List.of(Fleet.API));
+                .after("dns/spread", KubernetesApi.smoke("nginx:1.29"), _ -> List.of(Fleet.API));
         // end::smoke[]
         return recipe;
     }

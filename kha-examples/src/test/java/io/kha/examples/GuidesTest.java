@@ -51,7 +51,8 @@ class GuidesTest {
         assertTrue(cluster.warnings().stream().anyMatch(w -> w.where().equals("serviceSubnet")));
         var command = BehindMirrors.run(fleet, cluster).text().revealText();
         assertTrue(command.startsWith("kubeadm join 10.10.252.215:6443 --token "), command);
-        assertEquals("[docker-ce-stable]\ngpgcheck=1\n", fleet.hosts().get(0).text("/etc/yum.repos.d/docker-ce.repo"));
+        assertEquals(
+                "[docker-ce-stable]\ngpgcheck=1\n", fleet.hosts().getFirst().text("/etc/yum.repos.d/docker-ce.repo"));
     }
 
     @Test
@@ -74,7 +75,7 @@ class GuidesTest {
         var fleet = SimulatedFleet.of(cluster);
         try (var kha = Kha.over(fleet)) {
             AfterAReboot.run(kha, cluster);
-            fleet.hosts().get(0).stop("kubelet.service");
+            fleet.hosts().getFirst().stop("kubelet.service");
             assertFalse(kha.verify(cluster).healthy());
             assertEquals(List.of(), AfterAReboot.run(kha, cluster).findings());
         }

@@ -70,7 +70,7 @@ class ReadmeTest {
           .etcd(Etcd.stacked()));
         // end::readme[]
         // spotless:on
-        var yaml = blocks(Files.readString(README), "yaml").get(0);
+        var yaml = blocks(Files.readString(README), "yaml").getFirst();
         assertEquals(cluster, Definition.read(Files.writeString(folder.resolve("cluster.yaml"), yaml)));
         assertEquals(cluster, Definition.read(Path.of("../kha-cli/src/main/resources/io/kha/cli/cluster.yaml")));
     }
@@ -79,14 +79,14 @@ class ReadmeTest {
     @Test
     void javaGuide_beginsWithAWholeProject() throws IOException {
         var page = Files.readString(EMBEDDING);
-        assertTrue(blocks(page, "java").get(0).contains("\nvoid main() {"));
-        assertTrue(blocks(page, "xml").get(0).endsWith("</project>\n"));
+        assertTrue(blocks(page, "java").getFirst().contains("\nvoid main() {"));
+        assertTrue(blocks(page, "xml").getFirst().endsWith("</project>\n"));
     }
 
     @Tag("slow")
     @Test
     void javaGuidesProgram_runsAsShown(@TempDir Path folder) throws Exception {
-        var shown = blocks(Files.readString(EMBEDDING), "java").get(0);
+        var shown = blocks(Files.readString(EMBEDDING), "java").getFirst();
         var said = launch(0, Files.writeString(folder.resolve("TryOut.java"), shown));
         assertTrue(said.contains("\nhealthy"), said);
     }
@@ -135,12 +135,12 @@ class ReadmeTest {
             var outcome = Embedded.listened(kha, cluster, said::add);
             assertTrue(Embedded.handled(outcome).endsWith(" changes"), Embedded.handled(outcome));
             assertTrue(said.stream().anyMatch(line -> line.contains("site/banner")), said::toString);
-            assertEquals("kha\n", fleet.hosts().get(0).text("/etc/motd"));
+            assertEquals("kha\n", fleet.hosts().getFirst().text("/etc/motd"));
             assertEquals(0, Embedded.limited(kha, kha.plan(cluster)).orThrow().changes());
             assertEquals(fleet.hosts().size(), Embedded.nodes(kha, cluster, fleet));
         }
         var tenant = "{name: a, kubernetes: 1.36.2, masters: [10.0.7.1], network: {bridge: 10.244.0.0/16}}";
-        assertEquals("a", Embedded.ofTenant(tenant, name -> null).name());
+        assertEquals("a", Embedded.ofTenant(tenant, _ -> null).name());
         var outcomes = Embedded.several(List.of(cluster, TWO), SimulatedFleet::of, Runnable::run);
         assertEquals(2, outcomes.size());
         outcomes.forEach(Outcome::orThrow);
@@ -149,14 +149,14 @@ class ReadmeTest {
     @Test
     void stepWithABound_runsInANewCluster() {
         var fleet = SimulatedFleet.of(TWO);
-        fleet.program("cp", (host, argv, input) -> {
+        fleet.program("cp", (host, argv, _) -> {
             host.write(argv.get(2), host.text(argv.get(1)));
             return Program.ok("");
         });
         var recipe = Recipe.standard().after("kubeadm/init", new SharedCa(), Cluster::masters);
         try (var kha = Kha.over(fleet, o -> o.recipe(recipe))) {
             kha.apply(kha.plan(TWO)).orThrow();
-            assertTrue(fleet.hosts().get(0).text("/etc/cluster-ca.crt").contains("BEGIN CERTIFICATE"));
+            assertTrue(fleet.hosts().getFirst().text("/etc/cluster-ca.crt").contains("BEGIN CERTIFICATE"));
         }
     }
 
@@ -214,8 +214,8 @@ class ReadmeTest {
             kha.run(drill).orThrow();
             var page = Files.readString(Path.of("../docs/guides/operate/drill.md"));
             var builders = new ArrayList<Cluster.Builder>();
-            var unused = cluster.with(builders::add);
-            var shown = kha.drill(builders.get(0).build(Wording.COMMAND)).toString();
+            var _ = cluster.with(builders::add);
+            var shown = kha.drill(builders.getFirst().build(Wording.COMMAND)).toString();
             assertTrue(page.contains(shown.indent(4)), shown);
         }
     }
@@ -281,7 +281,7 @@ class ReadmeTest {
     @Test
     void coordinates_areThoseOfTheBuild() throws IOException {
         var pom = Files.readString(Path.of("..", "pom.xml"));
-        var shown = blocks(Files.readString(EMBEDDING), "xml").get(0);
+        var shown = blocks(Files.readString(EMBEDDING), "xml").getFirst();
         assertEquals(valueAfter("<maven.compiler.release>", pom), valueAfter("<maven.compiler.release>", shown));
         assertEquals(version("kha", pom), version("kha-bom", shown));
         assertEquals(valueAfter("<slf4j.version>", pom), version("slf4j-nop", shown));

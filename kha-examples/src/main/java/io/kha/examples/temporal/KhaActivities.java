@@ -74,7 +74,7 @@ final class KhaActivities implements ClusterActivities {
 
     @Override
     public Health verify(ClusterSpec spec) {
-        var report = call(spec, (kha, heartbeat) -> kha.verify(cluster(spec)));
+        var report = call(spec, (kha, _) -> kha.verify(cluster(spec)));
         return new Health(report.healthy(), report.toString());
     }
 

@@ -53,7 +53,7 @@ public final class UpgradeWorkflowImpl implements UpgradeWorkflow {
         try {
             Workflow.newExternalWorkflowStub(ClusterWorkflow.class, ClusterWorkflow.id(cluster))
                     .upgrade(upgrade.change(), Workflow.getInfo().getWorkflowId(), deadline);
-        } catch (SignalExternalWorkflowException | ApplicationFailure e) {
+        } catch (SignalExternalWorkflowException | ApplicationFailure _) {
             end(cluster, "the cluster has no running workflow: define the cluster first");
         }
     }

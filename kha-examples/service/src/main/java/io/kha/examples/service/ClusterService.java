@@ -30,7 +30,7 @@ import org.springframework.util.Assert;
 /** Starts the service, and decides who may call it, what definitions may use, and how hosts are reached. */
 @SpringBootApplication
 public class ClusterService {
-    public static void main(String[] args) {
+    static void main(String[] args) {
         SpringApplication.run(ClusterService.class, args);
     }
 

@@ -39,7 +39,8 @@ class Clusters {
     /** Clients read the events at their own pace, so a slow client cannot hold up the apply. */
     record Run(UUID id, Cancellation cancellation, List<RunEvent> events, CountDownLatch ended) {}
 
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    // Stop runs by their Cancellation only: interrupting a virtual thread closes a socket that it is writing to.
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Map<String, Run> lastRuns = new HashMap<>(); // by the name of the cluster
     private final DefinitionReader reader;
     private final Transport transport;

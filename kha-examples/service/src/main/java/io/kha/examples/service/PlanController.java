@@ -72,7 +72,7 @@ class PlanController {
     private static List<String> lines(String text) {
         var mark = text.endsWith("\n") ? "" : "\n\\ No newline at end of file";
         var lines = new ArrayList<>(List.of(text.replaceFirst("\n\\z", "").split("\n", -1)));
-        lines.set(lines.size() - 1, lines.get(lines.size() - 1) + mark);
+        lines.add(lines.removeLast() + mark);
         return lines;
     }
 
