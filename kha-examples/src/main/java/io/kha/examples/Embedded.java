@@ -51,12 +51,12 @@ public final class Embedded {
     }
 
     static Kha logged(Transport transport, Map<String, String> latest) {
+        // spotless:off
         // tag::logged[]
-        var kha = Kha.over(
-                transport,
-                o -> o.listener(Progress.logged())
-                        .listener(event -> latest.put(event.cluster(), event.event() + " at " + event.time())));
+        var kha = Kha.over(transport, o -> o.listener(Progress.logged())
+                .listener(event -> latest.put(event.cluster(), event.event() + " at " + event.time())));
         // end::logged[]
+        // spotless:on
         return kha;
     }
 

@@ -20,19 +20,19 @@ public final class FromBinaries {
     private FromBinaries() {}
 
     static Cluster today() {
+        // spotless:off
         // tag::binaries[]
-        var cluster = Cluster.of(
-                "prod",
-                c -> c.kubernetes("1.36.2")
-                        .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
-                        .workers("10.0.0.11", "10.0.0.12")
-                        .endpoint(Endpoint.vip("10.0.0.80"))
-                        .network(Cni.flannel("10.244.0.0/16"))
-                        .programs(Programs.archive(Path.of("kubernetes-server-linux-amd64.tar.gz"))
-                                .cni(Path.of("cni-plugins.tgz")))
-                        .etcd(Etcd.external().programs(Path.of("etcd-v3.6.14-linux-amd64")))
-                        .binaries(Binaries.units()));
+        var cluster = Cluster.of("prod", c -> c.kubernetes("1.36.2")
+                .masters("10.0.0.1", "10.0.0.2", "10.0.0.3")
+                .workers("10.0.0.11", "10.0.0.12")
+                .endpoint(Endpoint.vip("10.0.0.80"))
+                .network(Cni.flannel("10.244.0.0/16"))
+                .programs(Programs.archive(Path.of("kubernetes-server-linux-amd64.tar.gz"))
+                        .cni(Path.of("cni-plugins.tgz")))
+                .etcd(Etcd.external().programs(Path.of("etcd-v3.6.14-linux-amd64")))
+                .binaries(Binaries.units()));
         // end::binaries[]
+        // spotless:on
         return cluster;
     }
 
@@ -47,6 +47,7 @@ public final class FromBinaries {
     }
 
     public static Cluster of2015(Host master, Host first, Host second) {
+        // spotless:off
         // tag::of2015[]
         var admission = Map.of("admission-control", "NamespaceAutoProvision,LimitRanger,ResourceQuota");
         var layout = Binaries.units()
@@ -55,18 +56,17 @@ public final class FromBinaries {
                 .flanneld("0.14.0")
                 .plainHttp()
                 .withoutDns();
-        var cluster = Cluster.of(
-                "old",
-                c -> c.kubernetes("1.7.0")
-                        .masters(master)
-                        .workers(first, second)
-                        .etcd(Etcd.external().members(master, first).clientPort(4001))
-                        .network(Cni.flannel("10.0.0.0/16"))
-                        .serviceSubnet("192.168.56.144/28")
-                        .programs(Programs.present())
-                        .kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, admission))
-                        .binaries(layout));
+        var cluster = Cluster.of("old", c -> c.kubernetes("1.7.0")
+                .masters(master)
+                .workers(first, second)
+                .etcd(Etcd.external().members(master, first).clientPort(4001))
+                .network(Cni.flannel("10.0.0.0/16"))
+                .serviceSubnet("192.168.56.144/28")
+                .programs(Programs.present())
+                .kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, admission))
+                .binaries(layout));
         // end::of2015[]
+        // spotless:on
         return cluster;
     }
 }

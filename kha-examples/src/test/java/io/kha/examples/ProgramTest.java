@@ -25,13 +25,12 @@ import org.junit.jupiter.api.Test;
 
 /** What docs/guides/java/testing.md shows. */
 class ProgramTest {
+    // spotless:off
     // tag::fleet[]
-    private final Cluster cluster = Cluster.of(
-            "test",
-            c -> c.kubernetes("1.36.2")
-                    .masters("10.0.0.11", "10.0.0.12", "10.0.0.13")
-                    .endpoint(Endpoint.vip("10.0.0.10"))
-                    .network(Cni.flannel("10.244.0.0/16")));
+    private final Cluster cluster = Cluster.of("test", c -> c.kubernetes("1.36.2")
+            .masters("10.0.0.11", "10.0.0.12", "10.0.0.13")
+            .endpoint(Endpoint.vip("10.0.0.10"))
+            .network(Cni.flannel("10.244.0.0/16")));
     private final SimulatedFleet fleet = SimulatedFleet.of(cluster);
 
     @Test
@@ -42,6 +41,7 @@ class ProgramTest {
         }
     }
     // end::fleet[]
+    // spotless:on
 
     // tag::fault[]
     @Test
