@@ -14,6 +14,8 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- In place of the parent's list. DefaultPackage: a compact source file cannot have a package. -->
+    <errorprone.off>-Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:DefaultPackage:OFF</errorprone.off>
   </properties>
 
   <dependencyManagement>
