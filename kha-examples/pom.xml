@@ -14,6 +14,8 @@
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- In place of the parent's list. DefaultPackage: a compact source file cannot have a package. -->
+    <errorprone.off>-Xep:OperatorPrecedence:OFF -Xep:StringSplitter:OFF -Xep:DefaultPackage:OFF</errorprone.off>
   </properties>
 
   <dependencyManagement>
@@ -38,6 +40,11 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId>
+        <!-- The files outside any package are compact source files, which the formatter cannot parse. -->
+        <configuration><java><excludes><exclude>src/main/java/*.java</exclude></excludes></java></configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -70,7 +70,7 @@ class ReadmeTest {
           .etcd(Etcd.stacked()));
         // end::readme[]
         // spotless:on
-        var yaml = blocks(Files.readString(README), "yaml").get(0);
+        var yaml = blocks(Files.readString(README), "yaml").getFirst();
         assertEquals(cluster, Definition.read(Files.writeString(folder.resolve("cluster.yaml"), yaml)));
         assertEquals(cluster, Definition.read(Path.of("../kha-cli/src/main/resources/io/kha/cli/cluster.yaml")));
     }
@@ -79,8 +79,28 @@ class ReadmeTest {
     @Test
     void javaGuide_beginsWithAWholeProject() throws IOException {
         var page = Files.readString(EMBEDDING);
-        assertTrue(blocks(page, "java").get(0).contains("class TryOut"));
-        assertTrue(blocks(page, "xml").get(0).endsWith("</project>\n"));
+        assertTrue(blocks(page, "java").getFirst().contains("\nvoid main() {"));
+        assertTrue(blocks(page, "xml").getFirst().endsWith("</project>\n"));
+    }
+
+    @Tag("slow")
+    @Test
+    void javaGuidesProgram_runsAsShown(@TempDir Path folder) throws Exception {
+        var shown = blocks(Files.readString(EMBEDDING), "java").getFirst();
+        var said = launch(0, Files.writeString(folder.resolve("TryOut.java"), shown));
+        assertTrue(said.contains("\nhealthy"), said);
+    }
+
+    @Tag("slow")
+    @Test
+    void planFromFile_printsThePlanOrTheMistakes(@TempDir Path folder) throws Exception {
+        var program = Path.of("src/main/java/PlanFromFile.java");
+        var plan = launch(0, program, "cluster.yaml");
+        assertTrue(plan.contains("kubeadm/init"), plan);
+
+        var wrong = Files.writeString(folder.resolve("cluster.yaml"), "wokers: []");
+        var mistakes = launch(1, program, wrong.toString());
+        assertTrue(mistakes.startsWith(wrong + " is not valid:"), mistakes);
     }
 
     @Test
@@ -107,7 +127,6 @@ class ReadmeTest {
     @Tag("slow")
     @Test
     void programs_run() throws Exception {
-        TryOut.main(new String[0]);
         var cluster = Simulated.cluster();
         var recipe = Recipe.standard(new KubernetesApi()).before("kubeadm/init", new Banner("kha\n"), Cluster::hosts);
         var fleet = SimulatedFleet.of(cluster);
@@ -116,12 +135,12 @@ class ReadmeTest {
             var outcome = Embedded.listened(kha, cluster, said::add);
             assertTrue(Embedded.handled(outcome).endsWith(" changes"), Embedded.handled(outcome));
             assertTrue(said.stream().anyMatch(line -> line.contains("site/banner")), said::toString);
-            assertEquals("kha\n", fleet.hosts().get(0).text("/etc/motd"));
+            assertEquals("kha\n", fleet.hosts().getFirst().text("/etc/motd"));
             assertEquals(0, Embedded.limited(kha, kha.plan(cluster)).orThrow().changes());
             assertEquals(fleet.hosts().size(), Embedded.nodes(kha, cluster, fleet));
         }
         var tenant = "{name: a, kubernetes: 1.36.2, masters: [10.0.7.1], network: {bridge: 10.244.0.0/16}}";
-        assertEquals("a", Embedded.ofTenant(tenant, name -> null).name());
+        assertEquals("a", Embedded.ofTenant(tenant, _ -> null).name());
         var outcomes = Embedded.several(List.of(cluster, TWO), SimulatedFleet::of, Runnable::run);
         assertEquals(2, outcomes.size());
         outcomes.forEach(Outcome::orThrow);
@@ -130,14 +149,14 @@ class ReadmeTest {
     @Test
     void stepWithABound_runsInANewCluster() {
         var fleet = SimulatedFleet.of(TWO);
-        fleet.program("cp", (host, argv, input) -> {
+        fleet.program("cp", (host, argv, _) -> {
             host.write(argv.get(2), host.text(argv.get(1)));
             return Program.ok("");
         });
         var recipe = Recipe.standard().after("kubeadm/init", new SharedCa(), Cluster::masters);
         try (var kha = Kha.over(fleet, o -> o.recipe(recipe))) {
             kha.apply(kha.plan(TWO)).orThrow();
-            assertTrue(fleet.hosts().get(0).text("/etc/cluster-ca.crt").contains("BEGIN CERTIFICATE"));
+            assertTrue(fleet.hosts().getFirst().text("/etc/cluster-ca.crt").contains("BEGIN CERTIFICATE"));
         }
     }
 
@@ -195,8 +214,8 @@ class ReadmeTest {
             kha.run(drill).orThrow();
             var page = Files.readString(Path.of("../docs/guides/operate/drill.md"));
             var builders = new ArrayList<Cluster.Builder>();
-            var unused = cluster.with(builders::add);
-            var shown = kha.drill(builders.get(0).build(Wording.COMMAND)).toString();
+            var _ = cluster.with(builders::add);
+            var shown = kha.drill(builders.getFirst().build(Wording.COMMAND)).toString();
             assertTrue(page.contains(shown.indent(4)), shown);
         }
     }
@@ -247,11 +266,14 @@ class ReadmeTest {
         var text = Files.readString(example);
         var page = Files.readString(Path.of("../docs/reference/definition.md"));
         assertEquals(List.of(text), blocks(page, "yaml"));
-        PlanFromFile.plan(example);
+        var cluster = Definition.read(example);
+        try (var kha = Kha.over(SimulatedFleet.of(cluster))) {
+            assertEquals(List.of(), kha.plan(cluster).errors());
+        }
 
         var wrong = Files.writeString(
                 folder.resolve("cluster.yaml"), text.replace("1.36.2", "1.36").replace("workers", "wokers"));
-        var thrown = Assertions.assertThrows(InvalidClusterException.class, () -> PlanFromFile.plan(wrong));
+        var thrown = Assertions.assertThrows(InvalidClusterException.class, () -> Definition.read(wrong));
         var shown = thrown.getMessage().replace(folder + "/", "").indent(4);
         assertTrue(page.contains(shown), shown);
     }
@@ -259,14 +281,13 @@ class ReadmeTest {
     @Test
     void coordinates_areThoseOfTheBuild() throws IOException {
         var pom = Files.readString(Path.of("..", "pom.xml"));
-        var version = pom.substring(pom.indexOf("<version>"), pom.indexOf("</version>") + 10);
-        var junit = pom.substring(pom.indexOf("junit-bom</artifactId>") + 22);
-        var surefire = pom.substring(pom.indexOf("maven-surefire-plugin</artifactId>"));
-        for (var line : List.of(
-                "<artifactId>kha-bom</artifactId>" + version,
-                "<artifactId>junit-jupiter</artifactId>" + junit.substring(0, junit.indexOf("</version>")),
-                surefire.substring(0, surefire.indexOf("</version>")))) {
-            assertTrue(Files.readString(EMBEDDING).contains(line), line);
+        var shown = blocks(Files.readString(EMBEDDING), "xml").getFirst();
+        assertEquals(valueAfter("<maven.compiler.release>", pom), valueAfter("<maven.compiler.release>", shown));
+        assertEquals(version("kha", pom), version("kha-bom", shown));
+        assertEquals(valueAfter("<slf4j.version>", pom), version("slf4j-nop", shown));
+        assertEquals(version("junit-bom", pom), version("junit-jupiter", shown));
+        for (var plugin : List.of("maven-compiler-plugin", "maven-surefire-plugin")) {
+            assertEquals(version(plugin, pom), version(plugin, shown), plugin);
         }
     }
 
@@ -294,6 +315,30 @@ class ReadmeTest {
         assertTrue(
                 Files.readString(Path.of("../docs/reference/definition.md")).contains(String.join("\n", shown)),
                 e.getMessage());
+    }
+
+    /** Runs a source file with the {@code java} launcher, checks its exit status, and returns its output. */
+    private static String launch(int status, Path source, String... arguments) throws Exception {
+        var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        var command = new ArrayList<>(List.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), source.toString()));
+        command.addAll(List.of(arguments));
+        var process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try (var output = process.inputReader()) {
+            var said = output.readAllAsString();
+            assertEquals(status, process.waitFor(), said);
+            return said;
+        }
+    }
+
+    private static String version(String artifact, String pom) {
+        return valueAfter("<artifactId>" + artifact + "</artifactId>\\s*<version>", pom);
+    }
+
+    private static String valueAfter(String regex, String pom) {
+        var value = Pattern.compile(regex + "([^<]+)").matcher(pom);
+        assertTrue(value.find(), regex);
+        return value.group(1);
     }
 
     private static List<Path> pages() throws IOException {
