@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.AutoComplete;
@@ -192,24 +191,23 @@ public final class Main {
 
     private static @Nullable KhaException explained(Throwable e) {
         var said = String.valueOf(e.getMessage());
-        if (e instanceof FileAlreadyExistsException) {
-            return ErrorCode.LOCAL_IO.exception(said + " exists, and kha does not overwrite it", "name another file");
-        } else if (e instanceof NoSuchFileException) {
-            return new KhaException(ErrorCode.LOCAL_IO, "no such file or directory: " + said);
-        } else if (e instanceof AccessDeniedException) {
-            return new KhaException(ErrorCode.LOCAL_IO, "permission denied: " + said);
-        } else if (e instanceof IOException) {
-            return new KhaException(ErrorCode.LOCAL_IO, said);
-        } else if (e instanceof IllegalArgumentException || e instanceof NoSuchElementException) {
-            return new KhaException(ErrorCode.INVALID_CALL, said);
-        } else if (e instanceof OutOfMemoryError) {
-            long heap = Runtime.getRuntime().maxMemory() >> 20;
-            var more =
-                    "run the command again with a larger heap, for example KHA_JAVA_OPTS=-Xmx" + (heap / 512 + 1) + "g";
-            return new KhaException(
-                    ErrorCode.UNKNOWN,
-                    "kha has run out of memory (" + said + ") with a heap of " + heap + " MiB: " + more);
-        }
-        return e instanceof KhaException own ? own : null;
+        return switch (e) {
+            case KhaException own -> own;
+            case FileAlreadyExistsException _ ->
+                ErrorCode.LOCAL_IO.exception(said + " exists, and kha does not overwrite it", "name another file");
+            case NoSuchFileException _ -> new KhaException(ErrorCode.LOCAL_IO, "no such file or directory: " + said);
+            case AccessDeniedException _ -> new KhaException(ErrorCode.LOCAL_IO, "permission denied: " + said);
+            case IOException _ -> new KhaException(ErrorCode.LOCAL_IO, said);
+            case IllegalArgumentException _ -> new KhaException(ErrorCode.INVALID_CALL, said);
+            case OutOfMemoryError _ -> {
+                long heap = Runtime.getRuntime().maxMemory() >> 20;
+                var more = "run the command again with a larger heap, for example KHA_JAVA_OPTS=-Xmx" + (heap / 512 + 1)
+                        + "g";
+                yield new KhaException(
+                        ErrorCode.UNKNOWN,
+                        "kha has run out of memory (" + said + ") with a heap of " + heap + " MiB: " + more);
+            }
+            default -> null;
+        };
     }
 }

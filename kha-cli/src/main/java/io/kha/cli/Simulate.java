@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -89,6 +90,14 @@ final class Simulate extends Subcommand {
         return fleet.hosts().stream()
                 .filter(host -> host.name().equals(word) || host.address().equals(word))
                 .findFirst()
-                .orElseGet(() -> fleet.host(cluster.host(word).name()));
+                .orElseGet(() -> defined(word, fleet, cluster));
+    }
+
+    private static SimulatedHost defined(String word, SimulatedFleet fleet, Cluster cluster) {
+        try {
+            return fleet.host(cluster.host(word).name());
+        } catch (NoSuchElementException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 }

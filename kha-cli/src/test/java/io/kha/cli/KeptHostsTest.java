@@ -251,7 +251,7 @@ class KeptHostsTest {
         kha(0, "apply --yes");
         kha(1, "simulate", "give --off");
         kha(1, "simulate --off m1 --simulated-in ./typo", "no simulated hosts in");
-        kha(1, "simulate --off m1 --on m2", "no host \"m2\"");
+        kha(1, "simulate --off m1 --on m2", "error[invalid-call]", "no host \"m2\"");
         kha(0, "verify");
         kha(0, "simulate --off m1");
         kha(2, "verify", "no route to 10.0.0.11");

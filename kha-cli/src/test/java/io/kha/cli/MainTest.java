@@ -870,6 +870,33 @@ class MainTest {
     }
 
     @Test
+    void aBugOfKhaIsNotBlamedOnTheCall() throws IOException {
+        var file = Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
+        var err = new ByteArrayOutputStream();
+        var terminal = new Terminal(
+                new BufferedReader(new StringReader("")),
+                new ByteArrayInputStream(piped),
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(err, true, UTF_8),
+                window,
+                Map.of(),
+                (_, _) -> List.<SimulatedFleet>of().getFirst(),
+                fleet.clock());
+
+        assertEquals(1, Main.run(terminal, "status", "--json", "-f", file.toString()));
+
+        var ran = new Ran(out.toString(UTF_8), err.toString(UTF_8));
+        ran.says("java.util.NoSuchElementException", "\tat ", "\"unknown\"");
+        assertFalse(ran.toString().contains("invalid-call"), ran::toString);
+    }
+
+    @Test
+    void anUnknownSurvivorIsAnInvalidCall() throws IOException {
+        Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
+        kha(1, "backup ./copy --survivor m9").says("error[invalid-call]", "no host \"m9\" in prod");
+    }
+
+    @Test
     void everyCommandHasHelpWithAnExampleAndCompletion() {
         var commands = kha(0, "--help")
                 .out

@@ -88,7 +88,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
 
     /** A backup from a member that needs no quorum. */
     public long from(String survivor, Consumer<RunEvent> listener) throws InterruptedException {
-        var named = cluster.host(survivor);
+        var named = NamedHost.in(cluster, survivor);
         if (!cluster.etcdMembers().contains(named)) {
             throw new IllegalArgumentException(
                     survivor + " is not an etcd member; the members are " + cluster.etcdMembers());

@@ -231,7 +231,11 @@ public record ClusterJob(
             case RENEW -> renew(arguments, absent);
             case RESET_CLUSTER -> resetCluster(absent);
             case RESET_HOSTS ->
-                resetHosts(arguments.stream().map(plan.cluster()::host).toList(), absent);
+                resetHosts(
+                        arguments.stream()
+                                .map(host -> NamedHost.in(plan.cluster(), host))
+                                .toList(),
+                        absent);
             case ROTATE ->
                 rotate(
                         inventory.get(),
