@@ -55,18 +55,15 @@ public final class UnknownRead extends RuntimeException {
 
     private UnknownRead(
             Host host, Read<?> read, Why why, String words, List<Read<?>> reads, @Nullable Throwable cause) {
-        super(message(host, read, why, words), cause, false, false);
+        var message = why == Why.TOO_LARGE
+                ? host + ": " + ReadName.of(read) + " is too large: " + ReadName.reason(why)
+                : host + ": cannot read " + ReadName.of(read) + ": " + (words.isEmpty() ? ReadName.reason(why) : words);
+        super(message, cause, false, false);
         this.words = words;
         this.host = host;
         this.read = read;
         this.reads = reads;
         this.why = why;
-    }
-
-    private static String message(Host host, Read<?> read, Why why, String words) {
-        return why == Why.TOO_LARGE
-                ? host + ": " + ReadName.of(read) + " is too large: " + ReadName.reason(why)
-                : host + ": cannot read " + ReadName.of(read) + ": " + (words.isEmpty() ? ReadName.reason(why) : words);
     }
 
     /** The code of an error that this missing answer leads to. */

@@ -215,7 +215,7 @@ public final class StatusText {
         int soon = (int) all.stream()
                 .filter(certificate -> certificate.end().isBefore(now.plus(SOON)))
                 .count();
-        int shown = Math.max(1, Math.min(soon, CERTIFICATES));
+        int shown = Math.clamp(soon, 1, CERTIFICATES);
         var table = new TextTable().row("EXPIRES", "HOST", "CERTIFICATE");
         for (var certificate : all.subList(0, shown)) {
             table.row(

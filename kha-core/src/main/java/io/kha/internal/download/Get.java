@@ -30,8 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * One GET with its redirects, on the caller's thread. Every failure is a {@link Failed}.
  *
- * <p>The JDK's clients do not serve here. Both refuse to send a password to a proxy for https unless a property of the whole JVM allows it,
- * and Java 17's HttpClient cannot be closed, so its thread would stay.
+ * <p>The JDK's clients do not serve here. Both refuse to send a password to a proxy for https unless a property of the whole JVM allows it.
  */
 final class Get implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Get.class);

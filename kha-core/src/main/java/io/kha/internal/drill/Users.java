@@ -35,11 +35,8 @@ final class Users {
     private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
     private final Connection writer;
     private final List<Requests.Sent> sent = Collections.synchronizedList(new ArrayList<>());
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(CONNECTIONS + 2, work -> {
-        var thread = new Thread(work, "kha-drill");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(
+            CONNECTIONS + 2, Thread.ofPlatform().daemon().name("kha-drill").factory());
 
     /** Opens all connections through a host, and begins. */
     @SuppressWarnings("FutureReturnValueIgnored") // a request records its own failure

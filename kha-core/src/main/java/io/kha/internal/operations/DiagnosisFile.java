@@ -56,7 +56,7 @@ final class DiagnosisFile implements Closeable {
 
     private static String lastLines(String text, int limit) {
         var bytes = text.getBytes(StandardCharsets.UTF_8);
-        int from = Math.min(bytes.length, Math.max(0, bytes.length - limit + START_CUT.length()));
+        int from = Math.clamp(bytes.length - limit + START_CUT.length(), 0, bytes.length);
         while (from > 0 && from < bytes.length && bytes[from - 1] != '\n') {
             from++;
         }

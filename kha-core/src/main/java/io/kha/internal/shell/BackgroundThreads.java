@@ -63,8 +63,11 @@ public final class BackgroundThreads {
 
     /** Creates a thread that inherits neither thread locals nor the context class loader of the caller. */
     private static Thread thread(Runnable work) {
-        var thread = new Thread(null, work, IDLE, 0, false);
-        thread.setDaemon(true);
+        var thread = Thread.ofPlatform()
+                .daemon()
+                .name(IDLE)
+                .inheritInheritableThreadLocals(false)
+                .unstarted(work);
         thread.setContextClassLoader(BackgroundThreads.class.getClassLoader());
         return thread;
     }

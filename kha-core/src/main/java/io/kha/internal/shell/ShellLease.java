@@ -29,8 +29,7 @@ final class ShellLease implements Lease {
         this.exchange = exchange;
         this.epoch = epoch;
         this.again = again;
-        this.heart = new Thread(this::beat, "kha-" + host + "-lease");
-        heart.setDaemon(true);
+        this.heart = Thread.ofPlatform().daemon().name("kha-" + host + "-lease").unstarted(this::beat);
     }
 
     /**

@@ -90,7 +90,10 @@ public record Corefile(String text) {
                 }
                 continue;
             }
-            if (depth == 0 && word.equals("\n") && !line.isEmpty() && last(line).endsWith(",")) {
+            if (depth == 0
+                    && word.equals("\n")
+                    && !line.isEmpty()
+                    && line.getLast().group().endsWith(",")) {
                 continue; // the keys go on in the next line
             }
             if (depth == 0 && !line.isEmpty()) {
@@ -107,10 +110,6 @@ public record Corefile(String text) {
             }
         }
         return Optional.empty();
-    }
-
-    private static String last(List<MatchResult> line) {
-        return line.get(line.size() - 1).group();
     }
 
     /** kubeadm before 1.14 uses the plugin proxy, which takes the same words. */

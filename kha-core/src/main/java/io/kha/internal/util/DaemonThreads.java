@@ -10,21 +10,19 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
-/** kha's own threads, which do not keep a program alive. */
+/**
+ * kha's own threads, which do not keep a program alive. They are platform threads: interrupting a virtual thread in a blocked write closes
+ * the socket, so one cancellation could end a shared connection.
+ */
 public final class DaemonThreads {
     private DaemonThreads() {}
 
     /** Creates threads. */
     public static ExecutorService create(int number) {
-        var count = new AtomicInteger();
-        return Executors.newFixedThreadPool(number, task -> {
-            var thread = new Thread(task, "kha-" + count.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        });
+        return Executors.newFixedThreadPool(
+                number, Thread.ofPlatform().daemon().name("kha-", 1).factory());
     }
 
     /** Runs each action on a new thread, and waits for them until a {@link System#nanoTime()}. */
@@ -67,10 +65,7 @@ public final class DaemonThreads {
     }
 
     public static Thread start(String name, Runnable work) {
-        var thread = new Thread(work, name);
-        thread.setDaemon(true);
-        thread.start();
-        return thread;
+        return Thread.ofPlatform().daemon().name(name).start(work);
     }
 
     /**
@@ -89,13 +84,12 @@ public final class DaemonThreads {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (ExecutionException e) {
-                if (e.getCause() instanceof Error error) {
-                    throw error;
+                switch (e.getCause()) {
+                    case Error error -> throw error;
+                    case RuntimeException unchecked -> throw unchecked;
+                    case IOException failed -> throw failed;
+                    case null, default -> throw new IOException(e);
                 }
-                if (e.getCause() instanceof RuntimeException unchecked) {
-                    throw unchecked;
-                }
-                throw e.getCause() instanceof IOException failed ? failed : new IOException(e);
             }
         }
         task.cancel(true);

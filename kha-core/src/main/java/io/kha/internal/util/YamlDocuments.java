@@ -257,9 +257,7 @@ public final class YamlDocuments {
         if (value instanceof Map<?, ?> map) {
             into.putAll(map);
         } else if (value instanceof List<?> list && list.stream().allMatch(Map.class::isInstance)) {
-            for (int i = list.size() - 1; i >= 0; i--) {
-                merge(list.get(i), into);
-            }
+            list.reversed().forEach(each -> merge(each, into));
         } else {
             throw refusal("<< needs a mapping or a list of mappings");
         }

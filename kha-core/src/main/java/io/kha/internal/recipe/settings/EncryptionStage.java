@@ -29,7 +29,6 @@ import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,9 +55,7 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
 
     /** The note that says "done" goes last, or the others would ask for the work again. */
     public static List<Host> lastMasterFirst(Cluster cluster) {
-        var masters = new ArrayList<>(masters(cluster));
-        Collections.reverse(masters);
-        return masters;
+        return masters(cluster).reversed();
     }
 
     @Override

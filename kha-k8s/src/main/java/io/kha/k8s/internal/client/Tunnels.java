@@ -13,7 +13,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -156,11 +155,7 @@ public final class Tunnels implements Reach {
 
     /** Creates daemon threads for blocking calls. Idle threads end after seconds. */
     static ExecutorService daemons() {
-        var number = new AtomicInteger();
-        return new ThreadPoolExecutor(0, Integer.MAX_VALUE, 5, TimeUnit.SECONDS, new SynchronousQueue<>(), task -> {
-            var thread = new Thread(task, "kha-api-" + number.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        });
+        var threads = Thread.ofPlatform().daemon().name("kha-api-", 1).factory();
+        return new ThreadPoolExecutor(0, Integer.MAX_VALUE, 5, TimeUnit.SECONDS, new SynchronousQueue<>(), threads);
     }
 }
