@@ -169,16 +169,15 @@ final class Calls {
     }
 
     private static @Nullable ErrorCode code(Object result) {
-        if (result instanceof Outcome outcome && !(outcome instanceof Outcome.Applied)) {
-            return Diagnostics.code(outcome.diagnostics());
-        }
-        if (result instanceof Plan plan && !plan.errors().isEmpty()) {
-            return Diagnostics.code(plan.diagnostics());
-        }
-        if (result instanceof IllegalArgumentException) {
-            return ErrorCode.INVALID_CALL;
-        }
-        return result instanceof KhaException e ? e.code() : result instanceof Throwable ? ErrorCode.UNKNOWN : null;
+        return switch (result) {
+            case Outcome.Applied _ -> null;
+            case Outcome outcome -> Diagnostics.code(outcome.diagnostics());
+            case Plan plan when !plan.errors().isEmpty() -> Diagnostics.code(plan.diagnostics());
+            case IllegalArgumentException _ -> ErrorCode.INVALID_CALL;
+            case KhaException e -> e.code();
+            case Throwable _ -> ErrorCode.UNKNOWN;
+            case null, default -> null;
+        };
     }
 
     private <T> T inTurn(

@@ -132,12 +132,14 @@ public sealed interface Outcome extends JsonDocument {
 
     /** Why the plan was not fully applied: at least one diagnostic, or none for {@link Applied}. */
     default List<Diagnostic> diagnostics() {
-        return match(
-                a -> List.of(),
-                f -> f.remaining.end(
-                        Diagnostics.error(ErrorCode.UNKNOWN, f.failure.host(), f.failure.said(), f.failure.remedy())),
-                c -> c.remaining.end(
-                        c.cause().orElseGet(() -> Diagnostics.error(ErrorCode.CANCELLED, "", c.toString(), ""))));
+        return switch (this) {
+            case Applied _ -> List.of();
+            case Failed(var failure, var _, var remaining) ->
+                remaining.end(Diagnostics.error(ErrorCode.UNKNOWN, failure.host(), failure.said(), failure.remedy()));
+            case Cancelled c ->
+                c.remaining.end(
+                        c.cause().orElseGet(() -> Diagnostics.error(ErrorCode.CANCELLED, "", c.toString(), "")));
+        };
     }
 
     private static String remain(Plan plan) {
@@ -145,8 +147,7 @@ public sealed interface Outcome extends JsonDocument {
     }
 
     /**
-     * Calls the function for this kind of outcome and returns its result. Replaces an exhaustive {@code switch}, which Java 17 does not
-     * have.
+     * Calls the function for this kind of outcome and returns its result, as an exhaustive {@code switch} does.
      *
      * <p>As the argument of an overloaded method, the call needs its type: {@code println(outcome.<String>match(..))}. For kha's own words,
      * print the outcome itself.
@@ -155,10 +156,11 @@ public sealed interface Outcome extends JsonDocument {
             Function<? super Applied, ? extends T> applied,
             Function<? super Failed, ? extends T> failed,
             Function<? super Cancelled, ? extends T> cancelled) {
-        if (this instanceof Applied a) {
-            return applied.apply(a);
-        }
-        return this instanceof Failed f ? failed.apply(f) : cancelled.apply((Cancelled) this);
+        return switch (this) {
+            case Applied it -> applied.apply(it);
+            case Failed it -> failed.apply(it);
+            case Cancelled it -> cancelled.apply(it);
+        };
     }
 
     /**

@@ -16,10 +16,13 @@ record PartialApply(List<String> hosts, List<PlannedStep> unverified) {
     private static final int NAMED_HOSTS = 10;
 
     static Outcome added(Outcome outcome, SentChanges sent) {
-        return outcome.match(
-                applied -> applied,
-                it -> new Outcome.Failed(it.failure(), it.changes(), added(it.remaining(), sent)),
-                it -> new Outcome.Cancelled(it.changes(), added(it.remaining(), sent)));
+        return switch (outcome) {
+            case Outcome.Applied _ -> outcome;
+            case Outcome.Failed(var failure, var changes, var remaining) ->
+                new Outcome.Failed(failure, changes, added(remaining, sent));
+            case Outcome.Cancelled(var changes, var remaining) ->
+                new Outcome.Cancelled(changes, added(remaining, sent));
+        };
     }
 
     private static Plan added(Plan rest, SentChanges sent) {

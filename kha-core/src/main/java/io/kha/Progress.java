@@ -65,16 +65,12 @@ public final class Progress {
     }
 
     private static Level level(Event event) {
-        if (event instanceof Event.Failed) {
-            return Level.ERROR;
-        }
-        if (event instanceof Event.Warned
-                || event instanceof Event.Reconnected
-                || (event instanceof Event.Ended e && e.exit() != 0)) {
-            return Level.WARN;
-        }
-        return event instanceof Event.Proven || event instanceof Serving || event instanceof Waiting
-                ? Level.INFO
-                : Level.DEBUG;
+        return switch (event) {
+            case Event.Failed _ -> Level.ERROR;
+            case Event.Warned _, Event.Reconnected _ -> Level.WARN;
+            case Event.Ended ended when ended.exit() != 0 -> Level.WARN;
+            case Event.Proven _, Serving _, Waiting _ -> Level.INFO;
+            default -> Level.DEBUG;
+        };
     }
 }

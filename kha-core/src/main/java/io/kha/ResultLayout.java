@@ -50,7 +50,11 @@ final class ResultLayout {
     }
 
     static String of(Outcome outcome) {
-        return outcome.match(Object::toString, ResultLayout::failed, ResultLayout::stopped);
+        return switch (outcome) {
+            case Outcome.Applied applied -> applied.toString();
+            case Outcome.Failed failed -> failed(failed);
+            case Outcome.Cancelled cancelled -> stopped(cancelled);
+        };
     }
 
     private static String stopped(Outcome.Cancelled outcome) {

@@ -34,14 +34,19 @@ public final class Timeline implements Consumer<RunEvent> {
     /** Adds an event. The first event of another apply removes those of the one before. */
     @Override
     public synchronized void accept(RunEvent event) {
-        if (event.event() instanceof Event.CallStarted started) {
-            if (!started.call().equals("apply")) {
-                otherCalls.add(event.run());
+        switch (event.event()) {
+            case Event.CallStarted started -> {
+                if (!started.call().equals("apply")) {
+                    otherCalls.add(event.run());
+                }
             }
-        } else if (event.event() instanceof Event.CallEnded) {
-            otherCalls.remove(event.run());
-        } else if (!otherCalls.contains(event.run()) && !(event.event() instanceof Waiting)) {
-            add(event);
+            case Event.CallEnded _ -> otherCalls.remove(event.run());
+            case Waiting _ -> {}
+            default -> {
+                if (!otherCalls.contains(event.run())) {
+                    add(event);
+                }
+            }
         }
     }
 

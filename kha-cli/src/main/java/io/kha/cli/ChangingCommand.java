@@ -225,10 +225,11 @@ abstract class ChangingCommand extends ClusterCommand {
     }
 
     private static int exit(Outcome outcome) {
-        return outcome.match(
-                done -> Main.DONE,
-                failed -> Main.FAILED,
-                stopped -> stopped.reason().isPresent() ? Main.DIFFERS : Main.FAILED);
+        return switch (outcome) {
+            case Outcome.Applied _ -> Main.DONE;
+            case Outcome.Failed _ -> Main.FAILED;
+            case Outcome.Cancelled stopped -> stopped.reason().isPresent() ? Main.DIFFERS : Main.FAILED;
+        };
     }
 
     /** All stages together give one document. */
@@ -238,10 +239,18 @@ abstract class ChangingCommand extends ClusterCommand {
             people().println(terminal().shown(text).stripTrailing() + "\n");
         } else {
             var document = outcome.toMap();
-            int changes = outcome.match(Outcome.Applied::changes, Outcome.Failed::changes, Outcome.Cancelled::changes);
+            int changes = switch (outcome) {
+                case Outcome.Applied applied -> applied.changes();
+                case Outcome.Failed failed -> {
+                    changedHosts.addAll(failed.changedHosts());
+                    yield failed.changes();
+                }
+                case Outcome.Cancelled cancelled -> {
+                    changedHosts.addAll(cancelled.changedHosts());
+                    yield cancelled.changes();
+                }
+            };
             document.put("changes", earlierChanges + changes);
-            changedHosts.addAll(outcome.<List<String>>match(
-                    done -> List.of(), Outcome.Failed::changedHosts, Outcome.Cancelled::changedHosts));
             document.replace("changedHosts", List.copyOf(changedHosts));
             result(text, document);
             if (json() && outcome instanceof Outcome.Failed) {

@@ -46,10 +46,11 @@ public sealed interface Content {
 
     /** The number of bytes; 0 if the content is not known yet. */
     default long size() {
-        if (this instanceof Local l) {
-            return l.size();
-        }
-        return this instanceof Later ? 0 : inline().length;
+        return switch (this) {
+            case Text _, Hidden _ -> inline().length;
+            case Local local -> local.size();
+            case Later _ -> 0;
+        };
     }
 
     /**
@@ -58,20 +59,19 @@ public sealed interface Content {
      * @throws IllegalStateException for other content
      */
     default byte[] inline() {
-        if (this instanceof Text t) {
-            return FileText.bytes(t.text());
-        }
-        if (this instanceof Hidden h) {
-            return h.secret().reveal();
-        }
-        throw new IllegalStateException("the content is not held in memory: " + this);
+        return switch (this) {
+            case Text(var text) -> FileText.bytes(text);
+            case Hidden(var secret) -> secret.reveal();
+            case Local _, Later _ -> throw new IllegalStateException("the content is not held in memory: " + this);
+        };
     }
 
     /** The SHA-256 digest in lower-case hex; empty if the content is not known yet. */
     default String sha256() {
-        if (this instanceof Local l) {
-            return l.sha256();
-        }
-        return this instanceof Later ? "" : Digests.sha256(inline());
+        return switch (this) {
+            case Text _, Hidden _ -> Digests.sha256(inline());
+            case Local local -> local.sha256();
+            case Later _ -> "";
+        };
     }
 }

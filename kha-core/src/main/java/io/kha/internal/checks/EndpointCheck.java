@@ -2,6 +2,7 @@ package io.kha.internal.checks;
 
 import inet.ipaddr.IPAddress;
 import io.kha.Endpoint;
+import io.kha.ExistingEndpoint;
 import io.kha.Host;
 import io.kha.Nginx;
 import io.kha.NodeProxy;
@@ -35,21 +36,27 @@ final class EndpointCheck implements Check {
         findings.port(
                 endpoint instanceof NodeProxy && findings.document ? "endpoint.nodeProxy" : "endpoint.port",
                 endpoint.port());
-        if (endpoint instanceof Vip vip) {
-            settings(vip, draft, findings);
-            var address = Ip.address(vip.address());
-            if (address.isPresent() && wellFormed(vip)) {
-                place(vip, address.get(), draft, findings);
-            } else {
-                findings.error(
-                        "endpoint",
-                        Shown.quoted(vip.notation()) + " "
-                                + Ip.trouble(vip.address()).orElse("has a malformed prefix length"),
-                        Corrections.vip(vip.notation()));
+        switch (endpoint) {
+            case Vip vip -> {
+                settings(vip, draft, findings);
+                var address = Ip.address(vip.address());
+                if (address.isPresent() && wellFormed(vip)) {
+                    place(vip, address.get(), draft, findings);
+                } else {
+                    findings.error(
+                            "endpoint",
+                            Shown.quoted(vip.notation()) + " "
+                                    + Ip.trouble(vip.address()).orElse("has a malformed prefix length"),
+                            Corrections.vip(vip.notation()));
+                }
             }
-        } else if (endpoint instanceof NodeProxy proxy) {
-            nginx(proxy.loadBalancer(), draft, findings);
-        } else if (Ip.trouble(endpoint.address()).isPresent() && !NameForms.dnsName(endpoint.address())) {
+            case NodeProxy proxy -> nginx(proxy.loadBalancer(), draft, findings);
+            case ExistingEndpoint existing -> existing(existing, draft, findings);
+        }
+    }
+
+    private static void existing(ExistingEndpoint endpoint, Draft draft, Findings findings) {
+        if (Ip.trouble(endpoint.address()).isPresent() && !NameForms.dnsName(endpoint.address())) {
             findings.error(
                     "endpoint",
                     Shown.quoted(endpoint.address()) + " is neither an address nor a DNS name",

@@ -27,43 +27,48 @@ final class ProgramCheck implements Check {
 
     @Override
     public void check(Draft draft, Findings findings) {
-        Programs programs = draft.programs();
-        if (programs instanceof Programs.Folder folder) {
-            var needed = ProgramFolder.needed(Optional.ofNullable(draft.binaries()), draft.serviceProxy());
-            // One whole folder will do: an architecture that only workers have needs no control plane. The plan knows
-            // the hosts.
-            var all = Architecture.all(folder.path());
-            folder(
-                    all.stream()
-                            .filter(each -> needed.stream()
-                                    .allMatch(name ->
-                                            ProgramFolder.find(each, name).isPresent()))
-                            .findFirst()
-                            .orElse(all.get(0)),
-                    needed,
-                    findings);
-        } else if (programs instanceof Programs.Archive archive) {
-            findings.text("programs", archive.path().toString());
-            if (!Architecture.all(archive.path()).stream().allMatch(Files::isRegularFile)) {
-                findings.missing(
+        switch (draft.programs()) {
+            case Programs.Folder folder -> {
+                var needed = ProgramFolder.needed(Optional.ofNullable(draft.binaries()), draft.serviceProxy());
+                // One whole folder will do: an architecture that only workers have needs no control plane.
+                // The plan knows the hosts.
+                var all = Architecture.all(folder.path());
+                folder(
+                        all.stream()
+                                .filter(each -> needed.stream()
+                                        .allMatch(name ->
+                                                ProgramFolder.find(each, name).isPresent()))
+                                .findFirst()
+                                .orElse(all.get(0)),
+                        needed,
+                        findings);
+            }
+            case Programs.Archive archive -> {
+                findings.text("programs", archive.path().toString());
+                if (!Architecture.all(archive.path()).stream().allMatch(Files::isRegularFile)) {
+                    findings.missing(
+                            "programs",
+                            Shown.quoted(archive.path().toString()) + " is not a file",
+                            "give the path of kubernetes-server-linux-<arch>.tar.gz");
+                }
+                archive.cni().ifPresent(cni -> Paths.exists("programs.cni", cni, findings));
+            }
+            case AptPrograms apt
+            when Draft.namesNoSource(apt) -> {
+                if (draft.version().filter(v -> !Artifacts.existFor(v)).isPresent()) {
+                    findings.error("programs", "kha downloads no Kubernetes before 1.24", otherSource(findings));
+                }
+            }
+            case AptPrograms _
+            when draft.binaries() != null ->
+                findings.error(
                         "programs",
-                        Shown.quoted(archive.path().toString()) + " is not a file",
-                        "give the path of kubernetes-server-linux-<arch>.tar.gz");
-            }
-            archive.cni().ifPresent(cni -> Paths.exists("programs.cni", cni, findings));
-        } else if (Draft.namesNoSource(programs)) {
-            if (draft.version().filter(v -> !Artifacts.existFor(v)).isPresent()) {
-                findings.error("programs", "kha downloads no Kubernetes before 1.24", otherSource(findings));
-            }
-        } else if (programs instanceof AptPrograms && draft.binaries() != null) {
-            findings.error(
-                    "programs",
-                    "a cluster from binaries needs kube-apiserver, which Kubernetes' own packages lack",
-                    Help.of("remove `programs`, and kha downloads the binaries", Help.remove("programs"))
-                            .or("or give the release's server archive: ", findings.edit(Remedy.SET_ARCHIVE))
-                            .or("or use a directory, or binaries that are already on the hosts"));
-        } else if (programs instanceof AptPrograms apt) {
-            apt(apt, draft, findings);
+                        "a cluster from binaries needs kube-apiserver, which Kubernetes' own packages lack",
+                        Help.of("remove `programs`, and kha downloads the binaries", Help.remove("programs"))
+                                .or("or give the release's server archive: ", findings.edit(Remedy.SET_ARCHIVE))
+                                .or("or use a directory, or binaries that are already on the hosts"));
+            case AptPrograms apt -> apt(apt, draft, findings);
+            case Programs.Present _ -> {}
         }
     }
 

@@ -53,19 +53,25 @@ final class DocumentWriter {
     }
 
     private static Node node(Object value, int depth) {
-        if (value instanceof Map<?, ?> map) {
-            var fields = new ArrayList<NodeTuple>();
-            map.forEach((key, each) -> fields.add(new NodeTuple(text(key.toString()), node(each, depth + 1))));
-            return new MappingNode(Tag.MAP, fields, style(map.values(), depth, 3));
-        }
-        if (value instanceof Collection<?> list) {
-            List<Node> items = list.stream().map(each -> node(each, depth + 2)).toList();
-            return new SequenceNode(Tag.SEQ, items, style(list, depth, 0));
-        }
-        if (value instanceof String text) {
-            return text(text);
-        }
-        var tag = value instanceof Boolean ? Tag.BOOL : value instanceof Double ? Tag.FLOAT : Tag.INT;
+        return switch (value) {
+            case Map<?, ?> map -> {
+                var fields = new ArrayList<NodeTuple>();
+                map.forEach((key, each) -> fields.add(new NodeTuple(text(key.toString()), node(each, depth + 1))));
+                yield new MappingNode(Tag.MAP, fields, style(map.values(), depth, 3));
+            }
+            case Collection<?> list -> {
+                List<Node> items =
+                        list.stream().map(each -> node(each, depth + 2)).toList();
+                yield new SequenceNode(Tag.SEQ, items, style(list, depth, 0));
+            }
+            case String text -> text(text);
+            case Boolean _ -> plain(Tag.BOOL, value);
+            case Double _ -> plain(Tag.FLOAT, value);
+            default -> plain(Tag.INT, value);
+        };
+    }
+
+    private static Node plain(Tag tag, Object value) {
         return new ScalarNode(tag, value.toString(), null, null, ScalarStyle.PLAIN);
     }
 

@@ -49,20 +49,20 @@ final class FieldsCodec implements Codec<Map<String, Object>> {
     }
 
     private static Optional<Object> node(Value value, ReadContext context) {
-        if (value instanceof Value.Fields fields) {
-            return Optional.of(mapping(fields, context));
-        }
-        if (value instanceof Value.Items list) {
-            var items = new ArrayList<Object>();
-            list.items().forEach(each -> node(each, context).ifPresent(items::add));
-            return Optional.of(items);
-        }
-        if (value.isEmpty()) {
-            context.error(value, "the value is missing", "write a value, or remove the field");
-            return Optional.empty();
-        }
-        var scalar = (Value.Scalar) value;
-        return scalar.plain() ? typed(scalar, context) : Optional.of(scalar.text());
+        return switch (value) {
+            case Value.Fields fields -> Optional.of(mapping(fields, context));
+            case Value.Items list -> {
+                var items = new ArrayList<Object>();
+                list.items().forEach(each -> node(each, context).ifPresent(items::add));
+                yield Optional.of(items);
+            }
+            case Value.Scalar scalar
+            when scalar.isEmpty() -> {
+                context.error(value, "the value is missing", "write a value, or remove the field");
+                yield Optional.empty();
+            }
+            case Value.Scalar scalar -> scalar.plain() ? typed(scalar, context) : Optional.of(scalar.text());
+        };
     }
 
     /** Whether all YAML versions read the text, without quotes, as text. */

@@ -68,8 +68,11 @@ final class ForeignKeys {
 
     /** Returns the remedy for a refused value that belongs to another key, such as {@code serviceProxy: ipvs} or a list under {@code addons}. */
     static Optional<String> ofValue(Value value) {
-        var text =
-                value instanceof Value.Items ? "list" : value instanceof Value.Fields ? "mapping" : Meant.text(value);
+        var text = switch (value) {
+            case Value.Items _ -> "list";
+            case Value.Fields _ -> "mapping";
+            case Value.Scalar _ -> Meant.text(value);
+        };
         return text.matches("[a-z]+") && !value.where().contains("[")
                 ? rows(value.where() + "=" + text).findFirst().map(Advice::text)
                 : Optional.empty();

@@ -95,9 +95,11 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
     }
 
     private static Stream<Value> ofOneCluster(Value value) {
-        var parts = value instanceof Value.Fields mapping
-                ? mapping.fields().values()
-                : value instanceof Value.Items list ? list.items() : List.<Value>of();
+        var parts = switch (value) {
+            case Value.Fields mapping -> mapping.fields().values();
+            case Value.Items list -> list.items();
+            case Value.Scalar _ -> List.<Value>of();
+        };
         return NOT_INHERITED.matcher(value.where()).matches()
                 ? Stream.of(value).filter(it -> it instanceof Value.Scalar ? !it.isEmpty() : !parts.isEmpty())
                 : parts.stream().flatMap(LayerMistakes::ofOneCluster);

@@ -287,17 +287,19 @@ final class ReadContext {
     /** Returns the same value as another setting, at the same place in the text. */
     Value placed(Value value, String where) {
         position(where, value.position());
-        if (value instanceof Value.Scalar scalar) {
-            return new Value.Scalar(where, value.position(), scalar.text(), scalar.plain());
-        }
-        if (value instanceof Value.Fields mapping) {
-            var fields = new LinkedHashMap<String, Value>();
-            mapping.fields().forEach((key, field) -> fields.put(key, placed(field, Value.beneath(where, key))));
-            return new Value.Fields(where, value.position(), fields);
-        }
-        var items = new ArrayList<Value>();
-        ((Value.Items) value).items().forEach(item -> items.add(placed(item, where + "[" + items.size() + "]")));
-        return new Value.Items(where, value.position(), items);
+        return switch (value) {
+            case Value.Scalar scalar -> new Value.Scalar(where, value.position(), scalar.text(), scalar.plain());
+            case Value.Fields mapping -> {
+                var fields = new LinkedHashMap<String, Value>();
+                mapping.fields().forEach((key, field) -> fields.put(key, placed(field, Value.beneath(where, key))));
+                yield new Value.Fields(where, value.position(), fields);
+            }
+            case Value.Items list -> {
+                var items = new ArrayList<Value>();
+                list.items().forEach(item -> items.add(placed(item, where + "[" + items.size() + "]")));
+                yield new Value.Items(where, value.position(), items);
+            }
+        };
     }
 
     /** Leaves out all problems of the model, because the text could not be read. */

@@ -20,11 +20,11 @@ final class ValueNames {
 
     /** Returns a short description of a value. */
     static String what(Value value) {
-        if (value.isEmpty()) {
-            return "nothing";
-        }
-        return value instanceof Value.Scalar scalar
-                ? isPem(scalar.text()) ? "a certificate or key" : Shown.quoted(scalar.text())
-                : value instanceof Value.Items ? "a list" : "a mapping";
+        return switch (value) {
+            case Value.Scalar scalar when scalar.isEmpty() -> "nothing";
+            case Value.Scalar scalar -> isPem(scalar.text()) ? "a certificate or key" : Shown.quoted(scalar.text());
+            case Value.Items _ -> "a list";
+            case Value.Fields _ -> "a mapping";
+        };
     }
 }

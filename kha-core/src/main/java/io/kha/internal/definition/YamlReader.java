@@ -177,19 +177,22 @@ final class YamlReader {
             context.markInvalid(where);
         }
         context.position(where, position);
-        if (node instanceof SequenceNode list) {
-            var items = new ArrayList<Value>(list.getValue().size());
-            for (var item : list.getValue()) {
-                items.add(value(item, where + "[" + items.size() + "]", position(item), depth + 1));
+        return switch (node) {
+            case SequenceNode list -> {
+                var items = new ArrayList<Value>(list.getValue().size());
+                for (var item : list.getValue()) {
+                    items.add(value(item, where + "[" + items.size() + "]", position(item), depth + 1));
+                }
+                yield new Value.Items(where, position, items);
             }
-            return new Value.Items(where, position, items);
-        }
-        if (node instanceof MappingNode mapping) {
-            return new Value.Fields(where, position, fields(mapping, where, depth));
-        }
-        var scalar = (ScalarNode) node;
+            case MappingNode mapping -> new Value.Fields(where, position, fields(mapping, where, depth));
+            default -> scalar((ScalarNode) node, where, position);
+        };
+    }
+
+    private Value scalar(ScalarNode scalar, String where, Position position) {
         var written = source.substring(
-                node.getStartMark().getIndex(), node.getEndMark().getIndex());
+                scalar.getStartMark().getIndex(), scalar.getEndMark().getIndex());
         var content =
                 CONTENT.matcher(where).matches() ? Whitespace.unbroken(written, scalar.getValue()) : scalar.getValue();
         var text = new Value.Scalar(where, position, content, scalar.getScalarStyle() == ScalarStyle.PLAIN);

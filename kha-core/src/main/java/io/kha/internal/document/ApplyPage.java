@@ -74,11 +74,13 @@ public final class ApplyPage {
         var values = new LinkedHashMap<String, Object>();
         values.put("title", "Apply to " + event.cluster() + (simulated ? " (simulated)" : ""));
         values.put("passed", outcome instanceof Outcome.Applied);
-        values.put(
-                "verdict",
-                outcome == null
-                        ? (problems.isEmpty() ? "" : "failed")
-                        : outcome.match(done -> "succeeded", failed -> "failed", stopped -> "not finished"));
+        var verdict = switch (outcome) {
+            case null -> problems.isEmpty() ? "" : "failed";
+            case Outcome.Applied _ -> "succeeded";
+            case Outcome.Failed _ -> "failed";
+            case Outcome.Cancelled _ -> "not finished";
+        };
+        values.put("verdict", verdict);
         values.put("facts", changes(events, outcome) + facts(event));
         values.put("problems", problems);
         values.put("height", Bar.TOP + rows.size() * Bar.ROW + 22);

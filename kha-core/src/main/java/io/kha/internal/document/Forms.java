@@ -207,26 +207,19 @@ public final class Forms {
 
     /** Leaves nothing for which a mapper needs a module, or which Jackson 2 and 3 write differently. */
     private static @Nullable Object plain(@Nullable Object value) {
-        if (value instanceof JsonDocument document) {
-            return document.toMap();
-        } else if (value instanceof Record) {
-            return of(value);
-        } else if (value instanceof Map<?, ?> map) {
-            return plainValues(map);
-        } else if (value instanceof Collection<?> items) {
-            return items.stream().map(Forms::plain).toList();
-        } else if (value instanceof Optional<?> optional) {
-            return plain(optional.orElse(null));
-        } else if (value instanceof OptionalInt number) {
-            return number.isPresent() ? number.getAsInt() : null;
-        } else if (value instanceof OptionalLong number) {
-            return number.isPresent() ? number.getAsLong() : null;
-        } else if (value instanceof Duration time) {
-            return time.toNanos() / 1e9;
-        } else if (value instanceof Enum<?> constant) {
-            return constant.name();
-        }
-        return TEXTS.stream().anyMatch(type -> type.isInstance(value)) ? String.valueOf(value) : value;
+        return switch (value) {
+            case null -> null;
+            case JsonDocument document -> document.toMap();
+            case Record _ -> of(value);
+            case Map<?, ?> map -> plainValues(map);
+            case Collection<?> items -> items.stream().map(Forms::plain).toList();
+            case Optional<?> optional -> plain(optional.orElse(null));
+            case OptionalInt number -> number.isPresent() ? number.getAsInt() : null;
+            case OptionalLong number -> number.isPresent() ? number.getAsLong() : null;
+            case Duration time -> time.toNanos() / 1e9;
+            case Enum<?> constant -> constant.name();
+            default -> TEXTS.stream().anyMatch(type -> type.isInstance(value)) ? String.valueOf(value) : value;
+        };
     }
 
     private static String kind(Object value) {

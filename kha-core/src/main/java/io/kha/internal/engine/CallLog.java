@@ -84,10 +84,11 @@ public final class CallLog {
         }
         for (var read : batch.reads()) {
             if (read instanceof Read.Command || read instanceof Read.Api) {
-                var answer = reply.answers().get(read);
-                var end = answer instanceof CommandAnswer ran
-                        ? "exit " + ran.exit()
-                        : answer instanceof ApiAnswer got ? "status " + got.status() : "no answer";
+                var end = switch (reply.answers().get(read)) {
+                    case CommandAnswer ran -> "exit " + ran.exit();
+                    case ApiAnswer got -> "status " + got.status();
+                    case null, default -> "no answer";
+                };
                 line(host.name() + ": read " + ReadName.of(read) + " (" + end + ")");
             }
         }

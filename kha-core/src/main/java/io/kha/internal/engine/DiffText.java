@@ -37,22 +37,21 @@ public final class DiffText {
     List<String> of(List<Op> ops, Function<Read<?>, @Nullable Object> before) {
         var lines = new ArrayList<String>();
         for (var op : ops) {
-            if (op instanceof Op.WriteFile w) {
-                lines.add(op.describe() + note(w.content()));
-                if (w.content() instanceof Content.Text t) {
-                    var was = before.apply(Read.text(w.path()));
-                    var edit = new Edit(
-                            was instanceof FileState f && f.text() != null ? f.text() : "",
-                            t.text(),
-                            w.path().startsWith("/var/lib/kha/"));
-                    lines.addAll(shown.computeIfAbsent(edit, DiffText::masked));
+            switch (op) {
+                case Op.WriteFile w -> {
+                    lines.add(op.describe() + note(w.content()));
+                    if (w.content() instanceof Content.Text(var text)) {
+                        var was = before.apply(Read.text(w.path()));
+                        var edit = new Edit(
+                                was instanceof FileState f && f.text() != null ? f.text() : "",
+                                text,
+                                w.path().startsWith("/var/lib/kha/"));
+                        lines.addAll(shown.computeIfAbsent(edit, DiffText::masked));
+                    }
                 }
-            } else if (op instanceof Op.LoadImages l) {
-                lines.add(op.describe() + note(l.archive()));
-            } else if (op instanceof Op.Api a && !a.body().equals(Content.of(""))) {
-                lines.add(op.describe() + note(a.body()));
-            } else {
-                lines.add(op.describe());
+                case Op.LoadImages l -> lines.add(op.describe() + note(l.archive()));
+                case Op.Api a when !a.body().equals(Content.of("")) -> lines.add(op.describe() + note(a.body()));
+                default -> lines.add(op.describe());
             }
         }
         return lines;
@@ -64,20 +63,13 @@ public final class DiffText {
     }
 
     private static String note(Content content) {
-        if (content instanceof Content.Later later) {
-            return "  (known after apply: " + later.reason() + ")";
-        }
-        if (content instanceof Content.Hidden) {
-            return "  (secret)";
-        }
-        if (content instanceof Content.Local local) {
-            return String.format(
-                    Locale.ROOT,
-                    "  (%.1f MB, sha256 %s)",
-                    local.size() / 1e6,
-                    local.sha256().substring(0, 12));
-        }
-        return "";
+        return switch (content) {
+            case Content.Text _ -> "";
+            case Content.Later(var reason) -> "  (known after apply: " + reason + ")";
+            case Content.Hidden _ -> "  (secret)";
+            case Content.Local(var _, var size, var sha256) ->
+                String.format(Locale.ROOT, "  (%.1f MB, sha256 %s)", size / 1e6, sha256.substring(0, 12));
+        };
     }
 
     private static List<String> masked(Edit edit) {

@@ -49,10 +49,10 @@ final class EventReporter implements Consumer<Event> {
     /** Reports an earlier event. */
     void accept(Instant time, Event event) {
         var place = List.of(event.host(), event.step());
-        if (event instanceof Event.Began began) {
-            running.put(event.host(), began);
-        } else if (event instanceof Event.Ended || event instanceof Event.Reconnected) {
-            running.remove(event.host());
+        switch (event) {
+            case Event.Began began -> running.put(event.host(), began);
+            case Event.Ended _, Event.Reconnected _ -> running.remove(event.host());
+            default -> {}
         }
         var previous = last.get(place);
         var took = previous == null ? Duration.ZERO : previous.took();
@@ -74,17 +74,15 @@ final class EventReporter implements Consumer<Event> {
 
     /** The command of a caller's step may have a secret. */
     private Event clean(Event event) {
-        if (event instanceof Event.Began it) {
-            return new Event.Began(it.host(), it.step(), redactor.masked(it.operation()));
-        }
-        if (event instanceof Event.Reconnected it) {
-            return new Event.Reconnected(it.host(), it.step(), redactor.masked(it.why()));
-        }
-        if (event instanceof Event.Warned it) {
-            return new Event.Warned(it.host(), it.step(), redactor.clean(it.what()));
-        }
-        return event instanceof Event.Ended it
-                ? new Event.Ended(it.host(), it.step(), redactor.masked(it.operation()), it.exit(), it.took())
-                : event;
+        return switch (event) {
+            case Event.Began(var host, var step, var operation) ->
+                new Event.Began(host, step, redactor.masked(operation));
+            case Event.Reconnected(var host, var step, var why) ->
+                new Event.Reconnected(host, step, redactor.masked(why));
+            case Event.Warned it -> new Event.Warned(it.host(), it.step(), redactor.clean(it.what()));
+            case Event.Ended(var host, var step, var operation, var exit, var took) ->
+                new Event.Ended(host, step, redactor.masked(operation), exit, took);
+            default -> event;
+        };
     }
 }

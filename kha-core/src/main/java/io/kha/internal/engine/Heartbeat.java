@@ -36,10 +36,10 @@ public final class Heartbeat {
 
     void heard(RunEvent told) {
         var event = told.event();
-        if (event instanceof Event.Began began) {
-            operations.put(event.host(), new Running(began, System.nanoTime()));
-        } else if (event instanceof Event.Ended || event instanceof Event.Reconnected) {
-            operations.remove(event.host());
+        switch (event) {
+            case Event.Began began -> operations.put(event.host(), new Running(began, System.nanoTime()));
+            case Event.Ended _, Event.Reconnected _ -> operations.remove(event.host());
+            default -> {}
         }
     }
 

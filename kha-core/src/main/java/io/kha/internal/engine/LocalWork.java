@@ -46,12 +46,12 @@ public final class LocalWork {
             }
             return result.get();
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof InterruptedException interrupted) {
-                throw interrupted;
-            } else if (e.getCause() instanceof Error error) {
-                throw error;
+            switch (e.getCause()) {
+                case InterruptedException interrupted -> throw interrupted;
+                case Error error -> throw error;
+                case RuntimeException unchecked -> throw unchecked;
+                case null, default -> throw new IllegalStateException(e);
             }
-            throw e.getCause() instanceof RuntimeException unchecked ? unchecked : new IllegalStateException(e);
         } finally {
             task.interrupt();
             delivered.release(Integer.MAX_VALUE / 2); // nobody listens any more

@@ -84,58 +84,53 @@ final class Overlay {
     /** Adds the effect of an operation. */
     void lay(Host host, Op op) {
         var map = laid.computeIfAbsent(host, h -> new LinkedHashMap<>());
-        if (op instanceof Op.WriteFile w) {
-            file(map, w);
-        } else if (op instanceof Op.MakeDirectory d) {
-            all(map, d.path(), new FileState(FileState.Kind.DIRECTORY, d.mode(), d.owner(), 0, "", null, null));
-        } else if (op instanceof Op.Remove r) {
-            all(map, r.path(), FileState.ABSENT);
-        } else if (op instanceof Op.Unit u) {
-            unit(host, map, u);
-        } else if (op instanceof Op.Sysctl s) {
-            map.put(new Read.Sysctl(s.key()), s.value());
-        } else if (op instanceof Op.LoadModule m) {
-            all(
-                    map,
-                    "/sys/module/" + m.name().replace('-', '_'),
-                    new FileState(FileState.Kind.DIRECTORY, "0755", "root:root", 0, "", null, null));
-        } else if (op instanceof Op.Install i) {
-            i.versions()
-                    .forEach((name, version) -> map.put(new Read.Package(name), new PackageState(version, i.hold())));
-        } else if (op instanceof Op.LoadImages l) {
-            var read = new Read.Images(l.engine());
-            var names = new HashSet<>(l.names());
-            if (current(host, map, read) instanceof ImageList before) {
-                names.addAll(before.names());
-            }
-            map.put(read, new ImageList(true, names));
-        } else if (op instanceof Op.RunContainer c) {
-            map.put(
-                    new Read.Container(c.spec().name()),
-                    new ContainerState(true, true, c.spec().labels()));
-        } else if (op instanceof Op.Exec e) {
-            CommandNote.of(e, CommandNote.Wipe.class).ifPresent(wipe -> {
-                map.putAll(wipe.answers(Lists.concat(facts.asked(host), map.keySet())));
-                wiped.add(host);
-            });
-            e.makes().forEach((read, answer) -> {
-                if (read instanceof Read.Api api) {
-                    lists.add(api.path());
-                } else if (!(answer instanceof CommandNote)) {
-                    map.put(read, answer);
+        switch (op) {
+            case Op.WriteFile w -> file(map, w);
+            case Op.MakeDirectory(var path, var mode, var owner) ->
+                all(map, path, new FileState(FileState.Kind.DIRECTORY, mode, owner, 0, "", null, null));
+            case Op.Remove(var path) -> all(map, path, FileState.ABSENT);
+            case Op.Unit u -> unit(host, map, u);
+            case Op.Sysctl(var key, var value) -> map.put(new Read.Sysctl(key), value);
+            case Op.LoadModule(var name) ->
+                all(
+                        map,
+                        "/sys/module/" + name.replace('-', '_'),
+                        new FileState(FileState.Kind.DIRECTORY, "0755", "root:root", 0, "", null, null));
+            case Op.Install(var versions, var hold, var _) ->
+                versions.forEach((name, version) -> map.put(new Read.Package(name), new PackageState(version, hold)));
+            case Op.LoadImages l -> {
+                var read = new Read.Images(l.engine());
+                var names = new HashSet<>(l.names());
+                if (current(host, map, read) instanceof ImageList before) {
+                    names.addAll(before.names());
                 }
-            });
-            if (e.run() != null) {
-                map.put(new Read.Run(e.run()), new RunState(RunState.Status.DONE, "", 0, ""));
+                map.put(read, new ImageList(true, names));
             }
-        } else if (op instanceof Op.Await a) {
-            var condition = Awaiting.command(a).toArray(String[]::new);
-            map.put(Read.command(condition), new CommandAnswer(0, "", ""));
-            map.put(Read.passing(condition), new CommandAnswer(0, "", ""));
-        } else if (op instanceof Op.AwaitCondition a) {
-            map.put(new Read.Api(a.path()), Op.Unsettled.UNSETTLED);
-        } else if (op instanceof Op.Api a) {
-            map.putAll(a.makes());
+            case Op.RunContainer(var spec) ->
+                map.put(new Read.Container(spec.name()), new ContainerState(true, true, spec.labels()));
+            case Op.Exec e -> {
+                CommandNote.of(e, CommandNote.Wipe.class).ifPresent(wipe -> {
+                    map.putAll(wipe.answers(Lists.concat(facts.asked(host), map.keySet())));
+                    wiped.add(host);
+                });
+                e.makes().forEach((read, answer) -> {
+                    if (read instanceof Read.Api api) {
+                        lists.add(api.path());
+                    } else if (!(answer instanceof CommandNote)) {
+                        map.put(read, answer);
+                    }
+                });
+                if (e.run() != null) {
+                    map.put(new Read.Run(e.run()), new RunState(RunState.Status.DONE, "", 0, ""));
+                }
+            }
+            case Op.Await a -> {
+                var condition = Awaiting.command(a).toArray(String[]::new);
+                map.put(Read.command(condition), new CommandAnswer(0, "", ""));
+                map.put(Read.passing(condition), new CommandAnswer(0, "", ""));
+            }
+            case Op.AwaitCondition a -> map.put(new Read.Api(a.path()), Op.Unsettled.UNSETTLED);
+            case Op.Api a -> map.putAll(a.makes());
         }
     }
 

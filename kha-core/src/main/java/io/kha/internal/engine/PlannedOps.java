@@ -14,55 +14,48 @@ final class PlannedOps {
     private PlannedOps() {}
 
     static PlannedOp of(Op op) {
-        if (op instanceof Op.WriteFile w) {
-            return shown("write", op, Map.of("path", w.path(), "mode", w.mode(), "owner", w.owner()));
-        } else if (op instanceof Op.MakeDirectory d) {
-            return shown("mkdir", op, Map.of("path", d.path(), "mode", d.mode(), "owner", d.owner()));
-        } else if (op instanceof Op.Remove r) {
-            return shown("remove", op, Map.of("path", r.path()));
-        } else if (op instanceof Op.Unit u) {
-            return shown("unit", op, Map.of("unit", u.name()));
-        } else if (op instanceof Op.Sysctl s) {
-            return shown("sysctl", op, Map.of("key", s.key(), "value", s.value()));
-        } else if (op instanceof Op.LoadModule m) {
-            return shown("module", op, Map.of("module", m.name()));
-        } else if (op instanceof Op.Install) {
-            return shown("packages", op, Map.of());
-        } else if (op instanceof Op.LoadImages l) {
-            return shown("images", op, Map.of("engine", l.engine().name()));
-        } else if (op instanceof Op.RunContainer c) {
-            var spec = c.spec();
-            return shown(
-                    "container",
-                    op,
-                    Map.of(
-                            "command", Words.quote(spec.command()),
-                            "mounts", spec.mounts().toString(),
-                            "labels", spec.labels().toString()));
-        } else if (op instanceof Op.Exec e) {
-            var with = new HashMap<>(Rewrite.properties(e.argv()));
-            with.putAll(Map.of("argv", Words.quote(e.argv()), "unit", e.run() == null ? "" : e.run()));
-            return shown("run", op, with);
-        } else if (op instanceof Op.Await a) {
-            return shown("await", op, Map.of("condition", Words.quote(Awaiting.command(a))));
-        } else if (op instanceof Op.Api a) {
-            var request = Map.of("method", a.method(), "path", a.path(), "contentType", a.contentType());
-            return shown("api", op, request);
-        } else if (op instanceof Op.AwaitCondition a) {
-            return shown(
-                    "condition",
-                    op,
-                    Map.of(
-                            "path",
-                            a.path(),
-                            "names",
-                            Words.quote(a.names()),
-                            "atLeast",
-                            String.valueOf(a.atLeast()),
-                            "condition",
-                            a.condition()));
-        }
-        throw new IllegalArgumentException("no kind of operation: " + op);
+        return switch (op) {
+            case Op.WriteFile(var path, var mode, var owner, var _) ->
+                shown("write", op, Map.of("path", path, "mode", mode, "owner", owner));
+            case Op.MakeDirectory(var path, var mode, var owner) ->
+                shown("mkdir", op, Map.of("path", path, "mode", mode, "owner", owner));
+            case Op.Remove(var path) -> shown("remove", op, Map.of("path", path));
+            case Op.Unit unit -> shown("unit", op, Map.of("unit", unit.name()));
+            case Op.Sysctl(var key, var value) -> shown("sysctl", op, Map.of("key", key, "value", value));
+            case Op.LoadModule(var name) -> shown("module", op, Map.of("module", name));
+            case Op.Install _ -> shown("packages", op, Map.of());
+            case Op.LoadImages load ->
+                shown("images", op, Map.of("engine", load.engine().name()));
+            case Op.RunContainer(var spec) ->
+                shown(
+                        "container",
+                        op,
+                        Map.of(
+                                "command", Words.quote(spec.command()),
+                                "mounts", spec.mounts().toString(),
+                                "labels", spec.labels().toString()));
+            case Op.Exec e -> {
+                var with = new HashMap<>(Rewrite.properties(e.argv()));
+                with.putAll(Map.of("argv", Words.quote(e.argv()), "unit", e.run() == null ? "" : e.run()));
+                yield shown("run", op, with);
+            }
+            case Op.Await a -> shown("await", op, Map.of("condition", Words.quote(Awaiting.command(a))));
+            case Op.Api a ->
+                shown("api", op, Map.of("method", a.method(), "path", a.path(), "contentType", a.contentType()));
+            case Op.AwaitCondition a ->
+                shown(
+                        "condition",
+                        op,
+                        Map.of(
+                                "path",
+                                a.path(),
+                                "names",
+                                Words.quote(a.names()),
+                                "atLeast",
+                                String.valueOf(a.atLeast()),
+                                "condition",
+                                a.condition()));
+        };
     }
 
     private static PlannedOp shown(String kind, Op op, Map<String, String> with) {

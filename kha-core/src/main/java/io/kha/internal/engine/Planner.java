@@ -319,31 +319,32 @@ final class Planner {
                 () -> !gated.isEmpty() && steps.stream().anyMatch(it -> gated.contains(it.id())))) {
             return;
         }
-        if (decision instanceof Decision.Refused r) {
-            add(
-                    ErrorCodes.ofStep(node.step().id()),
-                    unfit.refusal(node, Problem.error(r.where(), r.what(), r.remedy())));
-        } else if (decision instanceof Decision.Change c) {
-            PlacementCheck.in(node, c.ops()).ifPresent(problems::add);
-            ungated(node).ifPresent(problems::add);
-            var diff = diffs.of(c.ops(), read -> {
-                var planned = overlay.get(node.host(), read);
-                return planned != null ? planned : facts.find(node.host(), read);
-            });
-            steps.add(new PlannedStep(
-                    node.step().id(),
-                    node.step().title(),
-                    node.host().name(),
-                    facts.redactor().masked(c.reason()),
-                    c.ops().stream().map(this::shown).toList(),
-                    open,
-                    diff,
-                    ""));
-            digests.end(node.step().id(), node.host(), Overlay.touched(facts, node.host(), c.ops()));
-            ops.put(node.step().id() + "@" + node.host().name(), c.ops());
-            c.ops().forEach(op -> overlay.lay(node.host(), op));
-            if (Trait.ADOPTS.isOf(node.step().id())) {
-                overlay.adopt(node.host(), c.ops());
+        switch (decision) {
+            case Decision.Satisfied _ -> {}
+            case Decision.Refused(var where, var what, var remedy) ->
+                add(ErrorCodes.ofStep(node.step().id()), unfit.refusal(node, Problem.error(where, what, remedy)));
+            case Decision.Change c -> {
+                PlacementCheck.in(node, c.ops()).ifPresent(problems::add);
+                ungated(node).ifPresent(problems::add);
+                var diff = diffs.of(c.ops(), read -> {
+                    var planned = overlay.get(node.host(), read);
+                    return planned != null ? planned : facts.find(node.host(), read);
+                });
+                steps.add(new PlannedStep(
+                        node.step().id(),
+                        node.step().title(),
+                        node.host().name(),
+                        facts.redactor().masked(c.reason()),
+                        c.ops().stream().map(this::shown).toList(),
+                        open,
+                        diff,
+                        ""));
+                digests.end(node.step().id(), node.host(), Overlay.touched(facts, node.host(), c.ops()));
+                ops.put(node.step().id() + "@" + node.host().name(), c.ops());
+                c.ops().forEach(op -> overlay.lay(node.host(), op));
+                if (Trait.ADOPTS.isOf(node.step().id())) {
+                    overlay.adopt(node.host(), c.ops());
+                }
             }
         }
     }

@@ -184,19 +184,17 @@ final class ReadDigests {
     }
 
     private static String text(Read<?> read, @Nullable Object answer) {
-        if (answer instanceof FileState f) {
-            return f.kind() + " " + f.mode() + " " + f.owner() + " " + f.sha256();
-        } else if (answer instanceof CommandAnswer c) {
-            var passing = read instanceof Read.Command command && command.passing();
-            return c.exit() + " " + (passing ? "" : c.out());
-        } else if (answer instanceof ImageList i) {
-            return i.answers() + " " + new TreeSet<>(i.names());
-        } else if (answer instanceof ContainerState c) {
-            return c.exists() + " " + c.running() + " " + new TreeMap<>(c.labels());
-        } else if (answer instanceof ApiAnswer a) {
-            return a.status() + " " + lasting(a.body());
-        }
-        return String.valueOf(answer);
+        return switch (answer) {
+            case FileState f -> f.kind() + " " + f.mode() + " " + f.owner() + " " + f.sha256();
+            case CommandAnswer c -> {
+                var passing = read instanceof Read.Command command && command.passing();
+                yield c.exit() + " " + (passing ? "" : c.out());
+            }
+            case ImageList i -> i.answers() + " " + new TreeSet<>(i.names());
+            case ContainerState c -> c.exists() + " " + c.running() + " " + new TreeMap<>(c.labels());
+            case ApiAnswer a -> a.status() + " " + lasting(a.body());
+            case null, default -> String.valueOf(answer);
+        };
     }
 
     /** An object or list of the API without the fields that change by themselves. */

@@ -162,27 +162,27 @@ public final class Remedies {
         if (cause.sure() || known.isPresent()) {
             return known.orElseGet(() -> logged(cause.text()));
         }
-        if (op instanceof Op.AwaitCondition wait && wait.condition().equals(ReadyWorkloads.CONDITION)) {
-            return Remedy.MAKE_ROOM.as(ReadyWorkloads.REMEDY);
-        }
-        if (op instanceof Op.AwaitCondition wait && wait.condition().equals(InitializedNodes.CONDITION)) {
-            return InitializedNodes.REMEDY;
-        }
-        if (op instanceof Op.Unit u) {
-            return Help.of(Help.manual("look at "), Help.command(host, "journalctl -u " + u.name()), " on the host");
-        }
-        if (op instanceof Op.Await) {
-            return Help.manual("read the last answer above and check the service that gave it");
-        }
-        if (op instanceof Op.AwaitCondition) {
-            return Help.manual("check the objects named above with `kubectl describe`");
-        }
+        return switch (op) {
+            case Op.AwaitCondition wait
+            when wait.condition().equals(ReadyWorkloads.CONDITION) -> Remedy.MAKE_ROOM.as(ReadyWorkloads.REMEDY);
+            case Op.AwaitCondition wait
+            when wait.condition().equals(InitializedNodes.CONDITION) -> InitializedNodes.REMEDY;
+            case Op.AwaitCondition _ -> Help.manual("check the objects named above with `kubectl describe`");
+            case Op.Await _ -> Help.manual("read the last answer above and check the service that gave it");
+            case Op.Unit u ->
+                Help.of(Help.manual("look at "), Help.command(host, "journalctl -u " + u.name()), " on the host");
+            default -> withoutKnownCause(op, result, cause, cluster);
+        };
+    }
+
+    private static Help withoutKnownCause(Op op, OpResult result, Cause cause, Cluster cluster) {
+        var said = result.err() + result.out();
         var unknown = Help.manual("kha found no cause: look for it in the host's logs, which ")
                 .and(Remedy.DIAGNOSE, " collects");
         if ((result.exit() == 137 || GAVE_UP.matcher(said).find())
                 && TOO_SLOW.matcher(cause.text()).find()) {
             long now = cluster.kubeadm().timeout().orElse(Duration.ZERO).toMinutes();
-            long minutes = Math.min(30, Math.max(15, 2 * now)); // a definition takes at most 30
+            long minutes = Math.clamp(2 * now, 15, 30); // a definition takes at most 30
             var longer = Help.of("or let kubeadm wait longer, for example with ", Remedy.KUBEADM_TIMEOUT.of(minutes))
                     .when(minutes > now && new Release(cluster.kubernetes()).hasTimeouts());
             return Help.manual(

@@ -61,28 +61,29 @@ final class SecondCheck {
         var finished = new ArrayList<Graph.Node>();
         for (var node : batch.nodes) {
             try {
-                var decision = node.decide(fleet);
-                if (decision instanceof Decision.Change c) {
-                    var waits = c.ops().stream().noneMatch(Op::changes) || GateCall.isBack(c.ops());
-                    if (waits && waitedAgain.getOrDefault(node, 0) < WAITS) {
-                        again.add(node); // what was there for a moment and went away again can be waited for again
-                        continue;
-                    }
-                    if (!Harmless.isOwn(node.step()) && batch.reads.addAll(facts.asked(host))) {
-                        // A user's step may go by a read that it has not announced, whose answer is from before the
-                        // change.
-                        survey.submit(host, batch.reads, () -> prove(host, batch, passed));
+                switch (node.decide(fleet)) {
+                    case Decision.Satisfied _ -> finished.add(node);
+                    case Decision.Change c -> {
+                        var waits = c.ops().stream().noneMatch(Op::changes) || GateCall.isBack(c.ops());
+                        if (waits && waitedAgain.getOrDefault(node, 0) < WAITS) {
+                            again.add(node); // what was there for a moment and went away again can be waited for again
+                            continue;
+                        }
+                        if (!Harmless.isOwn(node.step()) && batch.reads.addAll(facts.asked(host))) {
+                            // A user's step may go by a read that it has not announced, whose answer is from before
+                            // the change.
+                            survey.submit(host, batch.reads, () -> prove(host, batch, passed));
+                            return;
+                        }
+                        unchanged(host, node, c, batch.started(node), () -> passed.accept(finished));
                         return;
                     }
-                    unchanged(host, node, c, batch.started(node), () -> passed.accept(finished));
-                    return;
+                    case Decision.Refused r -> {
+                        passed.accept(finished);
+                        failure.refused(node, r);
+                        return;
+                    }
                 }
-                if (decision instanceof Decision.Refused r) {
-                    passed.accept(finished);
-                    failure.refused(node, r);
-                    return;
-                }
-                finished.add(node);
             } catch (UnknownRead u) {
                 if (u.why() == UnknownRead.Why.UNASKED) {
                     survey.submit(u.host(), u.reads(), () -> prove(host, batch, passed));

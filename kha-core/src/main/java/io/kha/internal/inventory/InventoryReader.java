@@ -1,5 +1,6 @@
 package io.kha.internal.inventory;
 
+import io.kha.AptPrograms;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
@@ -103,11 +104,13 @@ public final class InventoryReader implements AutoCloseable {
         var paths = new ArrayList<Path>();
         cluster.etcd().programs().ifPresent(paths::add);
         cluster.addons().helm().ifPresent(paths::add);
-        if (cluster.programs() instanceof Programs.Folder folder) {
-            paths.add(folder.path());
-        } else if (cluster.programs() instanceof Programs.Archive archive) {
-            paths.add(archive.path());
-            archive.cni().ifPresent(paths::add);
+        switch (cluster.programs()) {
+            case Programs.Folder(var path) -> paths.add(path);
+            case Programs.Archive(var path, var cni) -> {
+                paths.add(path);
+                cni.ifPresent(paths::add);
+            }
+            case AptPrograms _, Programs.Present _ -> {}
         }
         var each = new EnumMap<Architecture, Inventory>(Architecture.class);
         for (var architecture : Architecture.values()) {
@@ -122,15 +125,16 @@ public final class InventoryReader implements AutoCloseable {
 
     private Inventory programs(Cluster cluster, Architecture architecture) throws IOException {
         var programs = new TreeMap<String, Content.Local>();
-        var source = cluster.programs();
-        if (source instanceof Programs.Folder folder) {
-            folder(programs, architecture.resolve(folder.path()), cluster);
-        } else if (source instanceof Programs.Archive archive) {
-            folder(programs, cache.unpacked(architecture.resolve(archive.path()), this), cluster);
-            if (archive.cni().isPresent()) {
-                var cni = architecture.resolve(archive.cni().get());
-                plugins(programs, Files.isDirectory(cni) ? cni : cache.unpacked(cni, this));
+        switch (cluster.programs()) {
+            case Programs.Folder(var path) -> folder(programs, architecture.resolve(path), cluster);
+            case Programs.Archive archive -> {
+                folder(programs, cache.unpacked(architecture.resolve(archive.path()), this), cluster);
+                if (archive.cni().isPresent()) {
+                    var cni = architecture.resolve(archive.cni().get());
+                    plugins(programs, Files.isDirectory(cni) ? cni : cache.unpacked(cni, this));
+                }
             }
+            case AptPrograms _, Programs.Present _ -> {}
         }
         if (cluster.etcd().programs().isPresent()) {
             var folder = architecture.resolve(cluster.etcd().programs().get());

@@ -12,28 +12,18 @@ public final class ReadName {
 
     /** The name of what is read: a path, "the unit x.service", "the output of `x`". */
     public static String of(Read<?> read) {
-        if (read instanceof Read.File f) {
-            return f.path();
-        } else if (read instanceof Read.Certificates c) {
-            return "the certificates in " + c.path();
-        } else if (read instanceof Read.Unit u) {
-            return "the unit " + u.name();
-        } else if (read instanceof Read.Package p) {
-            return "the package " + p.name();
-        } else if (read instanceof Read.Sysctl s) {
-            return "the kernel setting " + s.key();
-        } else if (read instanceof Read.Images i) {
-            return "the images of " + i.engine().name().toLowerCase(Locale.ROOT);
-        } else if (read instanceof Read.Container c) {
-            return "the container " + c.name();
-        } else if (read instanceof Read.Run r) {
-            return "the run " + r.id();
-        } else if (read instanceof Read.Command c) {
-            return "the output of `" + String.join(" ", words(c.argv())) + "`";
-        } else if (read instanceof Read.Api a) {
-            return DryRun.shown(a);
-        }
-        return read.toString();
+        return switch (read) {
+            case Read.File file -> file.path();
+            case Read.Certificates(var path) -> "the certificates in " + path;
+            case Read.Unit(var name) -> "the unit " + name;
+            case Read.Package(var name) -> "the package " + name;
+            case Read.Sysctl(var key) -> "the kernel setting " + key;
+            case Read.Images(var engine) -> "the images of " + engine.name().toLowerCase(Locale.ROOT);
+            case Read.Container(var name) -> "the container " + name;
+            case Read.Run(var id) -> "the run " + id;
+            case Read.Command command -> "the output of `" + String.join(" ", words(command.argv())) + "`";
+            case Read.Api api -> DryRun.shown(api);
+        };
     }
 
     /** Without the text of a script, which is named after its text: {@code sh -c TEXT NAME ARGUMENT...}. */

@@ -61,23 +61,24 @@ public final class Lines implements Consumer<Event> {
     }
 
     private boolean shown(Event event) {
-        if (event instanceof Waiting) {
-            return System.nanoTime() - printed >= QUIET.toNanos();
-        }
-        if (event instanceof Event.Sent s) {
-            var before = sent.put(s.host(), s.bytes());
-            return before != null && s.bytes() / UPLOAD > before / UPLOAD;
-        }
-        if (event instanceof Event.Began b) {
-            return Stream.of("wait", "run kubeadm", "apt", "dnf", "script").anyMatch(b.operation()::startsWith);
-        }
-        if (event instanceof Event.Ended e && e.exit() == 0) {
-            boolean shown = e.took().compareTo(LONG) >= 0;
-            if (shown) {
-                ended.add(List.of(e.host(), e.step()));
+        return switch (event) {
+            case Waiting _ -> System.nanoTime() - printed >= QUIET.toNanos();
+            case Event.Sent s -> {
+                var before = sent.put(s.host(), s.bytes());
+                yield before != null && s.bytes() / UPLOAD > before / UPLOAD;
             }
-            return shown;
-        }
-        return !(event instanceof Event.Proven p && ended.remove(List.of(p.host(), p.step())));
+            case Event.Began b ->
+                Stream.of("wait", "run kubeadm", "apt", "dnf", "script").anyMatch(b.operation()::startsWith);
+            case Event.Ended e
+            when e.exit() == 0 -> {
+                boolean shown = e.took().compareTo(LONG) >= 0;
+                if (shown) {
+                    ended.add(List.of(e.host(), e.step()));
+                }
+                yield shown;
+            }
+            case Event.Proven p -> !ended.remove(List.of(p.host(), p.step()));
+            default -> true;
+        };
     }
 }

@@ -93,18 +93,21 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
         var host = hosts.named(step.host());
         var lapses = new LinkedHashMap<String, String>();
         for (var op : plan.ops().apply(step)) {
-            if (op instanceof Op.Sysctl it) {
-                lapses.put(it.key(), it.key() + " is not " + it.value());
-            } else if (op instanceof Op.LoadModule it) {
-                lapses.put(it.name(), "the module " + it.name() + " is not loaded");
-            } else if (op instanceof Op.Unit it) {
-                var name = it.name().replace(".service", "");
-                if (it.action() != Op.Unit.Action.DISABLE
-                        && Known.orElse(() -> isDown(plan.fleet().seen(host).unit(it.name())), false)) {
-                    lapses.put(name, name + " does not run");
+            switch (op) {
+                case Op.Sysctl(var key, var value) -> lapses.put(key, key + " is not " + value);
+                case Op.LoadModule(var name) -> lapses.put(name, "the module " + name + " is not loaded");
+                case Op.Unit it -> {
+                    var name = it.name().replace(".service", "");
+                    if (it.action() != Op.Unit.Action.DISABLE
+                            && Known.orElse(() -> isDown(plan.fleet().seen(host).unit(it.name())), false)) {
+                        lapses.put(name, name + " does not run");
+                    }
                 }
-            } else if (op.changes()) {
-                return Optional.empty();
+                default -> {
+                    if (op.changes()) {
+                        return Optional.empty();
+                    }
+                }
             }
         }
         var edited = edits.stream()

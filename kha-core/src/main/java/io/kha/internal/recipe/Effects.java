@@ -184,37 +184,51 @@ final class Effects {
     }
 
     private Stream<Act> acts(Op op, Host host) {
-        if (op instanceof Op.Exec exec) {
-            var closed = SystemPorts.closedBy(exec);
-            if (closed.isPresent()) {
-                return Stream.of(new Act("close", closed.get()));
-            }
-            return HostScript.effect(exec).stream().flatMap(line -> {
-                var words = List.of(line.split(" ", -1));
-                return (words.size() == 1 ? Stream.of("") : words.stream().skip(1))
-                        .filter(object -> !UNFELT.contains(object))
-                        .flatMap(object -> scripted(words.get(0), object));
-            });
-        }
-        if (op instanceof Op.Unit unit
-                && !unit.name().endsWith(".timer")
-                && !UNFELT.contains(unit.name())
-                && Known.orElse(() -> plan.fleet().seen(host).unit(unit.name()).isActive(), true)) {
-            return switch (unit.action()) {
-                case RESTART, RESTART_NO_WAIT -> Stream.of(new Act("restart", unit.name()));
-                case STOP -> Stream.of(new Act("stop", unit.name()));
-                default -> Stream.empty();
-            };
-        }
-        if (op instanceof Op.RunContainer container) {
-            return Stream.of(new Act("restart", container.spec().name()));
-        }
-        return op instanceof Op.Api api
-                ? WORKLOAD.matcher(api.path())
+        return switch (op) {
+            case Op.Exec exec -> commandActs(exec);
+            case Op.Unit unit -> unitActs(unit, host);
+            case Op.RunContainer(var spec) -> Stream.of(new Act("restart", spec.name()));
+            case Op.Api api ->
+                WORKLOAD.matcher(api.path())
                         .results()
                         .map(it -> new Act(
-                                api.method().equals("DELETE") ? "delete" : "apply", it.group(1) + "/" + it.group(2)))
-                : Stream.empty();
+                                api.method().equals("DELETE") ? "delete" : "apply", it.group(1) + "/" + it.group(2)));
+            case Op.WriteFile _,
+                    Op.MakeDirectory _,
+                    Op.Remove _,
+                    Op.Sysctl _,
+                    Op.LoadModule _,
+                    Op.Install _,
+                    Op.LoadImages _,
+                    Op.Await _,
+                    Op.AwaitCondition _ -> Stream.empty();
+        };
+    }
+
+    private Stream<Act> commandActs(Op.Exec exec) {
+        var closed = SystemPorts.closedBy(exec);
+        if (closed.isPresent()) {
+            return Stream.of(new Act("close", closed.get()));
+        }
+        return HostScript.effect(exec).stream().flatMap(line -> {
+            var words = List.of(line.split(" ", -1));
+            return (words.size() == 1 ? Stream.of("") : words.stream().skip(1))
+                    .filter(object -> !UNFELT.contains(object))
+                    .flatMap(object -> scripted(words.get(0), object));
+        });
+    }
+
+    private Stream<Act> unitActs(Op.Unit unit, Host host) {
+        if (unit.name().endsWith(".timer")
+                || UNFELT.contains(unit.name())
+                || !Known.orElse(() -> plan.fleet().seen(host).unit(unit.name()).isActive(), true)) {
+            return Stream.empty();
+        }
+        return switch (unit.action()) {
+            case RESTART, RESTART_NO_WAIT -> Stream.of(new Act("restart", unit.name()));
+            case STOP -> Stream.of(new Act("stop", unit.name()));
+            default -> Stream.empty();
+        };
     }
 
     /** Helm has one command for both. A plan that cannot know all has it for a release that is as defined, too. */

@@ -14,16 +14,19 @@ public final class WaitedFor {
 
     public static Suspects by(Op op, Cluster cluster) {
         var node = Suspects.ofNode(cluster);
-        if (op instanceof Op.AwaitCondition wait && wait.condition().equals(InitializedNodes.CONDITION)) {
-            return Suspects.NONE; // the kubelets have done their part
-        }
-        if (op instanceof Op.AwaitCondition wait) {
-            var network = Flannel.inPods(cluster) && needsNetwork(wait.path());
-            return new Suspects(network ? Lists.with(node, "kube-flannel") : node, false);
-        }
-        var named = Awaiting.of(op);
-        var programs = named.programs(cluster);
-        return new Suspects(programs, op instanceof Op.Exec && named.stoppable() && !programs.isEmpty());
+        return switch (op) {
+            // The kubelets have done their part.
+            case Op.AwaitCondition wait when wait.condition().equals(InitializedNodes.CONDITION) -> Suspects.NONE;
+            case Op.AwaitCondition wait -> {
+                var network = Flannel.inPods(cluster) && needsNetwork(wait.path());
+                yield new Suspects(network ? Lists.with(node, "kube-flannel") : node, false);
+            }
+            default -> {
+                var named = Awaiting.of(op);
+                var programs = named.programs(cluster);
+                yield new Suspects(programs, op instanceof Op.Exec && named.stoppable() && !programs.isEmpty());
+            }
+        };
     }
 
     /** Nodes and DNS pods do. A flannel that ends at each start is Ready for moments, and so its own wait may have passed. */

@@ -229,20 +229,16 @@ public final class Help {
     }
 
     private static String words(Object part, Wording wording) {
-        if (part instanceof Named it) {
-            return it.remedy.in(wording, it.arguments.toArray());
-        } else if (part instanceof Words it) {
-            return wording == Wording.JAVA ? it.java : it.command;
-        } else if (part instanceof Lines it) {
-            return it.text;
-        } else if (part instanceof Break it) {
-            return it.separator;
-        } else if (part instanceof Alternative it) {
-            return it.separator;
-        } else if (part instanceof Diagnostic it) {
-            return it.remedy();
-        }
-        return part instanceof Fix.Action ? "" : part.toString();
+        return switch (part) {
+            case Named it -> it.remedy.in(wording, it.arguments.toArray());
+            case Words it -> wording == Wording.JAVA ? it.java : it.command;
+            case Lines it -> it.text;
+            case Break it -> it.separator;
+            case Alternative it -> it.separator;
+            case Diagnostic it -> it.remedy();
+            case Fix.Action _ -> "";
+            default -> part.toString();
+        };
     }
 
     @Override

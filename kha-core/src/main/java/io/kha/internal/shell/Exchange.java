@@ -64,24 +64,27 @@ final class Exchange implements AutoCloseable {
     @Nullable
     Section next(long millis) throws TransportException, InterruptedException {
         Object next = taken.isEmpty() ? queue.poll(millis, TimeUnit.MILLISECONDS) : taken.remove();
-        if (next instanceof Sections several) {
-            taken.addAll(several.list());
-            return next(0);
-        }
-        if (next instanceof Section s) {
-            received += s.size();
-            if (received > TOTAL_LIMIT) {
-                throw new TransportException(
-                        Kind.PROTOCOL, host.name(), "the answer has more than " + (TOTAL_LIMIT >> 20) + " MiB");
+        switch (next) {
+            case Sections several -> {
+                taken.addAll(several.list());
+                return next(0);
             }
-            if (s.tag().equals("h")) {
-                input.said(s.rest());
+            case Section s -> {
+                received += s.size();
+                if (received > TOTAL_LIMIT) {
+                    throw new TransportException(
+                            Kind.PROTOCOL, host.name(), "the answer has more than " + (TOTAL_LIMIT >> 20) + " MiB");
+                }
+                if (s.tag().equals("h")) {
+                    input.said(s.rest());
+                }
+                return s;
             }
-            return s;
-        }
-        if (next instanceof End end) {
-            queue.add(end);
-            throw new EndedException(host.name(), end.cause());
+            case End end -> {
+                queue.add(end);
+                throw new EndedException(host.name(), end.cause());
+            }
+            case null, default -> {}
         }
         if (feeding instanceof ScriptInput.ChangedException e) {
             throw new TransportException(

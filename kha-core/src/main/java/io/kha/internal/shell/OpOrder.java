@@ -20,14 +20,12 @@ final class OpOrder {
 
     /** A service is the same when it moves from a container or a package's unit to one of kha's. */
     private static String service(Op op, String verb) {
-        List<String> words = List.of();
-        if (op instanceof Op.Unit unit) {
-            words = OpScript.systemctl(unit);
-        } else if (op instanceof Op.RunContainer container) {
-            words = List.of("docker", "start", container.spec().name());
-        } else if (op instanceof Op.Exec exec) {
-            words = exec.argv();
-        }
+        List<String> words = switch (op) {
+            case Op.Unit unit -> OpScript.systemctl(unit);
+            case Op.RunContainer(var spec) -> List.of("docker", "start", spec.name());
+            case Op.Exec exec -> exec.argv();
+            default -> List.of();
+        };
         return words.size() > 2 && words.get(1).endsWith(verb)
                 ? words.get(words.size() - 1).replaceAll("^kha-|\\.service$", "")
                 : "";

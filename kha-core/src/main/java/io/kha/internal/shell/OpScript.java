@@ -86,38 +86,22 @@ final class OpScript {
     }
 
     private void add(Op op) {
-        if (op instanceof Op.WriteFile w) {
-            call(
-                    op,
-                    send(w.content()),
-                    "put",
-                    w.path(),
-                    w.mode(),
-                    w.owner(),
-                    size(w.content()),
-                    w.content().sha256());
-        } else if (op instanceof Op.MakeDirectory m) {
-            call(op, null, "folder", m.path(), m.mode(), m.owner());
-        } else if (op instanceof Op.Remove r) {
-            call(op, null, "remove", r.path());
-        } else if (op instanceof Op.Unit u) {
-            unit(u);
-        } else if (op instanceof Op.Sysctl s) {
-            call(op, null, "setting", Names.sysctl(s.key()), s.value());
-        } else if (op instanceof Op.LoadModule l) {
-            call(op, null, "run", "-", "modprobe", "--", l.name());
-        } else if (op instanceof Op.Install i) {
-            install(i);
-        } else if (op instanceof Op.LoadImages l) {
-            call(op, l.archive(), words("load", size(l.archive()), loader(l)));
-        } else if (op instanceof Op.RunContainer r) {
-            call(op, null, words("container", r.spec().name(), container(r.spec())));
-        } else if (op instanceof Op.Exec e) {
-            exec(e);
-        } else if (op instanceof Op.Await a) {
-            call(op, null, words("poll", Names.exactSeconds(a.interval()), WithoutProxy.of(a.condition())));
-        } else {
-            throw new IllegalArgumentException("a host's shell cannot do this operation: " + op.describe());
+        switch (op) {
+            case Op.WriteFile(var path, var mode, var owner, var content) ->
+                call(op, send(content), "put", path, mode, owner, size(content), content.sha256());
+            case Op.MakeDirectory(var path, var mode, var owner) -> call(op, null, "folder", path, mode, owner);
+            case Op.Remove(var path) -> call(op, null, "remove", path);
+            case Op.Unit unit -> unit(unit);
+            case Op.Sysctl(var key, var value) -> call(op, null, "setting", Names.sysctl(key), value);
+            case Op.LoadModule(var name) -> call(op, null, "run", "-", "modprobe", "--", name);
+            case Op.Install install -> install(install);
+            case Op.LoadImages load -> call(op, load.archive(), words("load", size(load.archive()), loader(load)));
+            case Op.RunContainer(var spec) -> call(op, null, words("container", spec.name(), container(spec)));
+            case Op.Exec exec -> exec(exec);
+            case Op.Await wait ->
+                call(op, null, words("poll", Names.exactSeconds(wait.interval()), WithoutProxy.of(wait.condition())));
+            case Op.Api _, Op.AwaitCondition _ ->
+                throw new IllegalArgumentException("a host's shell cannot do this operation: " + op.describe());
         }
     }
 

@@ -10,22 +10,17 @@ record ReadFailures(Transcript transcript) {
 
     /** The reason in one line; empty if no program printed an error. */
     String why(Read<?> read) {
-        String why = "";
-        if (read instanceof Read.File f) {
-            why = ofPath(f.path());
-        } else if (read instanceof Read.Certificates c) {
-            why = ofPath(c.path());
-        } else if (read instanceof Read.Sysctl s) {
-            why = ofPath(Questions.path(s));
-        } else if (read instanceof Read.Unit || read instanceof Read.Run) {
-            why = first(of("systemctl", "units", ""), of("grep", "environ", ""));
-        } else if (read instanceof Read.Package) {
-            why = of("dpkg-query", "packages", "");
-        } else if (read instanceof Read.Container c) {
-            why = first(of("docker", "containers", c.name()), of("docker", "containers", ""));
-        } else if (read instanceof Read.Images i) {
-            why = i.engine() == Engine.DOCKER ? of("docker", "images-docker", "") : of("ctr", "images-containerd", "");
-        }
+        var why = switch (read) {
+            case Read.File file -> ofPath(file.path());
+            case Read.Certificates(var path) -> ofPath(path);
+            case Read.Sysctl sysctl -> ofPath(Questions.path(sysctl));
+            case Read.Unit _, Read.Run _ -> first(of("systemctl", "units", ""), of("grep", "environ", ""));
+            case Read.Package _ -> of("dpkg-query", "packages", "");
+            case Read.Container(var name) -> first(of("docker", "containers", name), of("docker", "containers", ""));
+            case Read.Images(var engine) ->
+                engine == Engine.DOCKER ? of("docker", "images-docker", "") : of("ctr", "images-containerd", "");
+            case Read.Command _, Read.Api _ -> "";
+        };
         return why.length() > LIMIT ? why.substring(0, LIMIT) + ".." : why;
     }
 

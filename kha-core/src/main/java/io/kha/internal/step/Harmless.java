@@ -66,27 +66,26 @@ public record Harmless(String why, List<String> steps, String op, Pattern patter
 
     /** A verb and what it is done to; empty for an operation that can neither delete nor overwrite. */
     private static Optional<String> touched(Op op) {
-        if (!op.changes() || op instanceof Op.MakeDirectory || op instanceof Op.Unit || op instanceof Op.LoadModule) {
-            return Optional.empty();
-        } else if (op instanceof Op.WriteFile write) {
-            return Optional.of("write " + write.path());
-        } else if (op instanceof Op.Exec exec) {
-            var command = String.join(" ", exec.argv());
-            return Optional.of(
-                    command.startsWith("bash -s ") ? "script " + exec.argv().get(2) : "run " + command);
-        } else if (op instanceof Op.Api api) {
-            var path = api.path().replaceFirst("\\?.*", "");
-            return api.method().equals("POST") && !path.endsWith("/eviction")
-                    ? Optional.empty()
-                    : Optional.of((api.method().matches("PUT|PATCH") ? "patch " : "delete ") + path);
-        } else if (op instanceof Op.Remove remove) {
-            return Optional.of("remove " + remove.path());
-        } else if (op instanceof Op.Sysctl sysctl) {
-            return Optional.of("sysctl " + sysctl.key());
-        } else if (op instanceof Op.RunContainer run) {
-            return Optional.of("container " + run.spec().name());
-        }
-        return Optional.of((op instanceof Op.Install ? "packages " : "images ") + op.describe());
+        return switch (op) {
+            case Op.Await _, Op.AwaitCondition _, Op.MakeDirectory _, Op.Unit _, Op.LoadModule _ -> Optional.empty();
+            case Op.WriteFile write -> Optional.of("write " + write.path());
+            case Op.Exec exec -> {
+                var command = String.join(" ", exec.argv());
+                yield Optional.of(
+                        command.startsWith("bash -s ") ? "script " + exec.argv().get(2) : "run " + command);
+            }
+            case Op.Api api -> {
+                var path = api.path().replaceFirst("\\?.*", "");
+                yield api.method().equals("POST") && !path.endsWith("/eviction")
+                        ? Optional.empty()
+                        : Optional.of((api.method().matches("PUT|PATCH") ? "patch " : "delete ") + path);
+            }
+            case Op.Remove(var path) -> Optional.of("remove " + path);
+            case Op.Sysctl sysctl -> Optional.of("sysctl " + sysctl.key());
+            case Op.RunContainer(var spec) -> Optional.of("container " + spec.name());
+            case Op.Install _ -> Optional.of("packages " + op.describe());
+            case Op.LoadImages _ -> Optional.of("images " + op.describe());
+        };
     }
 
     private static List<Harmless> read() {

@@ -79,9 +79,11 @@ public enum KnownFailure {
         if (!op.changes() || op instanceof Op.Api) {
             return inLog(said);
         }
-        boolean downloads = op instanceof Op.Install
-                || op instanceof Op.RunContainer
-                || (op instanceof Op.Exec exec && exec.argv().stream().anyMatch(word -> word.startsWith("pull-")));
+        boolean downloads = switch (op) {
+            case Op.Install _, Op.RunContainer _ -> true;
+            case Op.Exec exec -> exec.argv().stream().anyMatch(word -> word.startsWith("pull-"));
+            default -> false;
+        };
         return Stream.of(values())
                 .filter(it -> it.isIn(said, it.ofDownloads && !downloads))
                 .findFirst();

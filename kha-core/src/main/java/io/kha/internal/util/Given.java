@@ -119,33 +119,31 @@ public final class Given {
     }
 
     public static Object node(String name, Object value) {
-        Objects.requireNonNull(value, name);
-        if (value instanceof String || value instanceof Boolean) {
-            return value;
-        }
-        if (value instanceof Number number) {
-            return number(name, number);
-        }
-        if (value instanceof Map<?, ?> map) {
-            var copy = new TreeMap<String, Object>();
-            map.forEach((k, v) -> {
-                if (!(k instanceof String key)) {
-                    throw new IllegalArgumentException(name + ": a field name must be a string, not " + k);
-                }
-                copy.put(key, node(name + "." + key, v));
-            });
-            return Collections.unmodifiableMap(copy);
-        }
-        if (value instanceof Collection<?> list) {
-            var copy = new ArrayList<Object>(list.size());
-            for (Object each : list) {
-                copy.add(node(name + "[" + copy.size() + "]", each));
+        return switch (Objects.requireNonNull(value, name)) {
+            case String _, Boolean _ -> value;
+            case Number number -> number(name, number);
+            case Map<?, ?> map -> {
+                var copy = new TreeMap<String, Object>();
+                map.forEach((k, v) -> {
+                    if (!(k instanceof String key)) {
+                        throw new IllegalArgumentException(name + ": a field name must be a string, not " + k);
+                    }
+                    copy.put(key, node(name + "." + key, v));
+                });
+                yield Collections.unmodifiableMap(copy);
             }
-            return Collections.unmodifiableList(copy);
-        }
-        throw new IllegalArgumentException(
-                name + ": a value must be a string, a number, a boolean, a list or a map, not a "
-                        + value.getClass().getName());
+            case Collection<?> list -> {
+                var copy = new ArrayList<Object>(list.size());
+                for (Object each : list) {
+                    copy.add(node(name + "[" + copy.size() + "]", each));
+                }
+                yield Collections.unmodifiableList(copy);
+            }
+            default ->
+                throw new IllegalArgumentException(
+                        name + ": a value must be a string, a number, a boolean, a list or a map, not a "
+                                + value.getClass().getName());
+        };
     }
 
     /** Equal numbers as one type, the smallest that holds them, so that definitions with equal numbers are equal. */

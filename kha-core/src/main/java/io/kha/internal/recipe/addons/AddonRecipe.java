@@ -110,11 +110,12 @@ public final class AddonRecipe {
 
     /** A step as a restore has it, which has to reach its end whatever ports the add-ons' pods take. */
     public static Placement inRestore(Placement p) {
-        if (p.step() instanceof StepSeries series) {
-            var members = series.with(AddonRecipe::memberInRestore);
-            return new Placement(members, p.where(), p.after(), p.rolling(), p.gate());
-        }
-        return p.step() instanceof ChartsRendered || p.step() instanceof ObjectsMoved ? movingInRestore(p) : p;
+        return switch (p.step()) {
+            case StepSeries series ->
+                new Placement(series.with(AddonRecipe::memberInRestore), p.where(), p.after(), p.rolling(), p.gate());
+            case ChartsRendered _, ObjectsMoved _ -> movingInRestore(p);
+            default -> p;
+        };
     }
 
     private static Placement memberInRestore(Placement member) {

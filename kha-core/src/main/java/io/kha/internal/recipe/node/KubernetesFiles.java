@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.node;
 
+import io.kha.AptPrograms;
 import io.kha.Cluster;
 import io.kha.Programs;
 import io.kha.internal.adoption.KubeletCommand;
@@ -62,9 +63,10 @@ public final class KubernetesFiles extends NamedStep {
     }
 
     public static boolean sent(Cluster cluster) {
-        return cluster.programs() instanceof Programs.Folder
-                || cluster.programs() instanceof Programs.Archive
-                || Artifacts.includeKubernetes(cluster);
+        return switch (cluster.programs()) {
+            case Programs.Folder _, Programs.Archive _ -> true;
+            case AptPrograms _, Programs.Present _ -> Artifacts.includeKubernetes(cluster);
+        };
     }
 
     /** The path of each program on the host; the etcd steps send etcd's programs. */

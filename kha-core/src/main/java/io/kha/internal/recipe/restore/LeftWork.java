@@ -196,10 +196,11 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
 
     /** Asks about the cluster as it runs now: later in the plan, hosts are stopped and the API's objects are unknown. */
     private boolean isDue(Step step, Host host) {
-        var due = Known.orElse(() -> step.decide(fleet.seen(host), fleet), Decision.satisfied());
-        return due instanceof Decision.Change it
-                ? it.ops().stream().anyMatch(Op::changes)
-                : due instanceof Decision.Refused && !host.equals(Fleet.API);
+        return switch (Known.orElse(() -> step.decide(fleet.seen(host), fleet), Decision.satisfied())) {
+            case Decision.Change change -> change.ops().stream().anyMatch(Op::changes);
+            case Decision.Refused _ -> !host.equals(Fleet.API);
+            case Decision.Satisfied _ -> false;
+        };
     }
 
     private Set<String> hostsOf(Predicate<PlannedStep> steps) {

@@ -104,18 +104,17 @@ public record RebuildFiles(List<String> files, List<String> marked, String membe
                 .asMatchPredicate();
         var answers = new HashMap<Read<?>, Object>();
         for (var read : reads) {
-            if (read instanceof Read.File file && gone.test(file.path())) {
-                answers.put(read, FileState.ABSENT);
-            } else if (read instanceof Read.Certificates file && gone.test(file.path())) {
-                answers.put(read, "");
-            } else if (read instanceof Read.Unit unit && gone.test("/etc/systemd/system/" + unit.name())) {
-                answers.put(read, UnitState.ABSENT);
-            } else if (read.equals(new Read.Unit(Names.KUBELET))) {
-                answers.put(read, new UnitState(true, "disabled", "inactive", "", false));
-            } else if (read instanceof Read.Container) {
-                answers.put(read, ContainerState.ABSENT);
-            } else if (read instanceof Read.Run) {
-                answers.put(read, RunState.ABSENT);
+            switch (read) {
+                case Read.File file when gone.test(file.path()) -> answers.put(read, FileState.ABSENT);
+                case Read.Certificates(var path) when gone.test(path) -> answers.put(read, "");
+                case Read.Unit(var name)
+                when gone.test("/etc/systemd/system/" + name) -> answers.put(read, UnitState.ABSENT);
+                case Read.Unit(var name)
+                when name.equals(Names.KUBELET) ->
+                    answers.put(read, new UnitState(true, "disabled", "inactive", "", false));
+                case Read.Container _ -> answers.put(read, ContainerState.ABSENT);
+                case Read.Run _ -> answers.put(read, RunState.ABSENT);
+                default -> {}
             }
         }
         return answers;

@@ -64,10 +64,14 @@ public final class SystemHolds extends NamedCheck implements SymptomCheck {
                 if (step instanceof SystemSysctl && fault.isPresent()) {
                     findings.add(
                             error(host.name(), fault.get().what(), fault.get().remedy()));
-                } else if (decision instanceof Decision.Change change) {
-                    findings.add(error(fleet, host.name(), change.reason(), Remedy.APPLY.as("apply the definition")));
-                } else if (decision instanceof Decision.Refused refused) {
-                    findings.add(error(host.name(), refused.what(), refused.remedy()));
+                    continue;
+                }
+                switch (decision) {
+                    case Decision.Change change ->
+                        findings.add(
+                                error(fleet, host.name(), change.reason(), Remedy.APPLY.as("apply the definition")));
+                    case Decision.Refused refused -> findings.add(error(host.name(), refused.what(), refused.remedy()));
+                    case Decision.Satisfied _ -> {}
                 }
             }
         }

@@ -45,31 +45,32 @@ record FieldCodec(Map<String, Daemon> daemons) {
             byte[].class, text -> Base64.getDecoder().decode(text));
 
     JsonNode write(@Nullable Object value) {
-        if (value == null) {
-            return NODES.nullNode();
-        } else if (value instanceof JsonNode node) {
-            return node;
-        } else if (value instanceof byte[] bytes) {
-            return NODES.binaryNode(bytes);
-        } else if (value instanceof Daemon) {
-            return write(daemons.keySet().stream()
-                    .filter(name -> value.equals(daemons.get(name)))
-                    .findFirst()
-                    .orElse(""));
-        } else if (value instanceof Optional<?> optional) {
-            return write(optional.orElse(null));
-        } else if (value instanceof Map<?, ?> map) {
-            return write(map.entrySet());
-        } else if (value instanceof Map.Entry<?, ?> entry) {
-            return write(List.of(entry.getKey(), entry.getValue()));
-        } else if (value instanceof Collection<?> all) {
-            return NODES.arrayNode().addAll(all.stream().map(this::write).toList());
-        } else if (value instanceof Enum
+        return switch (value) {
+            case null -> NODES.nullNode();
+            case JsonNode node -> node;
+            case byte[] bytes -> NODES.binaryNode(bytes);
+            case Daemon _ ->
+                write(daemons.keySet().stream()
+                        .filter(name -> value.equals(daemons.get(name)))
+                        .findFirst()
+                        .orElse(""));
+            case Optional<?> optional -> write(optional.orElse(null));
+            case Map<?, ?> map -> write(map.entrySet());
+            case Map.Entry<?, ?> entry -> write(List.of(entry.getKey(), entry.getValue()));
+            case Collection<?> all ->
+                NODES.arrayNode().addAll(all.stream().map(this::write).toList());
+            default -> isScalar(value) ? NODES.textNode(value.toString()) : writeFields(value);
+        };
+    }
+
+    private static boolean isScalar(Object value) {
+        return value instanceof Enum
                 || value instanceof Number
                 || value instanceof Boolean
-                || SCALARS.containsKey(value.getClass())) {
-            return NODES.textNode(value.toString());
-        }
+                || SCALARS.containsKey(value.getClass());
+    }
+
+    private JsonNode writeFields(Object value) {
         var object = NODES.objectNode();
         try {
             for (var field : fields(value.getClass())) {

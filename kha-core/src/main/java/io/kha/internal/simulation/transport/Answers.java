@@ -23,39 +23,27 @@ record Answers(SimulatedFleet fleet) {
     @Nullable
     Object answer(SimulatedHost host, Read<?> read) {
         var parts = HostParts.of(host);
-        if (read instanceof Read.File f) {
-            return parts.files.state(f);
-        } else if (read instanceof Read.Certificates c) {
-            return CertificateText.in(parts.files.followed(c.path()));
-        } else if (read instanceof Read.Unit u) {
-            return parts.units.state(u.name());
-        } else if (read instanceof Read.Package p) {
-            return parts.packages.state(p.name());
-        } else if (read instanceof Read.Sysctl s) {
-            return parts.kernel.setting(s.key());
-        } else if (read instanceof Read.Images i) {
-            return parts.containers.installed(i.engine()) && !host.answers(i.engine())
-                    ? null
-                    : parts.containers.images(i.engine());
-        } else if (read instanceof Read.Container c) {
-            return !host.hasProgram("docker")
-                    ? ContainerState.ABSENT
-                    : host.answers(Engine.DOCKER) ? parts.containers.state(c.name()) : null;
-        } else if (read instanceof Read.Run r) {
-            return parts.runs.state(r.id());
-        } else if (read.equals(HostFiles.READ)) {
-            return Program.ok(HostFiles.answer(parts.files.listed()));
-        } else if (LastErrors.is(read)) {
-            return Program.ok(""); // a simulated host has no logs
-        } else if (read instanceof Read.Command c && c.argv().indexOf("disk-faults") == 3) {
-            return Program.ok(Disks.faults(host, c.argv().subList(4, c.argv().size())));
-        } else if (read instanceof Read.Command c && c.argv().indexOf("stale-processes") == 3) {
-            return Program.ok(LoadedCertificates.stale(host));
-        } else if (read instanceof Read.Command c && c.argv().indexOf("neighbours") == 3) {
-            return Program.ok(Neighbourhood.of(host));
-        } else if (read instanceof Read.Command c) {
-            return FleetParts.of(fleet).runProgram(host, c.argv(), new byte[0]);
-        }
-        throw new IllegalArgumentException(read + " is not for a host");
+        return switch (read) {
+            case Read.File file -> parts.files.state(file);
+            case Read.Certificates(var path) -> CertificateText.in(parts.files.followed(path));
+            case Read.Unit(var name) -> parts.units.state(name);
+            case Read.Package(var name) -> parts.packages.state(name);
+            case Read.Sysctl(var key) -> parts.kernel.setting(key);
+            case Read.Images(var engine) ->
+                parts.containers.installed(engine) && !host.answers(engine) ? null : parts.containers.images(engine);
+            case Read.Container _ when !host.hasProgram("docker") -> ContainerState.ABSENT;
+            case Read.Container(var name) -> host.answers(Engine.DOCKER) ? parts.containers.state(name) : null;
+            case Read.Run(var id) -> parts.runs.state(id);
+            case Read.Command c when c.equals(HostFiles.READ) -> Program.ok(HostFiles.answer(parts.files.listed()));
+            case Read.Command c when LastErrors.is(c) -> Program.ok(""); // a simulated host has no logs
+            case Read.Command c
+            when c.argv().indexOf("disk-faults") == 3 ->
+                Program.ok(Disks.faults(host, c.argv().subList(4, c.argv().size())));
+            case Read.Command c
+            when c.argv().indexOf("stale-processes") == 3 -> Program.ok(LoadedCertificates.stale(host));
+            case Read.Command c when c.argv().indexOf("neighbours") == 3 -> Program.ok(Neighbourhood.of(host));
+            case Read.Command c -> FleetParts.of(fleet).runProgram(host, c.argv(), new byte[0]);
+            case Read.Api _ -> throw new IllegalArgumentException(read + " is not for a host");
+        };
     }
 }

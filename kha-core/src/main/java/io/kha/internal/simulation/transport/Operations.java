@@ -24,7 +24,7 @@ record Operations(SimulatedFleet fleet) {
     /** The result; a refusal by the host is a result, not an exception. */
     OpResult run(SimulatedHost host, Op op) {
         try {
-            return op instanceof Op.Exec exec ? exec(host, exec) : done(host, op);
+            return done(host, op);
         } catch (OpFailure e) {
             return e.result();
         }
@@ -32,27 +32,25 @@ record Operations(SimulatedFleet fleet) {
 
     private OpResult done(SimulatedHost host, Op op) {
         var parts = HostParts.of(host);
-        if (op instanceof Op.WriteFile w) {
-            parts.files.write(w.path(), w.mode(), w.owner(), bytes(w.content()));
-        } else if (op instanceof Op.MakeDirectory d) {
-            parts.files.mkdir(d.path(), d.mode(), d.owner());
-        } else if (op instanceof Op.Remove r) {
-            parts.files.remove(r.path());
-        } else if (op instanceof Op.Unit u) {
-            unit(parts.units, u);
-        } else if (op instanceof Op.Sysctl s) {
-            parts.kernel.set(s.key(), s.value());
-        } else if (op instanceof Op.LoadModule m) {
-            parts.kernel.load(m.name());
-        } else if (op instanceof Op.Install i) {
-            parts.packages.install(i.versions(), i.hold(), i.source());
-            parts.units.reload();
-        } else if (op instanceof Op.LoadImages l) {
-            load(parts.containers, l);
-        } else if (op instanceof Op.RunContainer c) {
-            parts.containers.run(c.spec());
-        } else {
-            throw new IllegalArgumentException(op.describe() + " is not for a host");
+        switch (op) {
+            case Op.WriteFile(var path, var mode, var owner, var content) ->
+                parts.files.write(path, mode, owner, bytes(content));
+            case Op.MakeDirectory(var path, var mode, var owner) -> parts.files.mkdir(path, mode, owner);
+            case Op.Remove(var path) -> parts.files.remove(path);
+            case Op.Unit unit -> unit(parts.units, unit);
+            case Op.Sysctl(var key, var value) -> parts.kernel.set(key, value);
+            case Op.LoadModule(var name) -> parts.kernel.load(name);
+            case Op.Install(var versions, var hold, var source) -> {
+                parts.packages.install(versions, hold, source);
+                parts.units.reload();
+            }
+            case Op.LoadImages load -> load(parts.containers, load);
+            case Op.RunContainer(var spec) -> parts.containers.run(spec);
+            case Op.Exec exec -> {
+                return exec(host, exec);
+            }
+            case Op.Await _, Op.Api _, Op.AwaitCondition _ ->
+                throw new IllegalArgumentException(op.describe() + " is not for a host");
         }
         return new OpResult(0, "", "");
     }

@@ -104,24 +104,26 @@ public final class SimulatedApi extends BatchingConnection {
     }
 
     private OpResult result(Op op, Watch watch) throws InterruptedException {
-        if (op instanceof Op.Api api) {
-            var body = new String(api.body().inline(), java.nio.charset.StandardCharsets.UTF_8);
-            var answer = verbs().change(api.method(), api.path(), api.contentType(), body);
-            shared.changed();
-            boolean already = api.method().equals("POST") && answer.body().contains("\"AlreadyExists\"")
-                    || api.method().equals("DELETE") && answer.status() == 404;
-            return answer.status() / 100 == 2 || already
-                    ? new OpResult(0, "", "")
-                    : new OpResult(
-                            1,
-                            "",
-                            "HTTP " + answer.status() + ": "
-                                    + Json.read(answer.body()).path("message").asText());
-        }
-        if (op instanceof Op.AwaitCondition await) {
-            return await(await, watch);
-        }
-        throw new IllegalArgumentException(op.describe() + " is not for the API");
+        return switch (op) {
+            case Op.Api api -> change(api);
+            case Op.AwaitCondition await -> await(await, watch);
+            default -> throw new IllegalArgumentException(op.describe() + " is not for the API");
+        };
+    }
+
+    private OpResult change(Op.Api api) {
+        var body = new String(api.body().inline(), java.nio.charset.StandardCharsets.UTF_8);
+        var answer = verbs().change(api.method(), api.path(), api.contentType(), body);
+        shared.changed();
+        boolean already = api.method().equals("POST") && answer.body().contains("\"AlreadyExists\"")
+                || api.method().equals("DELETE") && answer.status() == 404;
+        return answer.status() / 100 == 2 || already
+                ? new OpResult(0, "", "")
+                : new OpResult(
+                        1,
+                        "",
+                        "HTTP " + answer.status() + ": "
+                                + Json.read(answer.body()).path("message").asText());
     }
 
     private OpResult await(Op.AwaitCondition op, Watch watch) throws InterruptedException {

@@ -79,9 +79,11 @@ public final class Api {
 
     /** Carries out a request that changes something, or waits. */
     public void carryOut(Op op) {
-        var result = interruptible(() -> op instanceof Op.AwaitCondition await
-                ? new Wait(reach).carryOut(await, Watch.NONE)
-                : new Change(reach).carryOut((Op.Api) op, () -> {}));
+        var result = interruptible(() -> switch (op) {
+            case Op.Api api -> new Change(reach).carryOut(api, () -> {});
+            case Op.AwaitCondition await -> new Wait(reach).carryOut(await, Watch.NONE);
+            default -> throw new IllegalArgumentException(op.describe() + " is not for the API");
+        });
         if (!result.ok()) {
             throw ErrorCodes.ofFailed(op, result).exception("cannot " + op.describe() + ": " + result.err());
         }

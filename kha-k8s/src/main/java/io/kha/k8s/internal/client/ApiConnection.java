@@ -53,13 +53,11 @@ public final class ApiConnection implements Connection {
     }
 
     private OpResult carryOut(Op op, Runnable again, Watch watch) throws InterruptedException {
-        if (op instanceof Op.Api api) {
-            return new Change(reach).carryOut(api, again);
-        }
-        if (op instanceof Op.AwaitCondition await) {
-            return new Wait(reach).carryOut(await, watch);
-        }
-        return new OpResult(2, "", "the Kubernetes API cannot do this operation: " + op.describe());
+        return switch (op) {
+            case Op.Api api -> new Change(reach).carryOut(api, again);
+            case Op.AwaitCondition await -> new Wait(reach).carryOut(await, watch);
+            default -> new OpResult(2, "", "the Kubernetes API cannot do this operation: " + op.describe());
+        };
     }
 
     private ApiAnswer answer(Request request, Map<String, ApiAnswer> silent) throws InterruptedException {

@@ -51,20 +51,22 @@ public final class Yamls {
     }
 
     private static JsonNode tree(@Nullable Object value) {
-        if (value instanceof Map<?, ?> fields) {
-            var map = JSON.createObjectNode();
-            fields.forEach((key, each) -> map.set(String.valueOf(key), tree(each)));
-            return map;
-        }
-        if (value instanceof List<?> items) {
-            return JSON.createArrayNode().addAll(items.stream().map(Yamls::tree).toList());
-        }
-        if (value instanceof Boolean flag) {
-            return BooleanNode.valueOf(flag);
-        }
-        var sent = value instanceof Double || value instanceof BigInteger
-                ? decimal(((Number) value).doubleValue())
-                : value;
+        return switch (value) {
+            case Map<?, ?> fields -> {
+                var map = JSON.createObjectNode();
+                fields.forEach((key, each) -> map.set(String.valueOf(key), tree(each)));
+                yield map;
+            }
+            case List<?> items ->
+                JSON.createArrayNode().addAll(items.stream().map(Yamls::tree).toList());
+            case Boolean flag -> BooleanNode.valueOf(flag);
+            case Double number -> scalar(decimal(number));
+            case BigInteger number -> scalar(decimal(number.doubleValue()));
+            case null, default -> scalar(value);
+        };
+    }
+
+    private static JsonNode scalar(@Nullable Object sent) {
         // Parsed, a number has the node type that it has in the API's answers, so the two are equal.
         return sent instanceof String text ? TextNode.valueOf(text) : JsonTrees.orMissing(String.valueOf(sent));
     }
