@@ -253,7 +253,7 @@ released() { # COMMIT COMMAND..
 }
 
 half_done() { # COMMIT..: their simulated hosts must have the format of today's
-  local old release work=$root/target/half-done half_done=(--source 17 "$root/kha-tests/src/test/resources/released/HalfDone.java.txt")
+  local old release work=$root/target/half-done half_done=(--source 25 "$root/kha-tests/src/test/resources/released/HalfDone.java.txt")
   build tests
   for release; do
     old=$(build_commit "$release")

@@ -82,7 +82,9 @@ class WrongTypesTest {
     void aHelmRecordIsReadOrNamed() {
         sample(helmRecord(), WrongTypesTest::withHelmRecord);
         assertEquals(withHelmRecord(helmRecord()), withHelmRecord(helmRecord() + " trailing"));
-        for (var record : List.of("[]", "{\"name\":", "7")) {
+        says("no changes", withHelmRecord(helmRecord()));
+        assertFalse(withHelmRecord(variants(helmRecord()).get("/manifest = 7")).contains("Exception"));
+        for (var record : List.of("[]", "{\"name\":", "7", "null", "{\"chart\":7}")) {
             says("is not a Helm release record that kha can read", withHelmRecord(record));
         }
     }
@@ -98,7 +100,7 @@ class WrongTypesTest {
         for (int i = Sample.offset(stride); i < variants.size(); i += stride) {
             var said = result.apply(variants.get(i).getValue());
             assertFalse(
-                    said.contains("jackson") || said.contains("Node' method"),
+                    said.contains("Exception"),
                     variants.get(i).getKey() + ": " + said);
         }
     }

@@ -242,7 +242,7 @@ final class Revision {
 
     /** The objects that the templates gave, without hooks. Callers share them, and must not change them. */
     Stream<JsonNode> documents() {
-        return texts().flatMap(this::parsed).flatMap(ObjectName::unlisted);
+        return texts().flatMap(this::parsed).flatMap(ObjectName::unlisted).filter(JsonNode::isObject);
     }
 
     Stream<ObjectName> objects() {
@@ -377,15 +377,7 @@ final class Revision {
     /** The record without the chart's templates and defaults. Its manifest is a list of texts, and its files are the texts in {@code crds}. */
     private ObjectNode release() {
         if (release == null) {
-            var read = unpacked();
-            var chart = read.withObject("/chart").retain("metadata", "files");
-            var files = Lists.stream(chart.path("files"))
-                    .filter(file -> asText(file.path("name")).matches("crds/.*\\.(ya?ml|json)"))
-                    .map(file -> Base64.getDecoder().decode(file.path("data").asString("")))
-                    .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
-            files.forEach(chart.putArray("files")::add);
-            split(asText(read.path("manifest"))).forEach(read.putArray("manifest")::add);
-            release = read;
+            release = unpacked();
         }
         return release;
     }
@@ -394,7 +386,15 @@ final class Revision {
         try {
             var base64 = Base64.getDecoder();
             var packed = base64.decode(base64.decode(asText(secret.at("/data/release"))));
-            return JSON.readValue(new GZIPInputStream(new ByteArrayInputStream(packed), 1 << 16), ObjectNode.class);
+var read = JSON.readTree(new GZIPInputStream(new ByteArrayInputStream(packed), 1 << 16)).asObject();
+            var chart = read.withObject("/chart").retain("metadata", "files");
+            var files = Lists.stream(chart.path("files"))
+                    .filter(file -> asText(file.path("name")).matches("crds/.*\\.(ya?ml|json)"))
+                    .map(file -> Base64.getDecoder().decode(file.path("data").asString("")))
+                    .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+            files.forEach(chart.putArray("files")::add);
+            split(asText(read.path("manifest"))).forEach(read.putArray("manifest")::add);
+return read;
         } catch (IOException | JacksonException | IllegalArgumentException e) { // its message may quote values
             throw ErrorCode.UNREADABLE_STATE.exception(
                     "the Secret " + ObjectConditions.name(secret) + " is not a Helm release record that kha can read",
