@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2034,SC2154 # bin/proof sets root, and uses the lists
 # The parts of bin/proof. Their commands are in commands.sh.
 
-last_release=bd489b69
+last_release=a34943b50
 
 # What has to pass before a release: at most three hours, and no file that the lab cannot fetch. Parts that share a cluster are neighbors.
 release_check=(
@@ -194,7 +194,7 @@ each_part() {
   "$1" seeds-proxies 6 "simulated: 1,000 schedules of faults and 30 walks with a proxy on every node" simulated SeedsTest,WalkTest -Dkha.seed.first=-1000 -Dkha.seeds=1000 -Dkha.walk.first=-30 -Dkha.walks=30
   "$1" inventories 1 "kha reads inventories as Ansible does" with_ansible AnsibleAgreesTest
   "$1" opentofu 1 "OpenTofu prints the outputs that the example of environments has recorded" opentofu
-  "$1" half-done-simulated 4 "simulated: an upgrade, a restore and a rotation that 80b5873d and bd489b69 left half done are ended; their untouched clusters have no drift" half_done 80b5873d bd489b69
+  "$1" half-done-simulated 4 "simulated: an upgrade, a restore and a rotation that 80b5873d, bd489b69 and a34943b50 left half done are ended; their untouched clusters have no drift" half_done 80b5873d bd489b69 a34943b50
   "$1" quorum 5 "simulated: all states of etcd's members, in all orders" simulated QuorumGateTest -Dkha.orders.all=true
   "$1" sweep-bring-up 7 "simulated: a crash at every point of a bring-up" sweep CrashTest,ApiCrashTest
   "$1" sweep-binaries 13 "simulated: the same from binaries, also in an upgrade, a renewal, a rotation and the layout of 2015" sweep BinariesTest

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each plan that a release has saved opens, can be shown, and is written in its own format again. */
@@ -47,5 +48,16 @@ class SavedPlansTest {
         var diff = plan.diff();
         plan.steps().forEach(step -> assertTrue(diff.contains(step.id()), step::id));
         assertEquals(saved, JSON.readTree(plan.toJson()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(from = "R_80B5873D")
+    void itIsWrittenAgainAsTheSameText(Release release) throws IOException {
+        for (var job : List.of("upgrade", "restore", "reset", "rotate", "repair")) {
+            assertEquals(
+                    Files.readString(release.file(job + ".json")),
+                    release.savedPlan(job).toJson(),
+                    job);
+        }
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class EarlierBundleTest {
     @ParameterizedTest
-    @ValueSource(strings = {"6edc1b59", "80b5873d", "bd489b69"})
+    @ValueSource(strings = {"6edc1b59", "80b5873d", "bd489b69", "a34943b50"})
     void aClusterIsBuiltFromItsProgramsImagesChartAndManifest(String release, @TempDir Path cache) {
         var cluster = Definition.read(
                 Path.of("src/test/resources/released", release, "bundled.yaml"), name -> Secret.of("swordfish"));
