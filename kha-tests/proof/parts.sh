@@ -11,13 +11,6 @@ release_check=(
   main-job life-external binaries kubespray
 )
 
-# Parts that were merged into another. Their names still work.
-declare -A merged=(
-  [killed]=interrupted [sweep-binaries-kept]=sweep-binaries
-  [sweep-restore]=sweep-changes [sweep-undo]=sweep-changes [sweep-expired]=sweep-changes [sweep-clouds]=sweep-changes
-  [sweep-charts]=sweep-changes [sweep-files]=sweep-changes [sweep-hardening]=sweep-changes [sweep-containerd]=sweep-changes
-)
-
 flannel="flannel-0.27.4/flanneld,flannel-0.27.4/flannel"
 defaults=$flannel,containerd-2.3.4/containerd,runc-1.5.1/runc,coredns-1.14.7/coredns,etcd-3.6.5/etcd
 

@@ -22,7 +22,6 @@ class ProofRecordTest {
     private static final String RECORD = "kha-tests/proof/passed.tsv";
     private static final String PARTS = """
             release_check=(one two)
-            declare -A merged=([former]=two)
             ran() { echo "$1" >>"$root/target/ran"; [ ! -e "$root/target/$1-fails" ]; }
             each_part() {
               "$1" one 1 first ran one
@@ -141,9 +140,9 @@ class ProofRecordTest {
     }
 
     @Test
-    void aMergedNameRunsItsPartOnce() throws IOException {
+    void aPartThatIsNamedTwiceRunsOnce() throws IOException {
         withOwnParts();
-        assertEquals("two", proof(0, "former two"));
+        assertEquals("two", proof(0, "two two"));
     }
 
     @Test
