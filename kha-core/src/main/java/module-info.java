@@ -25,9 +25,15 @@ module io.kha.core {
             io.kha.k8s;
     exports io.kha.internal.objects to
             io.kha.k8s;
+    exports io.kha.internal.recipe.workloads to
+            io.kha.k8s;
+    exports io.kha.internal.releases to
+            io.kha.k8s;
     exports io.kha.internal.remedy to
             io.kha.k8s,
             io.kha.ssh;
+    exports io.kha.internal.render to
+            io.kha.k8s;
     exports io.kha.internal.step to
             io.kha.k8s;
     exports io.kha.internal.util to

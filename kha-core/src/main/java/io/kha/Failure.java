@@ -4,7 +4,7 @@ import io.kha.internal.util.Shown;
 import io.kha.transport.CommandAnswer;
 
 /**
- * Why a step failed. Faults for simulated hosts are created by {@link io.kha.testing.Fault}. Control characters in the texts are escaped, except line feeds and tabs in {@code said}.
+ * Why a step failed. Control characters in the texts are escaped, except line feeds and tabs in {@code said}.
  *
  * <p>Beside {@code import io.kha.testing.*}, import this type by its name.
  *

@@ -7,7 +7,7 @@ import java.util.List;
  * Formats problems for people, as the {@code kha} command prints them: a headline with the error code, the host or setting, the details,
  * and what to do. The wording and layout can change in any release, so programs should read {@link Diagnostic}s instead.
  *
- * <p>The texts do not end with a line feed. Long lines stay whole unless you {@link #wrap} them.
+ * <p>The texts do not end with a line feed. Long lines stay whole.
  */
 public final class Messages {
 
@@ -31,10 +31,5 @@ public final class Messages {
     /** Formats a report: the state of the cluster, the root cause, and then the findings. */
     public static String of(Report report) {
         return ResultLayout.of(report).stripTrailing();
-    }
-
-    /** Breaks long lines between words, for a terminal. Commands, YAML, quoted text and the output of commands stay whole. */
-    public static String wrap(String text, int columns) {
-        return ProblemLayout.wrapped(text, columns);
     }
 }

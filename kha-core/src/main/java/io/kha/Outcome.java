@@ -77,12 +77,6 @@ public sealed interface Outcome extends JsonDocument {
      * @param remaining the steps that were not applied; to continue, plan again
      */
     record Cancelled(int changes, Plan remaining) implements Outcome {
-        /** The {@link Problem#where()} of the {@link #reason()} at a closed window. */
-        public static final String WINDOW = "maintenance window";
-
-        /** The {@link Problem#where()} of the {@link #reason()} for postponed work. */
-        public static final String POSTPONED = "postponed";
-
         /** See {@link Failed#changedHosts()}. */
         public List<String> changedHosts() {
             return remaining.partial.hosts();

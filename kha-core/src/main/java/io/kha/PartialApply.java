@@ -5,8 +5,8 @@ import io.kha.internal.util.Shown;
 import java.util.List;
 
 /**
- * What an apply that ended early has touched. Its remaining plan carries this, because the outcomes are records that
- * cannot grow.
+ * What an apply that ended early has touched. Its remaining plan carries this, because the outcomes have no
+ * component for it.
  *
  * @param unverified the remaining steps that were or may have been started
  */

@@ -103,7 +103,7 @@ public final class Plan implements JsonDocument {
     }
 
     /**
-     * Creates a plan from its parts.
+     * For kha's engine: creates a plan from its parts.
      *
      * @param cluster the cluster that the hosts shall become; if it has hosts by DNS name, the {@link #cluster()} of a plan
      * @param steps the steps, in the order of the recipe

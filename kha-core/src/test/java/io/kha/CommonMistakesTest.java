@@ -1,13 +1,11 @@
 package io.kha;
 
 import static io.kha.Kubeadm.Component.SCHEDULER;
-import static io.kha.testing.Failure.Kind.DISK_FULL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.testing.Fault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -107,8 +105,7 @@ class CommonMistakesTest {
     }
 
     @Test
-    void theWaysAroundAmbiguousNamesCompile() {
-        assertEquals(Fault.diskFull(), Fault.of(DISK_FULL));
+    void theWayAroundTheAmbiguousOverloadCompiles() {
         var said = String.valueOf(new Outcome.Applied(0, 0).<String>match(a -> "a", f -> "f", c -> "c"));
         assertEquals("a", said);
     }

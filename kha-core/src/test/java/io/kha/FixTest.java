@@ -13,6 +13,7 @@ import io.kha.internal.model.RootCauses;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.JsonTrees;
 import io.kha.transport.TransportException;
 import java.io.ByteArrayInputStream;
@@ -76,7 +77,7 @@ class FixTest {
     @Test
     void aSavedPlanKeepsItsDataAndAnOlderOneItsWords() throws Exception {
         var cluster = Definition.parse(DEFINITION.formatted(""));
-        var waits = Problem.warning(Outcome.Cancelled.POSTPONED, "later", "wait");
+        var waits = Problem.warning(Diagnostics.POSTPONED_PLACE, "later", "wait");
         var plan = Plan.of(cluster, List.of(), List.of(waits), 0, List.of())
                 .plus(List.of(silent("postponed", Wording.JAVA)));
         assertEquals(plan.diagnostics(), Plan.read(cluster, plan.toJson()).diagnostics());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Remedy;
@@ -100,17 +101,18 @@ class MessagesTest {
         var value = "\"one two: three; four. five six seven eight nine ten\"";
         var command = "kubectl get pods --all-namespaces --output wide";
         var text = Messages.of(List.of(error("", "the node's label " + value + " is wrong", "run `" + command + "`")));
-        var wrapped = Messages.wrap(text, 30);
+        var wrapped = ProblemLayout.wrapped(text, 30);
         assertTrue(wrapped.contains(value) && wrapped.endsWith("  `" + command + "`"), wrapped);
-        assertEquals("write\n  a: {b: {c: d}}", Messages.wrap("write a: {b: {c: d}}", 10));
-        assertEquals("  | a b c", Messages.wrap("  | a b c", 5));
-        assertEquals("Effects:  a\n          b\n            c", Messages.wrap("Effects:  a\n          b c", 12));
+        assertEquals("write\n  a: {b: {c: d}}", ProblemLayout.wrapped("write a: {b: {c: d}}", 10));
+        assertEquals("  | a b c", ProblemLayout.wrapped("  | a b c", 5));
+        assertEquals(
+                "Effects:  a\n          b\n            c", ProblemLayout.wrapped("Effects:  a\n          b c", 12));
     }
 
     @Test
     void unbalancedAndEmptyTextsLoseNothing() {
         for (var text : List.of("", ": ", "a (b \"c `d 'e", "x: {", "x".repeat(100_000), "\"a\\".repeat(3000))) {
-            var shown = Messages.wrap(Messages.of(new KhaException(text)), 40);
+            var shown = ProblemLayout.wrapped(Messages.of(new KhaException(text)), 40);
             assertEquals("error:" + text.replace(" ", ""), shown.replaceAll("\\s", ""));
         }
     }
@@ -120,7 +122,10 @@ class MessagesTest {
     void hugeTextsStayWhole() {
         for (var part : List.of("(", "a: ", "\\\"")) {
             var text = part.repeat(500_000).strip();
-            assertTrue(Messages.wrap(Messages.of(new KhaException(text)), 40).endsWith(text), part);
+            assertTrue(
+                    ProblemLayout.wrapped(Messages.of(new KhaException(text)), 40)
+                            .endsWith(text),
+                    part);
         }
     }
 

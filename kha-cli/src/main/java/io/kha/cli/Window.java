@@ -1,6 +1,6 @@
 package io.kha.cli;
 
-import io.kha.Messages;
+import io.kha.internal.document.ProblemLayout;
 import java.io.Console;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.UsageMessageSpec;
@@ -30,6 +30,6 @@ record Window(int columns) {
     }
 
     String fit(String text) {
-        return equals(NONE) ? text : Messages.wrap(text, Math.min(columns, WIDEST));
+        return equals(NONE) ? text : ProblemLayout.wrapped(text, Math.min(columns, WIDEST));
     }
 }

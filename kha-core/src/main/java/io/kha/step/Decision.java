@@ -1,6 +1,6 @@
 package io.kha.step;
 
-import io.kha.Outcome;
+import io.kha.internal.util.Diagnostics;
 import io.kha.transport.Op;
 import java.util.List;
 
@@ -44,7 +44,7 @@ public sealed interface Decision {
      * @param remedy what ends the wait
      */
     static Decision postponed(String what, String remedy) {
-        return new Refused(Outcome.Cancelled.POSTPONED, what, remedy);
+        return new Refused(Diagnostics.POSTPONED_PLACE, what, remedy);
     }
 
     /** Nothing to do. */

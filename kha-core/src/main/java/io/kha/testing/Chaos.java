@@ -28,30 +28,30 @@ public final class Chaos {
 
     /** The kinds of faults. */
     private enum Strike {
-        LOST_BEFORE(Failure.Kind.LOST_BEFORE),
-        LOST_AFTER(Failure.Kind.LOST_AFTER),
-        LOST_RUNNING_ON(Failure.Kind.LOST_RUNNING_ON),
-        LOST_LATE(Failure.Kind.LOST_LATE),
-        TIMEOUT(Failure.Kind.TIMEOUT),
-        HALF_OPEN(Failure.Kind.HALF_OPEN),
-        EXIT(Failure.Kind.EXIT),
-        UNDONE(Failure.Kind.UNDONE),
-        UNANSWERED(Failure.Kind.UNANSWERED),
-        CRASH_BEFORE(Failure.Kind.CRASH_BEFORE),
-        CRASH_AFTER(Failure.Kind.CRASH_AFTER),
-        DISK_FULL(Failure.Kind.DISK_FULL),
-        CUT(Failure.Kind.LOST_BEFORE),
+        LOST_BEFORE(Fault.Kind.LOST_BEFORE),
+        LOST_AFTER(Fault.Kind.LOST_AFTER),
+        LOST_RUNNING_ON(Fault.Kind.LOST_RUNNING_ON),
+        LOST_LATE(Fault.Kind.LOST_LATE),
+        TIMEOUT(Fault.Kind.TIMEOUT),
+        HALF_OPEN(Fault.Kind.HALF_OPEN),
+        EXIT(Fault.Kind.EXIT),
+        UNDONE(Fault.Kind.UNDONE),
+        UNANSWERED(Fault.Kind.UNANSWERED),
+        CRASH_BEFORE(Fault.Kind.CRASH_BEFORE),
+        CRASH_AFTER(Fault.Kind.CRASH_AFTER),
+        DISK_FULL(Fault.Kind.DISK_FULL),
+        CUT(Fault.Kind.LOST_BEFORE),
         DELAY(null),
         CLOCK(null),
-        KILL_BEFORE(Failure.Kind.LOST_BEFORE),
-        KILL_AFTER(Failure.Kind.LOST_AFTER),
-        KILL_RUNNING_ON(Failure.Kind.LOST_RUNNING_ON),
-        KILL_LATE(Failure.Kind.LOST_LATE),
+        KILL_BEFORE(Fault.Kind.LOST_BEFORE),
+        KILL_AFTER(Fault.Kind.LOST_AFTER),
+        KILL_RUNNING_ON(Fault.Kind.LOST_RUNNING_ON),
+        KILL_LATE(Fault.Kind.LOST_LATE),
         SECOND(null);
 
-        private final Failure.@Nullable Kind kind;
+        private final Fault.@Nullable Kind kind;
 
-        Strike(Failure.@Nullable Kind kind) {
+        Strike(Fault.@Nullable Kind kind) {
             this.kind = kind;
         }
 
@@ -135,7 +135,7 @@ public final class Chaos {
 
     /** The fault at this point, or null. */
     @Nullable
-    Failure at(Point point) {
+    Fault at(Point point) {
         if (over) {
             return null;
         }
@@ -166,7 +166,7 @@ public final class Chaos {
         return !strike.ofControllers() || second != null && !there && !(strike == Strike.SECOND && came);
     }
 
-    private @Nullable Failure strike(Strike strike, Point point) {
+    private @Nullable Fault strike(Strike strike, Point point) {
         log.add(strike + " at " + point.host() + " " + point.kind()
                 + (point.op() == null ? point.phase() : ", " + point.op().describe()));
         dying = strike.name().startsWith("KILL");
@@ -194,7 +194,7 @@ public final class Chaos {
             case SECOND -> second();
             default -> {}
         }
-        return strike.kind == null ? null : new Failure(strike.kind, 1, "injected");
+        return strike.kind == null ? null : new Fault(strike.kind, 1, "injected");
     }
 
     private static void comesToItsEnd(SimulatedHost host) {

@@ -163,16 +163,16 @@ public final class SimulatedFleet implements Transport {
         synchronized (parts.lock) {
             Optional.ofNullable(kept).ifPresent(KeptFleet::requireOpen);
             var found = Optional.ofNullable(addresses.get(host.address()));
-            var failure = parts.faults.at(host.name(), Point.Kind.CONNECT);
+            var fault = parts.faults.at(host.name(), Point.Kind.CONNECT);
             parts.dieIfKilled();
-            if (failure != null && failure.kind() == Failure.Kind.TIMEOUT) {
+            if (fault != null && fault.kind() == Fault.Kind.TIMEOUT) {
                 parts.elapse(Duration.ofSeconds(30));
                 throw new TransportException(TransportException.Kind.TIMEOUT, host.name(), "no answer");
             }
-            if (failure != null && failure.kind() == Failure.Kind.CRASH_BEFORE) {
+            if (fault != null && fault.kind() == Fault.Kind.CRASH_BEFORE) {
                 found.ifPresent(this::crash);
             }
-            if (found.isEmpty() || failure != null || !found.get().reachable()) {
+            if (found.isEmpty() || fault != null || !found.get().reachable()) {
                 throw new TransportException(
                         TransportException.Kind.UNREACHABLE,
                         host.name(),
@@ -269,13 +269,13 @@ public final class SimulatedFleet implements Transport {
     }
 
     /** Lets one thing go wrong at the first point that matches; it is used up by it. */
-    public void failAt(Predicate<Point> where, Failure failure) {
-        changing(() -> parts.faults.add(where, failure, true));
+    public void failAt(Predicate<Point> where, Fault fault) {
+        changing(() -> parts.faults.add(where, fault, true));
     }
 
     /** Lets things go wrong at every point that matches. */
-    public void failAlways(Predicate<Point> where, Failure failure) {
-        changing(() -> parts.faults.add(where, failure, false));
+    public void failAlways(Predicate<Point> where, Fault fault) {
+        changing(() -> parts.faults.add(where, fault, false));
     }
 
     /**
@@ -287,8 +287,8 @@ public final class SimulatedFleet implements Transport {
     }
 
     /** Lets things go wrong at random points. What strikes on a host depends on the seed and on what is done on that host alone. */
-    public void failAtRandom(long seed, double probability, Failure failure) {
-        failAlways(Faults.random(seed, probability), failure);
+    public void failAtRandom(long seed, double probability, Fault fault) {
+        failAlways(Faults.random(seed, probability), fault);
     }
 
     /**

@@ -367,7 +367,7 @@ public sealed interface Op {
      *     the condition
      * @param names the names of objects that must have the condition
      * @param atLeast if not 0, the list must have at least this many objects, and all of them must have the condition
-     * @param condition the type of the condition: {@code Ready}; or one of kha's own, which {@code ClusterApi.lacking} evaluates
+     * @param condition the type of the condition: {@code Ready}; or one of kha's own, which begin with {@code io.kha/}
      * @param deadline the time after which the wait fails; the failure contains the last state of each object without the condition
      * @param interval the time between two requests
      */

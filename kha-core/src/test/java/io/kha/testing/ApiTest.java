@@ -122,10 +122,10 @@ class ApiTest {
     @Test
     void faultsStrikeItToo() throws InterruptedException {
         lab.apply().orThrow();
-        lab.fleet.failAt(p -> p.is(Op.Api.class), Failure.lostAfter());
+        lab.fleet.failAt(p -> p.is(Op.Api.class), Fault.lostAfter());
         assertThrows(TransportException.class, () -> change("POST", MAPS, "application/json", "{metadata: {name: a}}"));
         assertTrue(get(MAPS + "/a").found());
-        lab.fleet.failAt(p -> p.is(Op.Api.class), Failure.exit(1, "HTTP 403: no"));
+        lab.fleet.failAt(p -> p.is(Op.Api.class), Fault.exit(1, "HTTP 403: no"));
         assertEquals(
                 "HTTP 403: no",
                 change("DELETE", MAPS + "/a", "application/json", "{}").err());

@@ -42,7 +42,7 @@ class CrashTest {
     private static List<Point> operations() {
         var lab = new Lab();
         var points = new ArrayList<Point>();
-        lab.fleet.failAlways(p -> p.kind() == Point.Kind.OP && !points.add(p), Failure.exit(1, "never"));
+        lab.fleet.failAlways(p -> p.kind() == Point.Kind.OP && !points.add(p), Fault.exit(1, "never"));
         lab.apply().orThrow();
         return points;
     }
@@ -209,8 +209,7 @@ class CrashTest {
         for (var operation : List.of("sysctl net.ipv6.conf.all.forwarding", "write /usr/local/sbin/kha-pod-routes")) {
             var lab = Trial.prepared(Trial.Kind.DUAL_STACK);
             lab.fleet.failAt(
-                    p -> p.op() != null && p.op().describe().startsWith(operation),
-                    Failure.of(Failure.Kind.CRASH_AFTER));
+                    p -> p.op() != null && p.op().describe().startsWith(operation), Fault.of(Fault.Kind.CRASH_AFTER));
             assertInstanceOf(Outcome.Failed.class, lab.apply(), operation);
             lab.fleet.hosts().forEach(lab.fleet::boot);
             converges(lab);
@@ -220,7 +219,7 @@ class CrashTest {
     @Test
     void aKubeadmThatIsCutOffBringsNoKubeProxyWhenItRunsAgain() {
         var lab = Trial.prepared(Trial.Kind.IN_A_CLOUD);
-        lab.fleet.failAt(p -> p.phase().equals("init/mark-control-plane"), Failure.of(Failure.Kind.CRASH_BEFORE));
+        lab.fleet.failAt(p -> p.phase().equals("init/mark-control-plane"), Fault.of(Fault.Kind.CRASH_BEFORE));
         assertInstanceOf(Outcome.Failed.class, lab.apply());
         lab.fleet.hosts().forEach(lab.fleet::boot);
         converges(lab);
@@ -285,9 +284,9 @@ class CrashTest {
                 var places = new ArrayList<>(names(lab));
                 places.add(Fleet.API.name());
                 for (var place : places) {
-                    breakAt(lab, place, nth, Failure.lostBefore());
-                    breakAt(lab, place, nth + 1, Failure.lostAfter());
-                    breakAt(lab, place, nth + 2, Failure.of(Failure.Kind.LOST_RUNNING_ON));
+                    breakAt(lab, place, nth, Fault.lostBefore());
+                    breakAt(lab, place, nth + 1, Fault.lostAfter());
+                    breakAt(lab, place, nth + 2, Fault.of(Fault.Kind.LOST_RUNNING_ON));
                 }
                 var outcome = lab.apply();
                 assertInstanceOf(Outcome.Applied.class, outcome, () -> nth + ": " + said(outcome));
@@ -297,7 +296,7 @@ class CrashTest {
         all(trials);
     }
 
-    private static void breakAt(Lab lab, String host, int nth, Failure failure) {
+    private static void breakAt(Lab lab, String host, int nth, Fault failure) {
         lab.fleet.failAt(p -> p.kind() == Point.Kind.OP && p.host().equals(host) && p.index() == nth, failure);
     }
 
@@ -306,7 +305,7 @@ class CrashTest {
         var lab = new Lab();
         var invariants = new Invariants(lab.fleet, lab.cluster.masters());
         for (var host : names(lab)) {
-            lab.fleet.failAt(p -> p.host().equals(host) && kubeadm(p), Failure.of(Failure.Kind.LOST_RUNNING_ON));
+            lab.fleet.failAt(p -> p.host().equals(host) && kubeadm(p), Fault.of(Fault.Kind.LOST_RUNNING_ON));
         }
         var ended = new ArrayList<String>();
         lab.fleet.failAlways(
@@ -316,7 +315,7 @@ class CrashTest {
                     }
                     return false;
                 },
-                Failure.exit(1, "never"));
+                Fault.exit(1, "never"));
         lab.apply().orThrow();
         assertEquals(names(lab).size(), ended.size(), "each comes to its end just before it is asked for again");
         assertEquals(List.of(), invariants.broken());
@@ -330,17 +329,17 @@ class CrashTest {
     /** kubeadm is interrupted as it begins any of its phases, on any host. */
     @ParameterizedTest
     @EnumSource(names = {"EXIT", "CRASH_BEFORE"})
-    void kubeadmIsInterruptedInAnyPhase(Failure.Kind kind) {
+    void kubeadmIsInterruptedInAnyPhase(Fault.Kind kind) {
         var phases = new ArrayList<Point>();
         var first = new Lab();
-        first.fleet.failAlways(p -> p.kind() == Point.Kind.PHASE && !phases.add(p), Failure.exit(1, "never"));
+        first.fleet.failAlways(p -> p.kind() == Point.Kind.PHASE && !phases.add(p), Fault.exit(1, "never"));
         first.apply().orThrow();
         assertTrue(phases.size() > 10, "kubeadm has many phases");
         var trials = new ArrayList<Try>();
         for (var phase : phases) {
             trials.add(() -> {
                 var lab = new Lab();
-                lab.fleet.failAt(phase::equals, new Failure(kind, 1, "interrupted"));
+                lab.fleet.failAt(phase::equals, new Fault(kind, 1, "interrupted"));
                 assertInstanceOf(Outcome.Failed.class, lab.apply(), phase::toString);
                 assertFalse(lab.fleet.failuresPending());
                 lab.fleet.hosts().forEach(lab.fleet::boot);
@@ -355,7 +354,7 @@ class CrashTest {
     void whateverAPowerCutLeavesOfKubeadmsFilesTheStateIsTheSame() {
         var phases = new ArrayList<Point>();
         var first = new Lab();
-        first.fleet.failAlways(p -> p.kind() == Point.Kind.PHASE && !phases.add(p), Failure.exit(1, "never"));
+        first.fleet.failAlways(p -> p.kind() == Point.Kind.PHASE && !phases.add(p), Fault.exit(1, "never"));
         first.apply().orThrow();
         var wanted = State.of(first.fleet);
         phases.removeIf(phase -> phase.host().equals("ip-10-0-0-3")); // it joins as the second master does
@@ -372,7 +371,7 @@ class CrashTest {
                                     }
                                     return p.equals(phase);
                                 },
-                                Failure.of(Failure.Kind.CRASH_BEFORE));
+                                Fault.of(Fault.Kind.CRASH_BEFORE));
                         assertInstanceOf(Outcome.Failed.class, lab.apply(), phase::toString);
                         lab.fleet.boot(host);
                         converges(lab);
@@ -385,7 +384,7 @@ class CrashTest {
     @Test
     void aHostThatKeepsBreakingFailsTheRunAndTheNextOneGoesOn() {
         var lab = new Lab();
-        lab.fleet.failAlways(p -> p.is(Op.Install.class) && p.host().equals("ip-10-0-0-2"), Failure.lostBefore());
+        lab.fleet.failAlways(p -> p.is(Op.Install.class) && p.host().equals("ip-10-0-0-2"), Fault.lostBefore());
         var failed = assertInstanceOf(Outcome.Failed.class, lab.apply());
         assertEquals("ip-10-0-0-2", failed.failure().host());
         assertFalse(failed.remaining().isEmpty());

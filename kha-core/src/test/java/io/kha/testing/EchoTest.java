@@ -47,7 +47,7 @@ class EchoTest {
                     }
                     return false;
                 },
-                Failure.exit(1, "never"));
+                Fault.exit(1, "never"));
         lab.apply().orThrow();
         return sent;
     }
@@ -57,7 +57,7 @@ class EchoTest {
         var lab = new Lab();
         lab.fleet.failAt(
                 point -> point.host().equals(failing.host()) && point.index() == failing.index(),
-                Failure.exit(1, "cannot use this: " + failing.text()));
+                Fault.exit(1, "cannot use this: " + failing.text()));
         var texts = new ArrayList<String>();
         try (var kha = lab.kha()) {
             var plan = kha.plan(lab.cluster);

@@ -130,7 +130,7 @@ class EtcdUpgradeTest {
         lab = new Lab(lab.cluster, new Lab().fleet);
         apply("3.6.14", Map.of());
         define(c -> c.masters("10.0.0.1", "10.0.0.2", "10.0.0.3"));
-        lab.fleet.failAt(p -> String.valueOf(p.op()).contains("etcd-raft-snapshot"), Failure.exit(1, "ended"));
+        lab.fleet.failAt(p -> String.valueOf(p.op()).contains("etcd-raft-snapshot"), Fault.exit(1, "ended"));
         says("etcd/joined", lab.apply());
         assertEquals(List.of("etcd/joined", "etcd/joined"), raftSnapshots());
         lab.apply().orThrow();
@@ -162,7 +162,7 @@ class EtcdUpgradeTest {
         var last = lab.cluster.masters().get(2).name();
         lab.fleet.failAt(
                 p -> p.host().equals(last) && String.valueOf(p.op()).contains("etcd-raft-snapshot"),
-                Failure.exit(1, "ended"));
+                Fault.exit(1, "ended"));
         says("upgrade/control-plane", lab.apply());
     }
 
@@ -203,7 +203,7 @@ class EtcdUpgradeTest {
                     }
                     return false;
                 },
-                Failure.exit(1, "never"));
+                Fault.exit(1, "never"));
         lab.apply().orThrow();
         assertEquals(1, written.size(), written::toString);
         says(version, written);

@@ -38,11 +38,11 @@ class FaultsTest {
         "CRASH_AFTER, a b",
         "TIMEOUT, a"
     })
-    void leavesBehindWhatItSays(Failure.Kind kind, String left) throws Exception {
-        sim.fleet.failAt(p -> p.index() == 2, Failure.of(kind));
+    void leavesBehindWhatItSays(Fault.Kind kind, String left) throws Exception {
+        sim.fleet.failAt(p -> p.index() == 2, Fault.of(kind));
         var trouble = assertThrows(
                 TransportException.class, () -> sim.run(List.of(write("/opt/a"), write("/opt/b"), write("/opt/c"))));
-        assertEquals(kind == Failure.Kind.TIMEOUT ? Kind.TIMEOUT : Kind.UNREACHABLE, trouble.kind());
+        assertEquals(kind == Fault.Kind.TIMEOUT ? Kind.TIMEOUT : Kind.UNREACHABLE, trouble.kind());
         assertThrows(
                 TransportException.class, () -> sim.read(Read.file("/opt/a")), "the connection is of no use any more");
         sim.fleet.boot(sim.host);
@@ -56,7 +56,7 @@ class FaultsTest {
 
     @Test
     void anOperationCanFailWithoutDoingAnything() throws Exception {
-        sim.fleet.failAt(p -> p.is(Op.WriteFile.class), Failure.exit(28, "no"));
+        sim.fleet.failAt(p -> p.is(Op.WriteFile.class), Fault.exit(28, "no"));
         assertEquals(new OpResult(28, "", "no"), sim.run(write("/opt/a")));
         assertFalse(sim.host.file("/opt/a").exists());
         assertTrue(sim.run(write("/opt/a")).ok());
@@ -70,14 +70,14 @@ class FaultsTest {
             return Program.ok("done");
         });
         var work = new Op.Exec(List.of("work"), null, "r", Duration.ofMinutes(1), Map.of());
-        sim.fleet.failAt(p -> p.is(Op.Exec.class), Failure.of(Failure.Kind.LOST_RUNNING_ON));
+        sim.fleet.failAt(p -> p.is(Op.Exec.class), Fault.of(Fault.Kind.LOST_RUNNING_ON));
         assertThrows(TransportException.class, () -> sim.run(work));
         assertEquals(RunState.Status.RUNNING, sim.host.run("r").status());
         sim.reconnect();
         assertEquals("done", sim.run(work).out());
         assertEquals(1, count[0]);
 
-        sim.fleet.failAt(p -> p.is(Op.Exec.class), Failure.of(Failure.Kind.LOST_RUNNING_ON));
+        sim.fleet.failAt(p -> p.is(Op.Exec.class), Fault.of(Fault.Kind.LOST_RUNNING_ON));
         assertThrows(TransportException.class, () -> sim.run(work));
         sim.fleet.crash(sim.host);
         assertEquals(RunState.Status.LOST, sim.host.run("r").status());
@@ -91,16 +91,16 @@ class FaultsTest {
                 assertThrows(TransportException.class, () -> sim.fleet.connect(Sim.HOST))
                         .kind());
         sim.fleet.heal(sim.host);
-        sim.fleet.failAt(p -> p.kind() == Point.Kind.CONNECT, Failure.lostBefore());
+        sim.fleet.failAt(p -> p.kind() == Point.Kind.CONNECT, Fault.lostBefore());
         assertThrows(TransportException.class, () -> sim.fleet.connect(Sim.HOST));
         sim.reconnect();
     }
 
     @Test
     void readsCanBeLostOrUnanswered() throws Exception {
-        sim.fleet.failAt(p -> p.kind() == Point.Kind.READS, Failure.of(Failure.Kind.UNANSWERED));
+        sim.fleet.failAt(p -> p.kind() == Point.Kind.READS, Fault.of(Fault.Kind.UNANSWERED));
         assertNull(sim.read(Read.file("/etc")));
-        sim.fleet.failAt(p -> p.kind() == Point.Kind.READS, Failure.lostBefore());
+        sim.fleet.failAt(p -> p.kind() == Point.Kind.READS, Fault.lostBefore());
         assertThrows(TransportException.class, () -> sim.read(Read.file("/etc")));
     }
 
@@ -135,7 +135,7 @@ class FaultsTest {
 
     private static List<Executed> randomRun(long seed) throws InterruptedException {
         var sim = new Sim();
-        sim.fleet.failAtRandom(seed, 0.3, Failure.exit(1, "by chance"));
+        sim.fleet.failAtRandom(seed, 0.3, Fault.exit(1, "by chance"));
         for (int i = 0; i < 40; i++) {
             sim.run(write("/opt/" + i));
         }
@@ -161,7 +161,7 @@ class FaultsTest {
             return Program.ok("");
         });
         sim.host.write("/opt/old", "x");
-        sim.fleet.failAt(p -> p.phase().equals("writer/a"), Failure.of(Failure.Kind.CRASH_BEFORE));
+        sim.fleet.failAt(p -> p.phase().equals("writer/a"), Fault.of(Fault.Kind.CRASH_BEFORE));
         assertThrows(TransportException.class, () -> sim.run(detached("a")));
         sim.fleet.boot(sim.host);
         assertFalse(sim.host.file("/opt/a").exists());

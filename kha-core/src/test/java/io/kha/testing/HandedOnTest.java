@@ -135,7 +135,7 @@ class HandedOnTest {
 
     @Test
     void aSourceThatLosesItsLeaseIsReplaced() {
-        fleet.failAt(point -> writes(point, "ip-10-0-0-1", "/usr/bin/kubelet"), Failure.lostBefore());
+        fleet.failAt(point -> writes(point, "ip-10-0-0-1", "/usr/bin/kubelet"), Fault.lostBefore());
         apply(1);
         assertTrue(sent() <= 2 * ONE_COPY, () -> sent() + " bytes");
     }
@@ -152,7 +152,7 @@ class HandedOnTest {
 
     @Test
     void nothingListensAfterAFailedStep_whileKhaIsStillOpen() {
-        fleet.failAlways(point -> writes(point, "ip-10-0-0-15", "/usr/bin/kubectl"), Failure.exit(1, "no"));
+        fleet.failAlways(point -> writes(point, "ip-10-0-0-15", "/usr/bin/kubectl"), Fault.exit(1, "no"));
         try (var kha = Kha.over(fleet, o -> o.recipe(FILES))) {
             assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster)));
             assertFalse(fleet.hosts().stream().anyMatch(Copies::listens));

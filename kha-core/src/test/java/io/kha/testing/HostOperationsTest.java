@@ -80,7 +80,7 @@ class HostOperationsTest {
 
     @Test
     void aFullDiskRefusesWritesUntilThereIsRoom() throws Exception {
-        sim.fleet.failAt(p -> p.is(Op.WriteFile.class), Failure.of(Failure.Kind.DISK_FULL));
+        sim.fleet.failAt(p -> p.is(Op.WriteFile.class), Fault.of(Fault.Kind.DISK_FULL));
         assertTrue(sim.run(write("/opt/a", "")).err().contains("No space left"));
         assertEquals(1, sim.run(write("/opt/a", "")).exit());
         sim.host.freeDisk();

@@ -49,7 +49,7 @@ final class Invariants implements Observer {
                     reached = point;
                     return false;
                 },
-                Failure.lostBefore());
+                Fault.lostBefore());
         fleet.programWhenInstalled("kubeadm", (host, argv, input) -> {
             boolean founds = argv.get(1).equals("init");
             if (founds) {

@@ -81,7 +81,7 @@ class InvariantsTest {
 
     @Test
     void soIsWhatItTakesAwayWithNobodyWaiting() throws InterruptedException {
-        lab.fleet.failAt(p -> p.op() instanceof Op.Exec, Failure.of(Failure.Kind.LOST_RUNNING_ON));
+        lab.fleet.failAt(p -> p.op() instanceof Op.Exec, Fault.of(Fault.Kind.LOST_RUNNING_ON));
         assertThrows(TransportException.class, () -> does(master(2), run("reset", "kubeadm", "reset", "--force")));
         assertEquals(List.of(), invariants.broken());
         lab.fleet.host(master(2).name()).parts().detached.run();

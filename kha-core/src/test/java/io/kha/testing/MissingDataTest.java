@@ -116,7 +116,7 @@ class MissingDataTest {
         site.fleet.failAt(
                 point ->
                         point.op() instanceof Op.WriteFile write && write.path().endsWith("/kha-identity"),
-                Failure.of(Failure.Kind.UNDONE));
+                Fault.of(Fault.Kind.UNDONE));
         assertInstanceOf(Outcome.Failed.class, site.with(kha -> kha.apply(kha.plan(cluster))));
         site.apply(cluster);
         assertEquals("[]", site.findings(cluster));

@@ -132,8 +132,8 @@ final class Race {
                     }
                     return false;
                 },
-                Failure.lostBefore());
-        lab.fleet.failAlways(point -> !over[0] && seen[0] == lost && lost > 0, Failure.of(Failure.Kind.LOST_LATE));
+                Fault.lostBefore());
+        lab.fleet.failAlways(point -> !over[0] && seen[0] == lost && lost > 0, Fault.of(Fault.Kind.LOST_LATE));
     }
 
     private void another() {

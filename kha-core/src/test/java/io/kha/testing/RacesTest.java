@@ -29,7 +29,7 @@ class RacesTest {
         static Calm of(Trial.Kind kind) {
             var lab = Trial.prepared(kind);
             var points = new int[1];
-            lab.fleet.failAlways(p -> p.kind() != Point.Kind.PHASE && points[0]++ < 0, Failure.lostBefore());
+            lab.fleet.failAlways(p -> p.kind() != Point.Kind.PHASE && points[0]++ < 0, Fault.lostBefore());
             try (var kha = lab.kha()) {
                 kha.apply(kha.plan(lab.cluster)).orThrow();
                 int all = points[0];

@@ -51,9 +51,9 @@ class ResumedPlanTest {
                         .network(Cni.bridge("10.244.0.0/16"))
                         .programs(Programs.apt(a -> a.uri("https://packages.example.org/k8s"))));
         var fleet = SimulatedFleet.of(cluster);
-        fleet.failAt(p -> p.host().equals("ip-10-0-0-11") && p.kind() == Point.Kind.OP, Failure.exit(1, "no"));
+        fleet.failAt(p -> p.host().equals("ip-10-0-0-11") && p.kind() == Point.Kind.OP, Fault.exit(1, "no"));
         fleet.failAt(
-                p -> p.op() instanceof Op.Install i && i.versions().containsKey("containerd"), Failure.exit(1, "no"));
+                p -> p.op() instanceof Op.Install i && i.versions().containsKey("containerd"), Fault.exit(1, "no"));
         try (var kha = Kha.over(fleet, o -> o.recipe(Recipe.standard(null)).executor(Runnable::run))) {
             var saved = Plan.read(cluster, kha.plan(cluster).toJson());
             assertInstanceOf(Outcome.Failed.class, kha.apply(saved));
@@ -73,7 +73,7 @@ class ResumedPlanTest {
                         && p.kind() == Point.Kind.OP
                         && !HistoryWrites.is(p.op())
                         && ++first[0] == index,
-                Failure.exit(1, "no"));
+                Fault.exit(1, "no"));
         var name = kind + ", operation " + index + " on " + host;
         var failed = assertInstanceOf(Outcome.Failed.class, apply(lab, json), name);
         var rest = apply(lab, remaining ? failed.remaining().toJson() : json);

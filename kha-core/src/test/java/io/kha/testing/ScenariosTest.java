@@ -105,7 +105,7 @@ class ScenariosTest {
                     made[0] |= lab.fleet.host("ip-10-0-0-1").file(superAdmin).exists();
                     return false;
                 },
-                Failure.lostBefore());
+                Fault.lostBefore());
         lab.apply().orThrow();
         lab.isDone();
         assertTrue(made[0], "the simulated init leaves them as the real one does");
@@ -149,7 +149,7 @@ class ScenariosTest {
         lab.fleet.failAt(
                 p -> p.is(Op.Unit.class)
                         && p.op().equals(new Op.Unit("kha-keepalived.service", Op.Unit.Action.RESTART)),
-                Failure.exit(1, "no"));
+                Fault.exit(1, "no"));
         host.write("/etc/kha/keepalived.conf", "nonsense\n");
         host.write(
                 "/etc/systemd/system/kha-keepalived.service.d/50-kha.conf", "[Service]\nEnvironment=KHA_CONFIG=old\n");
@@ -228,7 +228,7 @@ class ScenariosTest {
                 p -> p.host().equals("ip-10-0-0-2")
                         && p.op() instanceof Op.WriteFile w
                         && w.path().endsWith("etcd.env"),
-                Failure.of(Failure.Kind.DISK_FULL));
+                Fault.of(Fault.Kind.DISK_FULL));
         var failed = assertInstanceOf(Outcome.Failed.class, lab.apply());
         assertTrue(
                 failed.failure().message().contains("No space left"),
@@ -306,7 +306,7 @@ class ScenariosTest {
         host.parts().flushed = flushed;
         reset(lab, host);
         lab.fleet.advance(Duration.ofMinutes(1));
-        lab.fleet.failAt(p -> p.phase().equals("join/control-plane-join"), Failure.of(Failure.Kind.CRASH_BEFORE));
+        lab.fleet.failAt(p -> p.phase().equals("join/control-plane-join"), Fault.of(Fault.Kind.CRASH_BEFORE));
         assertInstanceOf(Outcome.Failed.class, lab.apply());
         assertEquals(
                 flushed,
@@ -403,7 +403,7 @@ class ScenariosTest {
                 p -> p.host().equals("ip-10-0-0-1")
                         && p.op() instanceof Op.WriteFile w
                         && w.path().equals(CERTIFICATE),
-                Failure.of(Failure.Kind.CRASH_BEFORE));
+                Fault.of(Fault.Kind.CRASH_BEFORE));
         assertInstanceOf(Outcome.Failed.class, lab.apply());
         assertEquals(1, replaced(lab, before), "it has none now");
         lab.fleet.boot(lab.fleet.host("ip-10-0-0-1"));

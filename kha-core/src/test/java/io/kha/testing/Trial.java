@@ -165,7 +165,7 @@ final class Trial {
         }
         if (kind == Kind.INIT_FAILED) {
             var lab = prepared(Kind.BRING_UP);
-            lab.fleet.failAt(point -> point.phase().equals("init/kubeconfig"), Failure.exit(1, "failed"));
+            lab.fleet.failAt(point -> point.phase().equals("init/kubeconfig"), Fault.exit(1, "failed"));
             lab.apply();
             lab.fleet.forget();
             return lab;
@@ -210,7 +210,7 @@ final class Trial {
     String run(Map<String, String> wanted) {
         if (kind == Kind.INIT_FAILED) { // by chance, one seed in thousands loses this answer
             lab.fleet.failAt(
-                    point -> point.op() instanceof Op.Exec exec && exec.argv().contains("init"), Failure.lostAfter());
+                    point -> point.op() instanceof Op.Exec exec && exec.argv().contains("init"), Fault.lostAfter());
         }
         return judged(wanted);
     }

@@ -8,7 +8,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Images;
 import io.kha.Progress;
-import io.kha.step.ClusterApi;
+import io.kha.internal.render.ApiManifests;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ class JoinedHostTest extends OnTheLab {
     /** Only masters, to which no image is sent. */
     private Cluster mirrored() {
         var image = REPOSITORY + "/flannel:0.14.0";
-        var flannel = ClusterApi.networkManifest(
+        var flannel = ApiManifests.network(
                 cluster.with(c -> c.network(Cni.flannel(PODS).image(image).pluginImage(image))));
         return lab.packages(cluster).with(c -> {
             c.workers(List.of())

@@ -16,6 +16,7 @@ import io.kha.Outcome;
 import io.kha.Progress;
 import io.kha.Rotation;
 import io.kha.Secret;
+import io.kha.internal.util.Diagnostics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -169,7 +170,7 @@ abstract class LongLivedStages extends LongLivedCluster {
         var window = new MaintenanceWindow(closing.minusHours(1), closing, ZoneOffset.UTC);
         var outcome = kha.apply(plan, Progress.console(), Cancellation.outside(window));
         says(
-                Outcome.Cancelled.WINDOW,
+                Diagnostics.WINDOW_PLACE,
                 assertInstanceOf(Outcome.Cancelled.class, outcome).reason());
         assertEquals(MASTER, script.ssh(MASTER, "test ! -e /run/reboot-required && uniq /srv/gated"));
         assertEquals("", admin("get nodes -o jsonpath={..unschedulable}"));

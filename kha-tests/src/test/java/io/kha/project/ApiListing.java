@@ -7,7 +7,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -21,7 +20,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a package offers to programs, a line for each thing that a program can rely on. */
+/** What a package offers to programs, with a line for each type and member. */
 final class ApiListing {
     private static final Set<String> OF_OBJECTS = Set.of("equals", "hashCode", "toString");
 
@@ -96,26 +95,6 @@ final class ApiListing {
                 type,
                 "is a " + (Modifier.isAbstract(type.getModifiers()) && !type.isInterface() ? "abstract " : "") + kind
                         + list("<", type.getTypeParameters(), ">"));
-        if (type.isSealed()) {
-            line(
-                    type,
-                    "has only the kinds "
-                            + names(Arrays.stream(type.getPermittedSubclasses()).map(Class::getName)));
-        }
-        if (type.isEnum()) {
-            line(
-                    type,
-                    "has only the constants "
-                            + names(Arrays.stream(type.getEnumConstants()).map(c -> ((Enum<?>) c).name())));
-        }
-        if (type.isRecord()) {
-            line(
-                    type,
-                    "has only the components "
-                            + Arrays.stream(type.getRecordComponents())
-                                    .map(RecordComponent::toString)
-                                    .collect(Collectors.joining(", ")));
-        }
         supertypes(type, type);
         if (Modifier.isAbstract(type.getModifiers()) && !type.isSealed()) {
             line(

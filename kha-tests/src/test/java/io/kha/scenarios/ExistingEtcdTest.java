@@ -26,7 +26,7 @@ import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.fixtures.Fleets;
 import io.kha.fixtures.Sample;
-import io.kha.testing.Failure;
+import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -273,7 +273,7 @@ class ExistingEtcdTest {
                                 point.op() == null ? point.phase() : point.op().describe())
                         && (passed.size() % stride == Sample.offset(stride)
                                 || point.phase().equals("init/addon")),
-                Failure.of(Failure.Kind.CRASH_BEFORE));
+                Fault.of(Fault.Kind.CRASH_BEFORE));
         int cuts = 0;
         while (kha.apply(kha.plan(CLUSTER)) instanceof Outcome.Failed failed) {
             assertFalse(host(0).reachable(), failed::toString);

@@ -10,7 +10,7 @@ import io.kha.Outcome;
 import io.kha.Rotation;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.internal.simulation.host.Files;
-import io.kha.testing.Failure;
+import io.kha.testing.Fault;
 import io.kha.testing.SimulatedHost;
 import java.util.List;
 import java.util.stream.Stream;
@@ -31,7 +31,7 @@ class HalfWrittenFilesTest extends WithSeededHosts {
     }
 
     private void powerCut(String name, String phase) {
-        fleet.failAt(p -> p.host().equals(name) && p.phase().equals(phase), Failure.of(Failure.Kind.CRASH_BEFORE));
+        fleet.failAt(p -> p.host().equals(name) && p.phase().equals(phase), Fault.of(Fault.Kind.CRASH_BEFORE));
         assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster)));
         fleet.hosts().forEach(fleet::crash);
         fleet.hosts().forEach(fleet::boot);
@@ -110,7 +110,7 @@ class HalfWrittenFilesTest extends WithSeededHosts {
         var removed = List.of("/etc/kubernetes/cloud.conf", VIP, "/etc/kubernetes/manifests/kube-scheduler.yaml");
         removed.subList(0, 2).forEach(path -> host.write(path, "# the user's\n"));
         cluster = cluster.with(c -> c.kubernetes("1.36.2"));
-        fleet.failAt(p -> p.phase().equals("upgrade/kube-controller-manager"), Failure.exit(1, "failed"));
+        fleet.failAt(p -> p.phase().equals("upgrade/kube-controller-manager"), Fault.exit(1, "failed"));
         assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster)));
         removed.forEach(path ->
                 assertTrue(host.file("/var/lib/kha/before-kubeadm" + path).exists(), path));
@@ -186,7 +186,7 @@ class HalfWrittenFilesTest extends WithSeededHosts {
 
     @Test
     void aKeyWithoutItsCertificateGoes_andAnAuthorityNever() {
-        fleet.failAt(p -> p.phase().equals("init/control-plane"), Failure.exit(1, "killed"));
+        fleet.failAt(p -> p.phase().equals("init/control-plane"), Fault.exit(1, "killed"));
         assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster)));
         fleet.host("m1").delete("/etc/kubernetes/pki/apiserver.crt");
         fleet.host("m1").write("/etc/kubernetes/pki/front-proxy-ca.crt", "");

@@ -17,7 +17,6 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.fixtures.Sample;
-import io.kha.testing.Failure;
 import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.testing.Program;
@@ -49,8 +48,8 @@ class NetworkOutageTest {
                     .network(Cni.flannel("10.244.0.0/16")));
     private static final Cluster NEW = OLD.with(c -> c.kubernetes("1.36.3")
             .maintenance(m -> m.afterReturn(Gate.command("synced").timeout(Duration.ofSeconds(20)))));
-    private static final List<Failure.Kind> BREAKS =
-            List.of(Failure.Kind.LOST_BEFORE, Failure.Kind.LOST_AFTER, Failure.Kind.LOST_RUNNING_ON);
+    private static final List<Fault.Kind> BREAKS =
+            List.of(Fault.Kind.LOST_BEFORE, Fault.Kind.LOST_AFTER, Fault.Kind.LOST_RUNNING_ON);
 
     /** Simulated hosts behind a link. When it goes down, idle connections and their locks end too. */
     private static final class Link extends ForwardingTransport {
@@ -87,7 +86,7 @@ class NetworkOutageTest {
             return down;
         }
 
-        void apply(Cluster wanted, Predicate<Point> where, Failure first, Failure meanwhile) {
+        void apply(Cluster wanted, Predicate<Point> where, Fault first, Fault meanwhile) {
             try (var kha = Kha.over(this, o -> o.executor(Runnable::run))) {
                 var plan = Plan.read(wanted, kha.plan(wanted).toJson());
                 fleet.failAlways(point -> points.add(point) && isDown(), meanwhile);

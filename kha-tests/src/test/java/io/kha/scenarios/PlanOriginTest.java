@@ -177,7 +177,7 @@ class PlanOriginTest extends WithSeededHosts {
         assertNotEquals(digest(first), digest(readIn("ada", "other")));
     }
 
-    /** Applies a copy without the origin, as programs can make it. */
+    /** Applies a copy without the origin, as plans before format 4 are. */
     private void applyUnnamed(Plan plan, String job) {
         var named = String.join(" ", origin(plan).job());
         assertTrue(named.matches(job), named);
@@ -188,7 +188,7 @@ class PlanOriginTest extends WithSeededHosts {
     }
 
     @Test
-    void eachJobIsNamed_andIsKnownByItsStepsInAProgramsOwnPlan() {
+    void eachJobIsNamed_andIsKnownByItsStepsWithoutTheName() {
         running(c -> {});
         applyUnnamed(restore(), "restore [0-9a-f-]+ swaps with-backup");
         applyUnnamed(kha.undoRestore(cluster), "restore [0-9-]+ swaps without-backup");

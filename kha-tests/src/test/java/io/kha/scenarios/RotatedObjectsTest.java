@@ -18,11 +18,11 @@ import io.kha.Plan;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.recipe.workloads.OwnConditions;
 import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;
 import io.kha.k8s.LoopbackHost;
 import io.kha.k8s.OpensTunnels;
-import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -380,7 +380,7 @@ class RotatedObjectsTest {
                 @Override
                 public String needless() {
                     var wait = (Op.AwaitCondition) batch.ops().get(current);
-                    ClusterApi.lacking(wait, text(wait.path())).orElseThrow().stream()
+                    OwnConditions.lacking(wait, text(wait.path())).orElseThrow().stream()
                             .limit(1)
                             .forEach(line -> {
                                 awaited.add(line);

@@ -12,7 +12,7 @@ import io.kha.Outcome;
 import io.kha.Programs;
 import io.kha.RunEvent;
 import io.kha.Timeline;
-import io.kha.testing.Failure;
+import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
 import java.time.Duration;
@@ -44,7 +44,7 @@ class TimelineTest {
                     }
                     return false;
                 },
-                Failure.exit(1, "never happens"));
+                Fault.exit(1, "never happens"));
         try (var kha = Kha.over(fleet, o -> o.listener(timeline).listener(events::add))) {
             kha.apply(kha.plan(cluster)).orThrow();
         }
@@ -69,7 +69,7 @@ class TimelineTest {
     void aFailureKeepsItsLines_andHasItsRemedy() {
         var timeline = Timeline.create();
         var fleet = SimulatedFleet.of(cluster);
-        fleet.failAlways(point -> point.op() != null, Failure.exit(1, "<first>\nsecond"));
+        fleet.failAlways(point -> point.op() != null, Fault.exit(1, "<first>\nsecond"));
         try (var kha = Kha.over(fleet, o -> o.listener(timeline))) {
             var failed = (Outcome.Failed) kha.apply(kha.plan(cluster));
             var elsewhere = new io.kha.Failure("other", "a/step", "", 1, "no disk", "add one");

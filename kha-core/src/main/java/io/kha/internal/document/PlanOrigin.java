@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * @param agenda the steps that are postponed or moved
  */
 public record PlanOrigin(String kha, String definition, List<String> job, List<String> leftOut, Agenda agenda) {
-    /** Of a plan from before format 4, or from {@link Plan#of}. */
+    /** Of a plan from before format 4, and of one that the planner has not finished yet. */
     public static final PlanOrigin UNKNOWN = new PlanOrigin("", "", List.of(), List.of(), Agenda.AS_IN_RECIPE);
 
     public static PlanOrigin of(Plan plan) {
@@ -38,7 +38,7 @@ public record PlanOrigin(String kha, String definition, List<String> job, List<S
         return (Plan) call(rest, "ended", (Object) why.toArray(Diagnostic[]::new));
     }
 
-    /** The released Outcome records can carry data only in their Plan, whose public methods may name no internal type. */
+    /** The Outcome records carry this data in their Plan, whose public methods may name no internal type. */
     private static Object call(Plan plan, String name, Object... arguments) {
         try {
             var method = Plan.class.getDeclaredMethod(

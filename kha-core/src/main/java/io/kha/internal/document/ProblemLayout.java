@@ -173,7 +173,7 @@ public final class ProblemLayout {
                 .collect(Collectors.joining());
     }
 
-    /** For the released {@link io.kha.Messages#wrap}, which is given nothing but finished text. */
+    /** Breaks long lines between words, for a terminal. Commands, YAML, quoted text and the output of commands stay whole. */
     public static String wrapped(String text, int columns) {
         var lines = new ArrayList<String>();
         boolean section = false;

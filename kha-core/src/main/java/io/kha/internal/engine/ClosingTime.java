@@ -9,6 +9,7 @@ import io.kha.Problem;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
@@ -88,7 +89,7 @@ final class ClosingTime {
                 .distinct()
                 .toList();
         var why = Problem.warning(
-                Outcome.Cancelled.WINDOW,
+                Diagnostics.WINDOW_PLACE,
                 "the window " + window.orElseThrow() + (end.equals(Instant.MIN) ? " is not open" : " has closed")
                         + (nodes.isEmpty() ? "" : "; nodes that remain: " + Lists.few(nodes)),
                 "apply again in the next window");

@@ -1,7 +1,6 @@
 package io.kha.internal.engine;
 
 import io.kha.ErrorCode;
-import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Problem;
 import io.kha.internal.document.PlanOrigin;
@@ -9,6 +8,7 @@ import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.Area;
 import io.kha.internal.step.Reported;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -50,7 +50,7 @@ final class Postponements {
     static Postponements resuming(Plan plan) {
         var it = new Postponements();
         var cause = Problem.warning(
-                Outcome.Cancelled.POSTPONED,
+                Diagnostics.POSTPONED_PLACE,
                 "the saved plan does not revert manual changes to an add-on's objects",
                 "to keep the changes, put them into the add-on; to revert them, plan again, and confirm that loss");
         PlanOrigin.of(plan).agenda().postponed().stream()

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.RandomAccess;
 
-/** A report's check ids. The released record Report cannot get a component, so its other data travels with this list. Immutable. */
+/** A report's check ids. Report has no component for its other data, so that travels with this list. Immutable. */
 public final class CheckIds extends AbstractList<String> implements RandomAccess {
     private final List<String> ids;
     private final String leaders;

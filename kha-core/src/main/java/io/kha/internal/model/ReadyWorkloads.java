@@ -144,7 +144,7 @@ public final class ReadyWorkloads {
         var explained = new ArrayList<>(lines);
         for (int i = 0; i < Math.min(EXPLAINED, lines.size()); i++) {
             var line = lines.get(i);
-            // The released ClusterApi.explained is given nothing but these lines.
+            // OwnConditions.explained is given nothing but these lines.
             var workload = line.replaceFirst("(?s): .*", "");
             if (workload.matches("[a-z0-9-]+/[A-Za-z]+/[a-z0-9.-]+") && !line.contains("FailedCreate")) {
                 explained.set(

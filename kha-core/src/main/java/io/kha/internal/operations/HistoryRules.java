@@ -86,8 +86,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
      * applied twice, and one of an earlier release cannot tell which applies are later, so for these only other definitions count.
      */
     Optional<Refusal> overtaken(Plan plan, Fleet fleet) {
-        boolean assembled = plan.format() > 2 && plan.identity().isEmpty() && !plan.updatesHistory(); // by Plan.of
-        if (!binds() || assembled) {
+        if (!binds()) {
             return Optional.empty();
         }
         var form = form(fleet);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Waits for rollouts that excuse the pods which need a node that is out for repair. {@code ClusterApi.lacking} evaluates them. */
+/** Waits for rollouts that excuse the pods which need a node that is out for repair. {@code OwnConditions.lacking} evaluates them. */
 public final class RepairWaits {
     /** Ends a finding about a workload that lacks only such pods. */
     public static final String EXCUSE = "; the missing pods need a node that is out for repair";

@@ -3,7 +3,6 @@ package io.kha.internal.step;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Finding;
-import io.kha.Outcome;
 import io.kha.Problem;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Statement;
@@ -14,7 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Makes the records that steps, reviews and checks return. They are released and have room only for words, so the whole {@link Diagnostic}
+ * Makes the records that steps, reviews and checks return. They have room only for words, so the whole {@link Diagnostic}
  * is left with the call's fleet, where the engine takes it from.
  */
 public final class Reported {
@@ -39,16 +38,16 @@ public final class Reported {
     }
 
     public static Decision postponed(Fleet fleet, Statement what, Help help) {
-        return refused(fleet, Outcome.Cancelled.POSTPONED, what, help);
+        return refused(fleet, Diagnostics.POSTPONED_PLACE, what, help);
     }
 
     public static Decision postponed(Fleet fleet, String what, Help help) {
-        return refused(fleet, Outcome.Cancelled.POSTPONED, what, help);
+        return refused(fleet, Diagnostics.POSTPONED_PLACE, what, help);
     }
 
     /** The released {@link Decision#postponed} can mark its record only by the place. All later code asks for the error code. */
     public static boolean isPostponed(Decision decision) {
-        return decision instanceof Decision.Refused it && it.where().equals(Outcome.Cancelled.POSTPONED);
+        return decision instanceof Decision.Refused it && it.where().equals(Diagnostics.POSTPONED_PLACE);
     }
 
     public static Problem error(Fleet fleet, String where, String what, Help help) {
@@ -102,7 +101,7 @@ public final class Reported {
 
     /** The diagnostics behind the records of one call. A refusal, a problem and a finding with the same components share one. */
     public static final class Table {
-        // Steps and checks return the released Decision.Refused and Finding, which hold only text and cannot grow.
+        // Steps and checks return Decision.Refused and Finding, which hold only text.
         private final Map<Problem, Diagnostic> all = new HashMap<>();
 
         /** The first code counts. */

@@ -1,11 +1,11 @@
 package io.kha.internal.step;
 
 import io.kha.ErrorCode;
-import io.kha.Outcome;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.remedy.Help;
 import io.kha.internal.remedy.Statement;
+import io.kha.internal.util.Diagnostics;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
 import io.kha.transport.Op;
@@ -40,12 +40,12 @@ public interface Reviewer {
         /** The warning for work that is due, but that no step of this plan can do. The apply then ends as postponed. */
         public Problem skipped(String headline, Help help, String... details) {
             var it = help.error(ErrorCode.POSTPONED, fleet.cluster().wording(), "", headline, details);
-            return Reported.problem(fleet, it.as(Problem.Severity.WARNING, Outcome.Cancelled.POSTPONED));
+            return Reported.problem(fleet, it.as(Problem.Severity.WARNING, Diagnostics.POSTPONED_PLACE));
         }
 
         /** Leaves a step to a later plan, as if it had decided {@link io.kha.step.Decision#postponed}. */
         public void postpone(String step, String what, String remedy) {
-            requests.postponed().putIfAbsent(step, Problem.warning(Outcome.Cancelled.POSTPONED, what, remedy));
+            requests.postponed().putIfAbsent(step, Problem.warning(Diagnostics.POSTPONED_PLACE, what, remedy));
         }
 
         public void postpone(String step, String what, Help help) {
@@ -53,7 +53,7 @@ public interface Reviewer {
         }
 
         public void postpone(String step, Statement what, Help help) {
-            requests.postponed().putIfAbsent(step, Reported.warning(fleet, Outcome.Cancelled.POSTPONED, what, help));
+            requests.postponed().putIfAbsent(step, Reported.warning(fleet, Diagnostics.POSTPONED_PLACE, what, help));
         }
     }
 

@@ -4,7 +4,6 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
-import io.kha.Outcome;
 import io.kha.Problem;
 import io.kha.step.UnknownRead;
 import java.util.Collection;
@@ -26,6 +25,11 @@ public final class Diagnostics {
             ErrorCode.NOT_ALLOWED,
             ErrorCode.MISSING_DEPENDENCY,
             ErrorCode.OTHER_CLUSTER);
+    /** The {@link Problem#where()} of the warning that a maintenance window is closed. Saved plans have this text. */
+    public static final String WINDOW_PLACE = "maintenance window";
+
+    /** The {@link Problem#where()} of a warning or a refusal that postpones work. Saved plans have this text. */
+    public static final String POSTPONED_PLACE = "postponed";
 
     private Diagnostics() {}
 
@@ -35,11 +39,11 @@ public final class Diagnostics {
         return Diagnostic.of(code, Problem.error(where, line, remedy));
     }
 
-    /** For a bare record, as programs and old saved plans give it. Two places of warnings are released, and stand for their codes. */
+    /** For a bare record, as programs and old saved plans give it. Two places of warnings stand for their codes. */
     public static Diagnostic of(Problem it, ErrorCode otherwise) {
         var code = switch (it.severity() == Problem.Severity.WARNING ? it.where() : "") {
-            case Outcome.Cancelled.POSTPONED -> ErrorCode.POSTPONED;
-            case Outcome.Cancelled.WINDOW -> ErrorCode.WINDOW_CLOSED;
+            case POSTPONED_PLACE -> ErrorCode.POSTPONED;
+            case WINDOW_PLACE -> ErrorCode.WINDOW_CLOSED;
             default -> otherwise;
         };
         return Diagnostic.of(code, it);

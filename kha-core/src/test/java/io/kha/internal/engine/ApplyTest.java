@@ -13,7 +13,7 @@ import io.kha.Secret;
 import io.kha.step.Decision;
 import io.kha.step.Recipe;
 import io.kha.step.Step;
-import io.kha.testing.Failure;
+import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.testing.Program;
 import io.kha.transport.Batch;
@@ -135,7 +135,7 @@ class ApplyTest {
     @Test
     void aGateThatStaysShutKeepsTheOthersAsTheyAre() {
         bench.fleet.failAt(
-                p -> p.op() instanceof Op.WriteFile w && w.path().equals("/opt/healthy"), Failure.exit(1, "no"));
+                p -> p.op() instanceof Op.WriteFile w && w.path().equals("/opt/healthy"), Fault.exit(1, "no"));
         var rolling = everywhere(file("/opt/new", "x")).rolling("file/opt/healthy");
         try (var kha = bench.kha(rolling, everywhere(file("/opt/healthy", "x")))) {
             assertEquals("m1", failed(kha, kha.plan(bench.cluster)).failure().host());
@@ -261,7 +261,7 @@ class ApplyTest {
     @Test
     void anOutcomeThatIsNotKnownIsReadBackAndNotRepeated() {
         var count = new int[1];
-        bench.fleet.failAt(p -> p.is(Op.Exec.class), Failure.lostAfter());
+        bench.fleet.failAt(p -> p.is(Op.Exec.class), Fault.lostAfter());
         var events = new ArrayList<Event>();
         try (var kha = bench.kha(on("m1", counting(count)), on("m1", file("/opt/next", "x")))) {
             kha.apply(kha.plan(bench.cluster), events::add).orThrow();
@@ -273,7 +273,7 @@ class ApplyTest {
 
     @Test
     void aHostThatGoesDownIsNamedWithWhatWasUnderWay() {
-        bench.fleet.failAt(p -> p.is(Op.Exec.class), Failure.of(Failure.Kind.CRASH_BEFORE));
+        bench.fleet.failAt(p -> p.is(Op.Exec.class), Fault.of(Fault.Kind.CRASH_BEFORE));
         try (var kha = bench.kha(on("m1", counting(new int[1])), on("m2", file("/opt/next", "x")))) {
             var failed = failed(kha, kha.plan(bench.cluster));
             assertEquals("m1", failed.failure().host());
@@ -320,7 +320,7 @@ class ApplyTest {
                         ? Decision.satisfied()
                         : written(seen, "/opt/b", "mine"));
         for (int i = 0; i < 2; i++) { // on the connection that was there, and on a new one
-            bench.fleet.failAt(p -> p.kind() == Point.Kind.LEASE && p.host().equals("m2"), Failure.lostBefore());
+            bench.fleet.failAt(p -> p.kind() == Point.Kind.LEASE && p.host().equals("m2"), Fault.lostBefore());
         }
         var recipe = Recipe.of(List.of(on("m1", first), on("m2", second).after("first")));
         try (var kha = Kha.over(
@@ -393,7 +393,7 @@ class ApplyTest {
 
     @Test
     void aStepThatExceedsItsTimeSaysSo() {
-        bench.fleet.failAt(p -> p.is(Op.Exec.class), Failure.exit(137, ""));
+        bench.fleet.failAt(p -> p.is(Op.Exec.class), Fault.exit(137, ""));
         try (var kha = bench.kha(on("m1", counting(new int[1])))) {
             assertTrue(failed(kha, kha.plan(bench.cluster))
                     .failure()

@@ -20,7 +20,7 @@ import io.kha.step.Seen;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.testing.Between;
-import io.kha.testing.Failure;
+import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.testing.Program;
 import io.kha.transport.Batch;
@@ -278,7 +278,7 @@ class PlanTest {
     @Test
     void anAnswerThatDoesNotComeIsNotTakenForAbsent() {
         bench.fleet.failAlways(
-                p -> p.kind() == Point.Kind.READS && p.host().equals("m1"), Failure.of(Failure.Kind.UNANSWERED));
+                p -> p.kind() == Point.Kind.READS && p.host().equals("m1"), Fault.of(Fault.Kind.UNANSWERED));
         try (var kha = bench.kha(on("m1", file("/opt/a", "a")))) {
             var plan = kha.plan(bench.cluster);
             assertTrue(plan.isEmpty());
@@ -290,7 +290,7 @@ class PlanTest {
     @Test
     void whatAHostDoesNotTellForAReasonItHasNamedIsNoFurtherProblem() {
         bench.fleet.failAlways(
-                p -> p.kind() == Point.Kind.READS && p.host().equals("m1"), Failure.of(Failure.Kind.UNANSWERED));
+                p -> p.kind() == Point.Kind.READS && p.host().equals("m1"), Fault.of(Fault.Kind.UNANSWERED));
         var refusing =
                 step("knows/why", List.of(), (seen, fleet) -> Decision.refused("m1", "it has no sudo", "give it"));
         try (var kha = bench.kha(on("m1", refusing), on("m1", file("/opt/a", "a")))) {

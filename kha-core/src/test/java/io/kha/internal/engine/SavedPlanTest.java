@@ -29,7 +29,7 @@ import io.kha.internal.util.Build;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Placement;
-import io.kha.testing.Failure;
+import io.kha.testing.Fault;
 import io.kha.testing.Program;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
@@ -162,7 +162,7 @@ class SavedPlanTest {
     @CsvSource({"false", "true"})
     void whatWasHalfAppliedGoesOn(boolean remaining) {
         var json = saved(TWO_HOSTS);
-        bench.fleet.failAt(p -> p.host().equals("m1") && p.index() == 2, Failure.exit(1, "no"));
+        bench.fleet.failAt(p -> p.host().equals("m1") && p.index() == 2, Fault.exit(1, "no"));
         var failed = assertInstanceOf(Outcome.Failed.class, apply(json, e -> {}, TWO_HOSTS));
         var rest = remaining ? failed.remaining().toJson() : json;
         apply(rest, e -> {}, TWO_HOSTS).orThrow();

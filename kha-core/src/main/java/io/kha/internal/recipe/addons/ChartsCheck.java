@@ -78,7 +78,7 @@ public final class ChartsCheck extends NamedCheck implements SymptomCheck {
             }
             var unexcused = ChartReady.unexcused(chart, fleet);
             for (var what : ChartReady.lacking(chart, fleet)) {
-                // These are the lines of the released ClusterApi.lacking, which begin with namespace/Kind/name.
+                // These are the lines of OwnConditions.lacking, which begin with namespace/Kind/name.
                 var describe = "kubectl -n " + what.replaceFirst("(?s)/.*", "") + " describe pods";
                 var look = Help.of("run ", Help.inspect(List.of(), describe));
                 boolean excused = !unexcused.contains(what);

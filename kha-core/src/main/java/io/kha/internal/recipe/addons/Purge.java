@@ -11,6 +11,7 @@ import io.kha.internal.model.Charts;
 import io.kha.internal.objects.Deletion;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ObjectName;
+import io.kha.internal.render.ApiManifests;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.ParseCache;
@@ -19,7 +20,6 @@ import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.YamlTrees;
-import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
@@ -154,7 +154,7 @@ public final class Purge {
         var cluster = fleet.cluster();
         var all = new TreeMap<>(Map.of(
                 "the pod network", indexed(cluster.network().manifest().orElse(""), "default", fleet),
-                "the cloud controller manager", indexed(ClusterApi.cloudManifest(cluster), "default", fleet)));
+                "the cloud controller manager", indexed(ApiManifests.cloudController(cluster), "default", fleet)));
         AllAddons.manifests(cluster).forEach(it -> all.put(it.name(), indexed(it.text(), it.namespace(), fleet)));
         return all;
     }

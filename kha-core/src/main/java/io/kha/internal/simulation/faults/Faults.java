@@ -1,6 +1,6 @@
 package io.kha.internal.simulation.faults;
 
-import io.kha.testing.Failure;
+import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.transport.Op;
 import java.util.ArrayList;
@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The planned faults, by point. Guarded by the fleet's lock. */
 public final class Faults {
-    private record Given(Predicate<Point> where, Failure failure, boolean once, boolean kills) {}
+    private record Given(Predicate<Point> where, Fault fault, boolean once, boolean kills) {}
 
     /** Picks faults by a seed. */
     public interface Seeded {
         @Nullable
-        Failure at(Point point);
+        Fault at(Point point);
     }
 
     private final List<Given> all = new ArrayList<>();
@@ -46,13 +46,13 @@ public final class Faults {
         return dies || chaos != null && chaosKills.getAsBoolean();
     }
 
-    public void add(Predicate<Point> where, Failure failure, boolean once) {
-        all.add(new Given(where, failure, once, false));
+    public void add(Predicate<Point> where, Fault fault, boolean once) {
+        all.add(new Given(where, fault, once, false));
     }
 
     /** Kills the program after the first matching operation. */
     public void addDeath(Predicate<Point> where) {
-        all.add(new Given(where, Failure.lostAfter(), true, true));
+        all.add(new Given(where, Fault.lostAfter(), true, true));
     }
 
     public void clear() {
@@ -65,33 +65,33 @@ public final class Faults {
     }
 
     @Nullable
-    public Failure at(String host, Point.Kind kind) {
+    public Fault at(String host, Point.Kind kind) {
         return at(new Point(host, kind, null, 0, ""));
     }
 
     @Nullable
-    public Failure at(String host, Op op, int index) {
+    public Fault at(String host, Op op, int index) {
         return at(new Point(host, Point.Kind.OP, op, index, ""));
     }
 
     /** The fault at this point, or null. A fault that strikes once is removed. */
     @Nullable
     @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // the loop ends there
-    public Failure at(Point point) {
-        for (var fault : all) {
-            if (fits(fault.failure().kind(), point) && fault.where().test(point)) {
-                if (fault.once()) {
-                    all.remove(fault);
+    public Fault at(Point point) {
+        for (var given : all) {
+            if (fits(given.fault().kind(), point) && given.where().test(point)) {
+                if (given.once()) {
+                    all.remove(given);
                 }
-                dying = fault.kills();
-                return fault.failure();
+                dying = given.kills();
+                return given.fault();
             }
         }
         return chaos == null ? null : chaos.at(point);
     }
 
-    /** Whether a fault can happen at a point: what names an operation only at one, {@code UNANSWERED} only at reads. */
-    public static boolean fits(Failure.Kind kind, Point point) {
+    /** Whether a given can happen at a point: what names an operation only at one, {@code UNANSWERED} only at reads. */
+    public static boolean fits(Fault.Kind kind, Point point) {
         var op = point.op();
         return switch (kind) {
             case LOST_BEFORE, TIMEOUT -> point.kind() != Point.Kind.PHASE;
@@ -106,15 +106,15 @@ public final class Faults {
     }
 
     /** Whether the operation happens all the same. */
-    public static boolean happens(Failure failure) {
-        return switch (failure.kind()) {
+    public static boolean happens(Fault fault) {
+        return switch (fault.kind()) {
             case LOST_AFTER, LOST_RUNNING_ON, LOST_LATE, HALF_OPEN, CRASH_AFTER -> true;
             default -> false;
         };
     }
 
     /** Whether nobody answers in time. */
-    public static boolean silent(Failure failure) {
-        return failure.kind() == Failure.Kind.TIMEOUT || failure.kind() == Failure.Kind.HALF_OPEN;
+    public static boolean silent(Fault fault) {
+        return fault.kind() == Fault.Kind.TIMEOUT || fault.kind() == Fault.Kind.HALF_OPEN;
     }
 }

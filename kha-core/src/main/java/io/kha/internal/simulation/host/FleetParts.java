@@ -10,7 +10,7 @@ import io.kha.internal.simulation.faults.Observer;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.faults.PowerLost;
 import io.kha.internal.simulation.faults.Traffic;
-import io.kha.testing.Failure;
+import io.kha.testing.Fault;
 import io.kha.testing.Killed;
 import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
@@ -107,11 +107,11 @@ public final class FleetParts {
 
     /** A program begins a phase; here it can be interrupted. */
     public void phase(SimulatedHost host, String phase) {
-        var failure = faults.at(new Point(host.name(), Point.Kind.PHASE, null, 0, phase));
-        if (failure != null && failure.kind() == Failure.Kind.EXIT) {
-            throw new OpFailure(failure.exit(), failure.err());
+        var fault = faults.at(new Point(host.name(), Point.Kind.PHASE, null, 0, phase));
+        if (fault != null && fault.kind() == Fault.Kind.EXIT) {
+            throw new OpFailure(fault.exit(), fault.err());
         }
-        if (failure != null) {
+        if (fault != null) {
             host.fleet().crash(host);
             throw new PowerLost();
         }

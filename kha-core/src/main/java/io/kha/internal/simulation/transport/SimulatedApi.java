@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.transport;
 
 import io.kha.internal.objects.DryRun;
+import io.kha.internal.recipe.workloads.OwnConditions;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.Faults;
 import io.kha.internal.simulation.host.HostParts;
@@ -13,9 +14,8 @@ import io.kha.internal.simulation.kubernetes.Controllers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.kubernetes.NodeProxies;
 import io.kha.internal.simulation.objects.ApiDefaults;
-import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
-import io.kha.testing.Failure;
+import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -61,19 +61,19 @@ public final class SimulatedApi extends BatchingConnection {
         var op = batch.ops().get(i);
         synchronized (shared.lock) {
             requireWay();
-            var failure = shared.faults.at(NAME, op, shared.traffic.next(NAME));
-            if (failure != null && failure.kind() == Failure.Kind.EXIT) {
-                return logged(op, new OpResult(failure.exit(), "", failure.err()));
+            var fault = shared.faults.at(NAME, op, shared.traffic.next(NAME));
+            if (fault != null && fault.kind() == Fault.Kind.EXIT) {
+                return logged(op, new OpResult(fault.exit(), "", fault.err()));
             }
             requireWay();
-            if (failure != null && failure.kind() == Failure.Kind.UNDONE) {
+            if (fault != null && fault.kind() == Fault.Kind.UNDONE) {
                 return logged(op, new OpResult(0, "", ""));
             }
-            if (failure != null) {
-                if (Faults.happens(failure)) {
+            if (fault != null) {
+                if (Faults.happens(fault)) {
                     logged(op, carryOut(op, watch));
                 }
-                throw lost(failure);
+                throw lost(fault);
             }
             return logged(op, carryOut(op, watch));
         }
@@ -133,7 +133,7 @@ public final class SimulatedApi extends BatchingConnection {
                 return new OpResult(0, "", "");
             }
             if (!fleet.clock().instant().isBefore(deadline)) {
-                var explained = ClusterApi.explained(op, lacking, this::body);
+                var explained = OwnConditions.explained(op, lacking, this::body);
                 return new OpResult(137, "", String.join("\n", explained.orElse(lacking)));
             }
             if (!watch.needless().isEmpty()) {
@@ -158,7 +158,7 @@ public final class SimulatedApi extends BatchingConnection {
             }
             var list = verbs().get(op.path()).body();
             return new ArrayList<>(
-                    ClusterApi.lacking(op, list, this::body).orElseGet(() -> ApiVerbs.lacking(Json.read(list), op)));
+                    OwnConditions.lacking(op, list, this::body).orElseGet(() -> ApiVerbs.lacking(Json.read(list), op)));
         } catch (TransportException e) {
             return new ArrayList<>(List.of(String.valueOf(e.getMessage())));
         }
@@ -185,12 +185,12 @@ public final class SimulatedApi extends BatchingConnection {
     Map<Read<?>, Object> read(List<Read<?>> reads) {
         synchronized (shared.lock) {
             var all = new LinkedHashMap<Read<?>, Object>();
-            var failure = shared.faults.at(NAME, Point.Kind.READS);
-            if (failure != null && failure.kind() == Failure.Kind.UNANSWERED) {
+            var fault = shared.faults.at(NAME, Point.Kind.READS);
+            if (fault != null && fault.kind() == Fault.Kind.UNANSWERED) {
                 return all;
             }
-            if (failure != null) {
-                throw lost(failure);
+            if (fault != null) {
+                throw lost(fault);
             }
             for (var read : reads) {
                 if (!(read instanceof Read.Api api)) {
@@ -257,9 +257,9 @@ public final class SimulatedApi extends BatchingConnection {
         return new ApiVerbs(objects, server.version());
     }
 
-    private TransportException lost(Failure failure) {
+    private TransportException lost(Fault fault) {
         shared.dieIfKilled();
-        return Faults.silent(failure)
+        return Faults.silent(fault)
                 ? new TransportException(Kind.TIMEOUT, NAME, "no answer")
                 : new TransportException(Kind.UNREACHABLE, NAME, "the connection broke");
     }

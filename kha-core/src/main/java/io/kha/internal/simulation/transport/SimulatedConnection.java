@@ -5,7 +5,7 @@ import io.kha.internal.simulation.faults.PowerLost;
 import io.kha.internal.simulation.host.Copies;
 import io.kha.internal.simulation.host.Disks;
 import io.kha.internal.simulation.host.HostParts;
-import io.kha.testing.Failure;
+import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -53,12 +53,12 @@ public final class SimulatedConnection extends BatchingConnection {
         synchronized (shared.lock) {
             requireOpen();
             var op = batch.ops().get(i);
-            var failure = shared.faults.at(host.name(), op, shared.traffic.next(host.name()));
+            var fault = shared.faults.at(host.name(), op, shared.traffic.next(host.name()));
             requireOpen(); // much can happen while things go wrong
             if (!(op instanceof Op.Await)) {
                 requireDisk(op.describe(), op.timeout());
             }
-            if (failure == null) {
+            if (fault == null) {
                 Copies.bring(host, op, watch);
                 try {
                     return fenced(batch, op);
@@ -66,9 +66,9 @@ public final class SimulatedConnection extends BatchingConnection {
                     throw lost();
                 }
             }
-            switch (failure.kind()) {
+            switch (fault.kind()) {
                 case EXIT -> {
-                    return logged(op, new OpResult(failure.exit(), "", failure.err()));
+                    return logged(op, new OpResult(fault.exit(), "", fault.err()));
                 }
                 case UNDONE -> {
                     return logged(op, new OpResult(0, "", ""));
@@ -87,7 +87,7 @@ public final class SimulatedConnection extends BatchingConnection {
                 case LOST_LATE -> HostParts.of(host).late.add(() -> runOn(batch, i));
                 default -> {}
             }
-            throw broken(failure, op.describe(), op.timeout());
+            throw broken(fault, op.describe(), op.timeout());
         }
     }
 
@@ -173,13 +173,13 @@ public final class SimulatedConnection extends BatchingConnection {
         synchronized (shared.lock) {
             requireOpen();
             var all = new LinkedHashMap<Read<?>, Object>();
-            var failure = shared.faults.at(host.name(), Point.Kind.READS);
+            var fault = shared.faults.at(host.name(), Point.Kind.READS);
             requireOpen();
-            if (failure != null && failure.kind() == Failure.Kind.UNANSWERED) {
+            if (fault != null && fault.kind() == Fault.Kind.UNANSWERED) {
                 return all;
             }
-            if (failure != null) {
-                throw broken(failure, "the reads", PATIENCE);
+            if (fault != null) {
+                throw broken(fault, "the reads", PATIENCE);
             }
             for (var read : reads) {
                 var answer = answers.answer(host, read);
@@ -218,10 +218,10 @@ public final class SimulatedConnection extends BatchingConnection {
     private void lookAtLease(String holder, boolean breaking) {
         requireOpen();
         requireDisk("the lease", PATIENCE);
-        var failure = shared.faults.at(host.name(), Point.Kind.LEASE);
+        var fault = shared.faults.at(host.name(), Point.Kind.LEASE);
         requireOpen();
-        if (failure != null) {
-            throw broken(failure, "the lease", PATIENCE);
+        if (fault != null) {
+            throw broken(fault, "the lease", PATIENCE);
         }
         var lease = HostParts.of(host).lease;
         if (lease.held() && !breaking && !lease.holder().equals(holder)) {
@@ -272,16 +272,16 @@ public final class SimulatedConnection extends BatchingConnection {
         }
     }
 
-    private TransportException broken(Failure failure, String at, Duration patience) {
-        if (failure.kind() == Failure.Kind.CRASH_BEFORE) {
+    private TransportException broken(Fault fault, String at, Duration patience) {
+        if (fault.kind() == Fault.Kind.CRASH_BEFORE) {
             fleet.crash(host);
         }
         close();
         shared.dieIfKilled();
-        if (Faults.silent(failure)) {
+        if (Faults.silent(fault)) {
             shared.elapse(patience);
         }
-        return Faults.silent(failure)
+        return Faults.silent(fault)
                 ? new TransportException(Kind.TIMEOUT, host.name(), "no answer to \"" + at + "\"")
                 : lost();
     }

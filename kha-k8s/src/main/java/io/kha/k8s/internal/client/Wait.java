@@ -1,8 +1,8 @@
 package io.kha.k8s.internal.client;
 
 import io.kha.internal.objects.Doc;
+import io.kha.internal.recipe.workloads.OwnConditions;
 import io.kha.k8s.internal.json.Pods;
-import io.kha.step.ClusterApi;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.TransportException;
@@ -45,7 +45,7 @@ public final class Wait {
             var hopeless = watch.hopeless(Unready.nodes(op, look.lines(), look.items()));
             var left = end - System.nanoTime();
             if (left <= 0 || !hopeless.isEmpty()) {
-                var own = ClusterApi.explained(op, look.lines(), this::body);
+                var own = OwnConditions.explained(op, look.lines(), this::body);
                 var why = String.join(
                         "\n",
                         own.isPresent() ? own.get() : new Unready(reach).explained(op, look.lines(), look.items()));
@@ -98,7 +98,7 @@ public final class Wait {
                 return new Look("GET " + op.path() + " answered " + answer.status() + " "
                         + Doc.parse(answer.body()).text("message"));
             }
-            return ClusterApi.lacking(op, answer.body(), this::body)
+            return OwnConditions.lacking(op, answer.body(), this::body)
                     .map(lines -> new Look(lines, List.of()))
                     .orElseGet(() -> {
                         var items = Doc.parse(answer.body()).at("items").items();

@@ -6,12 +6,12 @@ import io.kha.KhaException;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Installed;
 import io.kha.internal.objects.Kinds;
+import io.kha.internal.render.ApiManifests;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ManifestText;
 import io.kha.k8s.internal.objects.NodeAddresses;
-import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import java.util.ArrayList;
@@ -107,7 +107,7 @@ final class AddonObjects {
         var parsed = new LinkedHashMap<String, List<Doc>>();
         for (var addon : AllAddons.manifests(cluster)) {
             try {
-                parsed.put(addon.name(), ManifestText.objects(ClusterApi.manifests(addon, cluster)));
+                parsed.put(addon.name(), ManifestText.objects(ApiManifests.addon(addon, cluster)));
             } catch (KhaException e) {
                 refuse(addon.name(), String.valueOf(e.getMessage()), "correct the manifest");
             }
@@ -115,8 +115,8 @@ final class AddonObjects {
         var owners = new HashMap<String, Map.Entry<String, Desired>>();
         var own = new ArrayList<Doc>();
         Stream.of(
-                        Map.entry("the pod network", ClusterApi.networkManifest(cluster)),
-                        Map.entry("the cloud controller manager", ClusterApi.cloudManifest(cluster)),
+                        Map.entry("the pod network", ApiManifests.network(cluster)),
+                        Map.entry("the cloud controller manager", ApiManifests.cloudController(cluster)),
                         Map.entry("kha's own manifest", cluster.binaries().isPresent() ? Addons.manifest(cluster) : ""))
                 .filter(manifest -> !manifest.getValue().isEmpty())
                 .forEach(manifest -> Desired.of(manifest.getValue()).forEach(desired -> {

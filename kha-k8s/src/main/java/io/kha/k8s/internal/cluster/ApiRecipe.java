@@ -4,12 +4,12 @@ import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Manifests;
+import io.kha.internal.render.ApiManifests;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.client.OlderApi;
 import io.kha.step.Check;
-import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Seen;
@@ -30,9 +30,10 @@ public final class ApiRecipe {
         Predicate<Cluster> coreDns = it -> ApiRelease.of(it).hasCoreDns();
         Predicate<Cluster> dns = it -> Addons.hasDns(it) && hasNetwork(it);
         var spreadDns = dns.and(it -> NodesReady.nodes(it).size() > 1);
-        var cloud = new Manifest(StepId.CLOUD_CONTROLLER, "the cloud controller manager", ClusterApi::cloudManifest);
-        var flannel = new Manifest(StepId.NETWORK_FLANNEL, "flannel", ClusterApi::networkManifest);
-        var network = new Manifest(StepId.NETWORK_MANIFEST, "the pod network", ClusterApi::networkManifest);
+        var cloud =
+                new Manifest(StepId.CLOUD_CONTROLLER, "the cloud controller manager", ApiManifests::cloudController);
+        var flannel = new Manifest(StepId.NETWORK_FLANNEL, "flannel", ApiManifests::network);
+        var network = new Manifest(StepId.NETWORK_MANIFEST, "the pod network", ApiManifests::network);
         var today = List.of(
                 on(kubeadm.and(ClusterInfoEndpoint::isNeeded), new ClusterInfoEndpoint())
                         .after(StepId.KUBEADM_JOIN_CONTROL_PLANE.id()),

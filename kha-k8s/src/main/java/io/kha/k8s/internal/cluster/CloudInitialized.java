@@ -3,8 +3,8 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.recipe.workloads.OwnConditions;
 import io.kha.internal.step.StepId;
-import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -34,7 +34,7 @@ final class CloudInitialized extends ApiStep {
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
         var await = await(fleet);
         var lacking =
-                ClusterApi.lacking(await, seen.api(NodesReady.NODES).body()).orElseThrow();
+                OwnConditions.lacking(await, seen.api(NodesReady.NODES).body()).orElseThrow();
         return lacking.isEmpty() ? Decision.satisfied() : Decision.change(String.join("; ", lacking), await);
     }
 

@@ -2,11 +2,11 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.releases.KubeProxyFlags;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.JsonText;
 import io.kha.k8s.internal.objects.ObjectOps;
-import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -60,7 +60,7 @@ final class KubeProxySettings extends ApiStep {
     }
 
     private static List<String> command(Cluster cluster) {
-        var flags = new TreeMap<>(ClusterApi.kubeProxyFlags(cluster));
+        var flags = new TreeMap<>(KubeProxyFlags.of(cluster));
         flags.put("kubeconfig", "/var/lib/kube-proxy/" + KubeProxyConfig.KUBECONFIG);
         var command = new ArrayList<>(List.of("/usr/local/bin/kube-proxy"));
         flags.forEach((flag, value) -> command.add("--" + flag + "=" + value));

@@ -4,12 +4,12 @@ import io.kha.Cluster;
 import io.kha.Manifests;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.RolloutStatus;
+import io.kha.internal.recipe.workloads.OwnConditions;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
-import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -84,7 +84,7 @@ final class ManifestsReady extends ApiStep {
                         .filter(live -> !new RolloutStatus(item.kind(), live).servesPaused())
                         .flatMap(object -> {
                             var list = "{\"kind\":\"" + item.kind() + "List\",\"items\":[" + object + "]}";
-                            return ClusterApi.lacking(wait, list, get)
+                            return OwnConditions.lacking(wait, list, get)
                                     .orElseGet(() -> Wait.lacking(wait, List.of(object)))
                                     .stream()
                                     .findFirst()

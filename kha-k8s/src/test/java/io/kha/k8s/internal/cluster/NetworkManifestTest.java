@@ -9,9 +9,9 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Kha;
 import io.kha.Programs;
+import io.kha.internal.render.ApiManifests;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.objects.Desired;
-import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Op;
@@ -44,7 +44,7 @@ class NetworkManifestTest {
             metadata: {name: default}
             spec: {calicoNetwork: {ipPools: [{cidr: 192.168.0.0/16}]}}
             """;
-    private final Manifest step = new Manifest(StepId.NETWORK_MANIFEST, "the network", ClusterApi::networkManifest);
+    private final Manifest step = new Manifest(StepId.NETWORK_MANIFEST, "the network", ApiManifests::network);
 
     private static Cluster cluster(String manifest) {
         return Cluster.of(
@@ -59,7 +59,7 @@ class NetworkManifestTest {
     private Decision decision(String manifest, String there) {
         var cluster = cluster(manifest);
         var given = new Given(cluster);
-        var objects = Desired.of(ClusterApi.networkManifest(cluster));
+        var objects = Desired.of(ApiManifests.network(cluster));
         objects.forEach(object -> given.absent(object.path()));
         return (there.isEmpty()
                         ? given
@@ -93,7 +93,7 @@ class NetworkManifestTest {
                 DAEMON_SET.formatted("{name: kube-flannel, args: [--kube-subnet-mgr, --iface-regex=eth.]}"),
                 OPERATOR.replace("{ipPools", "{nodeAddressAutodetectionV4: {interface: eth1}, ipPools"),
                 OPERATOR.replace("NodeInternalIP", "other"))) { // an operator that is too old
-            var objects = Desired.of(ClusterApi.networkManifest(cluster(manifest)));
+            var objects = Desired.of(ApiManifests.network(cluster(manifest)));
             assertEquals(objects.get(objects.size() - 1).body(), applied(manifest, ""));
         }
     }

@@ -12,6 +12,7 @@ import io.kha.KhaException;
 import io.kha.Version;
 import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.recipe.workloads.OwnConditions;
 import io.kha.k8s.ApiDocs;
 import io.kha.k8s.Examples;
 import io.kha.k8s.KubernetesApi;
@@ -19,7 +20,6 @@ import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.json.Yamls;
 import io.kha.k8s.internal.objects.Desired;
-import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
@@ -152,8 +152,8 @@ class StepsTest {
         assertEquals("the API still shows the pods from before a restart: kube-scheduler-m2", change.reason());
         var gone = assertInstanceOf(Op.AwaitCondition.class, change.ops().get(0));
         var shown = schedulerIn("b2", "b2").get(new Read.Api(Pods.PATH)).body();
-        assertEquals(1, ClusterApi.lacking(gone, shown).orElseThrow().size());
-        assertEquals(Optional.of(List.of()), ClusterApi.lacking(gone, shown.replace("of-kube-scheduler-m2", "new")));
+        assertEquals(1, OwnConditions.lacking(gone, shown).orElseThrow().size());
+        assertEquals(Optional.of(List.of()), OwnConditions.lacking(gone, shown.replace("of-kube-scheduler-m2", "new")));
         assertEquals(
                 "wait until the control plane's 9 pods are Ready",
                 change.ops().get(1).describe());

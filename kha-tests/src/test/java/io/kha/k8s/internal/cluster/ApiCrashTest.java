@@ -13,7 +13,7 @@ import io.kha.scenarios.BringUp;
 import io.kha.scenarios.Effects;
 import io.kha.scenarios.Effects.Moment;
 import io.kha.step.Fleet;
-import io.kha.testing.Failure;
+import io.kha.testing.Fault;
 import io.kha.testing.Point;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -159,7 +159,7 @@ class ApiCrashTest {
                     point -> point.kind() == Point.Kind.OP
                             && point.host().equals(Fleet.API.name())
                             && point.index() == n,
-                    done ? Failure.lostAfter() : Failure.lostBefore());
+                    done ? Fault.lostAfter() : Fault.lostBefore());
             bringUp.apply(bringUp.fleet).orThrow();
             assertFalse(bringUp.fleet.failuresPending());
             work.endsTheSame(bringUp);

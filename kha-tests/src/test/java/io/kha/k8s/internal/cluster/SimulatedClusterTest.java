@@ -12,7 +12,7 @@ import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.releases.Release;
-import io.kha.testing.Failure;
+import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Batch;
 import io.kha.transport.Op;
@@ -45,7 +45,7 @@ class SimulatedClusterTest {
                     }
                     return false;
                 },
-                Failure.exit(1, "never"));
+                Fault.exit(1, "never"));
         try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run))) {
             var plan = kha.plan(cluster);
             var begun = fleet.clock().instant();
