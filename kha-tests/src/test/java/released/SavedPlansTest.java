@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.ObjectMapper;
 
@@ -41,5 +42,16 @@ class SavedPlansTest {
         var diff = plan.diff();
         plan.steps().forEach(step -> assertTrue(diff.contains(step.id()), step::id));
         assertEquals(saved, JSON.readTree(plan.toJson()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(from = "R_80B5873D")
+    void itIsWrittenAgainAsTheSameText(Release release) throws IOException {
+        for (var job : List.of("upgrade", "restore", "reset", "rotate", "repair")) {
+            assertEquals(
+                    Files.readString(release.file(job + ".json")),
+                    release.savedPlan(job).toJson(),
+                    job);
+        }
     }
 }
