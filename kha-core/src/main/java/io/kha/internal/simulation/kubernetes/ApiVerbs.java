@@ -20,7 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.JsonNodeType;
 import tools.jackson.databind.node.ObjectNode;
 
 /** The simulated API's answer to a request. Called with the fleet's lock held. */
@@ -37,6 +40,15 @@ public record ApiVerbs(ApiObjects objects, String version) {
             "namespaces", "Namespace",
             "daemonsets", "DaemonSet",
             "deployments", "Deployment");
+
+    private static final Map<String, JsonNodeType> TYPES = new TreeMap<>(Map.of(
+            "/metadata/labels", JsonNodeType.OBJECT,
+            "/spec/ports", JsonNodeType.ARRAY,
+            "/spec/ports/0", JsonNodeType.OBJECT,
+            "/spec/template/metadata", JsonNodeType.OBJECT,
+            "/spec/template/metadata/labels", JsonNodeType.OBJECT,
+            "/spec/template/spec", JsonNodeType.OBJECT,
+            "/spec/template/spec/volumes", JsonNodeType.ARRAY));
 
     /** A field of the spec that no patch may change. The API has more. */
     private static final Map<String, String> IMMUTABLE = Map.of(
@@ -99,12 +111,12 @@ public record ApiVerbs(ApiObjects objects, String version) {
             return status(500, "", ApiObjects.EXCEEDED);
         }
         return switch (method) {
-            case "POST" -> create(path, Json.read(body));
-            case "PUT" -> replace(path, Json.read(body));
+            case "POST" -> decoded(body, object -> create(path, object));
+            case "PUT" -> decoded(body, object -> replace(path, object));
             case "PATCH" ->
                 contentType.startsWith("application/json-patch")
                         ? jsonPatch(path, body)
-                        : patch(path, contentType, Json.read(body));
+                        : decoded(body, object -> patch(path, contentType, object));
             case "DELETE" -> {
                 var old = objects.get(path);
                 if (old != null
@@ -210,6 +222,23 @@ public record ApiVerbs(ApiObjects objects, String version) {
 
     private boolean inNamespace(ApiPath path) {
         return path.namespace().isEmpty() || objects.get(namespace(path)) != null;
+    }
+
+    /** Refuses a body in which a field that the simulated controllers use has the wrong type, as a real apiserver does. */
+    private static ApiAnswer decoded(String body, Function<ObjectNode, ApiAnswer> verb) {
+        var object = Json.read(body);
+        if (!Set.of("v1", "apps/v1").contains(asText(object.path("apiVersion")))) {
+            return verb.apply(object);
+        }
+        for (var field : TYPES.entrySet()) {
+            var value = object.at(field.getKey());
+            boolean unset =
+                    value.isMissingNode() || (value.isNull() && !field.getKey().endsWith("/0"));
+            if (!unset && value.getNodeType() != field.getValue()) {
+                return status(400, "BadRequest", "cannot unmarshal " + field.getKey() + ": it has the wrong type");
+            }
+        }
+        return verb.apply(object);
     }
 
     private static ApiPath namespace(ApiPath path) {
