@@ -1,6 +1,7 @@
 package io.kha;
 
-import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PartialApply;
+import io.kha.internal.document.PlanParts;
 import io.kha.internal.util.Diagnostics;
 import java.time.Duration;
 import java.util.List;
@@ -75,7 +76,7 @@ public final class Cancellation {
     }
 
     Outcome beforeStart(Plan plan) {
-        return explain(new Outcome.Cancelled(0, plan.after(PartialApply.NONE)));
+        return explain(new Outcome.Cancelled(0, PlanParts.changed(plan, parts -> parts.partial = PartialApply.NONE)));
     }
 
     /** Gives an apply that only the deadline has stopped the code for that. */
@@ -86,7 +87,7 @@ public final class Cancellation {
             return outcome;
         }
         var why = Diagnostics.error(ErrorCode.DEADLINE_EXCEEDED, "", "the deadline has passed: " + it, "apply again");
-        return new Outcome.Cancelled(it.changes(), PlanOrigin.ended(it.remaining(), List.of(why)));
+        return new Outcome.Cancelled(it.changes(), PlanParts.ended(it.remaining(), List.of(why)));
     }
 
     ErrorCode code() {

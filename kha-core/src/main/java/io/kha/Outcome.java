@@ -36,12 +36,12 @@ public sealed interface Outcome extends JsonDocument {
          * the API. kha's locks and history do not count.
          */
         public List<String> changedHosts() {
-            return remaining.partial.hosts();
+            return remaining.partial().hosts();
         }
 
         /** How many of the remaining steps may be partly or fully applied: they were sent, but not verified. */
         public int unverified() {
-            return remaining.partial.unverified().size();
+            return remaining.partial().unverified().size();
         }
 
         /** The kind of failure, which tells whether a retry can help. */
@@ -79,12 +79,12 @@ public sealed interface Outcome extends JsonDocument {
     record Cancelled(int changes, Plan remaining) implements Outcome {
         /** See {@link Failed#changedHosts()}. */
         public List<String> changedHosts() {
-            return remaining.partial.hosts();
+            return remaining.partial().hosts();
         }
 
         /** See {@link Failed#unverified()}. */
         public int unverified() {
-            return remaining.partial.unverified().size();
+            return remaining.partial().unverified().size();
         }
 
         /** Says that the window is closed and which nodes remain, or else why work is postponed; empty after a mere cancellation. */
@@ -137,7 +137,9 @@ public sealed interface Outcome extends JsonDocument {
     }
 
     private static String remain(Plan plan) {
-        return plan.changes() + (plan.changes() == 1 ? " remains" : " remain") + plan.partial.text();
+        return plan.changes()
+                + (plan.changes() == 1 ? " remains" : " remain")
+                + plan.partial().text();
     }
 
     /**

@@ -3,8 +3,9 @@ package io.kha;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.document.Forms;
 import io.kha.internal.document.HighlightsText;
+import io.kha.internal.document.PartialApply;
 import io.kha.internal.document.PlanDocument;
-import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanParts;
 import io.kha.internal.document.SavedProblem;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.document.StepsText;
@@ -13,14 +14,10 @@ import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import java.nio.file.Path;
-import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,112 +25,21 @@ import org.jspecify.annotations.Nullable;
 /** The changes that an apply will make. {@link Kha#plan} reads the hosts to create a plan, and changes none of them. Immutable. */
 public final class Plan implements JsonDocument {
     private static final int SUMMARY_ADDRESSES = 10;
-    private static final Set<String> OF_THE_DEFINITION = Set.of(Highlight.PURPOSE, Highlight.EDIT, Highlight.REVERT);
 
-    private final Cluster cluster;
-    private final List<PlannedStep> steps;
-    private final List<Diagnostic> problems;
-    private final int executions;
-    private final Set<String> absent;
-    private final boolean saved;
-    private final Basis basis;
-    private final PlanOrigin origin;
-    private final List<Diagnostic> end;
-    private final List<Highlight> highlights;
-    final PartialApply partial;
+    private final PlanParts parts;
 
-    /** The cluster and the revision that the plan is for, as far as its format tells. */
-    private record Basis(int format, String identity, int revision, boolean updatesHistory) {}
-
-    private Plan(
-            Cluster cluster,
-            List<PlannedStep> steps,
-            List<Diagnostic> problems,
-            int executions,
-            Collection<String> absent,
-            boolean saved,
-            Basis basis,
-            PlanOrigin origin,
-            List<Highlight> highlights,
-            List<Diagnostic> end,
-            PartialApply partial) {
-        this.partial = partial;
-        this.end = end;
-        this.cluster = cluster;
-        this.steps = List.copyOf(steps);
-        this.problems = List.copyOf(problems);
-        this.executions = executions;
-        this.absent = Collections.unmodifiableSet(new TreeSet<>(absent));
-        this.saved = saved;
-        this.basis = basis;
-        this.origin = origin;
-        this.highlights = List.copyOf(highlights);
+    /** {@link PlanParts#plan} calls this with a copy that nothing else has. */
+    Plan(PlanParts parts) {
+        this.parts = parts;
     }
 
-    private Plan copy(Basis basis, PlanOrigin origin, List<Highlight> highlights) {
-        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, end, partial);
-    }
-
-    /** This plan as the rest of an apply. */
-    Plan after(PartialApply apply) {
-        return apply.equals(partial)
-                ? this
-                : new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, end, apply);
-    }
-
-    /** For {@link PlanOrigin#ended}. */
-    Plan ended(Diagnostic[] why) {
-        var all = Diagnostics.withHosts(List.of(why), Lists.concat(cluster.hosts(), cluster.leaving()));
-        return new Plan(cluster, steps, problems, executions, absent, saved, basis, origin, highlights, all, partial);
+    PartialApply partial() {
+        return parts.partial;
     }
 
     /** Why an apply has left this plan undone. */
     List<Diagnostic> end(Diagnostic otherwise) {
-        return end.isEmpty() ? List.of(otherwise) : end;
-    }
-
-    /** For {@link PlanOrigin#of}. */
-    PlanOrigin origin() {
-        return origin;
-    }
-
-    /** For {@link PlanOrigin#on}. */
-    Plan withOrigin(PlanOrigin origin) {
-        return copy(basis, origin, highlights);
-    }
-
-    /**
-     * For kha's engine: creates a plan from its parts.
-     *
-     * @param cluster the cluster that the hosts shall become; if it has hosts by DNS name, the {@link #cluster()} of a plan
-     * @param steps the steps, in the order of the recipe
-     * @param problems errors and warnings
-     * @param executions the number of remote executions that planning took
-     * @param absent the names of hosts that were allowed to be absent
-     */
-    public static Plan of(
-            Cluster cluster,
-            List<PlannedStep> steps,
-            List<Problem> problems,
-            int executions,
-            Collection<String> absent) {
-        var resolved = Resolution.recorded(cluster, Map.of());
-        var basis = new Basis(PlanDocument.FORMAT, "", 0, false);
-        var plain = problems.stream()
-                .map(it -> Diagnostics.of(it, ErrorCode.UNKNOWN))
-                .toList();
-        return new Plan(
-                resolved,
-                steps,
-                plain,
-                executions,
-                absent,
-                false,
-                basis,
-                PlanOrigin.UNKNOWN,
-                List.of(),
-                List.of(),
-                PartialApply.NONE);
+        return parts.end.isEmpty() ? List.of(otherwise) : parts.end;
     }
 
     /**
@@ -152,19 +58,19 @@ public final class Plan implements JsonDocument {
                     "the plan is for cluster \"" + document.cluster() + "\", not for \"" + cluster.name() + "\"",
                     "read it with the cluster it was made for");
         }
-        var problems = document.problems().stream().map(SavedProblem::read).toList();
-        return new Plan(
-                Resolution.recorded(cluster, document.addresses()),
-                document.steps(),
-                problems,
-                document.executions(),
-                document.absent(),
-                true,
-                new Basis(document.format(), document.identity(), document.revision(), document.updatesHistory()),
-                document.origin(),
-                document.highlights().stream().map(PlanDocument.Said::read).toList(),
-                List.of(),
-                PartialApply.NONE);
+        var parts = new PlanParts(Resolution.recorded(cluster, document.addresses()), document.absent());
+        parts.steps = document.steps();
+        parts.problems = document.problems().stream().map(SavedProblem::read).toList();
+        parts.highlights =
+                document.highlights().stream().map(PlanDocument.Said::read).toList();
+        parts.executions = document.executions();
+        parts.saved = true;
+        parts.format = document.format();
+        parts.identity = document.identity();
+        parts.revision = document.revision();
+        parts.updatesHistory = document.updatesHistory();
+        parts.origin = document.origin();
+        return parts.plan();
     }
 
     /**
@@ -186,18 +92,18 @@ public final class Plan implements JsonDocument {
     public String toJson() {
         return new PlanDocument(
                         format(),
-                        cluster.name(),
-                        origin.saved(cluster),
-                        basis.identity,
+                        parts.cluster.name(),
+                        parts.origin.saved(parts.cluster),
+                        parts.identity,
                         revision(),
                         updatesHistory(),
-                        highlights.stream().map(PlanDocument.Said::of).toList(),
-                        Resolution.addresses(cluster),
-                        PlanDocument.destroys(steps),
-                        executions,
-                        absent,
+                        parts.highlights.stream().map(PlanDocument.Said::of).toList(),
+                        Resolution.addresses(parts.cluster),
+                        PlanDocument.destroys(parts.steps),
+                        parts.executions,
+                        parts.absent,
                         diagnostics().stream().map(SavedProblem::of).toList(),
-                        steps)
+                        parts.steps)
                 .write();
     }
 
@@ -206,38 +112,9 @@ public final class Plan implements JsonDocument {
         return Forms.parsed(toJson());
     }
 
-    /** For kha's engine: returns a plan with other steps and problems, for the same cluster and with the same identity and format. It is not a saved plan. With other steps it loses the highlights that speak of steps. */
-    public Plan with(List<PlannedStep> steps, List<Problem> problems, int executions) {
-        var kept = highlights.stream()
-                .filter(it -> steps.equals(this.steps) || (!steps.isEmpty() && OF_THE_DEFINITION.contains(it.kind())))
-                .toList();
-        var own = problems();
-        var known = problems.stream()
-                .map(it ->
-                        own.contains(it) ? this.problems.get(own.indexOf(it)) : Diagnostics.of(it, ErrorCode.UNKNOWN))
-                .toList();
-        return new Plan(cluster, steps, known, executions, absent, false, basis, origin, kept, List.of(), partial);
-    }
-
     /** Returns this plan with more problems, such as those of a program's own policy. An error prevents the apply. */
     public Plan plus(List<Diagnostic> more) {
-        var all = Lists.concat(problems, more);
-        return new Plan(cluster, steps, all, executions, absent, saved, basis, origin, highlights, end, partial);
-    }
-
-    /**
-     * For kha's engine: returns this plan, in the current format, for the cluster that has the given identity.
-     *
-     * @param identity see {@link #identity()}; an empty text if the hosts belong to no cluster
-     */
-    public Plan withIdentity(String identity) {
-        Objects.requireNonNull(identity, "identity");
-        return copy(new Basis(PlanDocument.FORMAT, identity, revision(), updatesHistory()), origin, highlights);
-    }
-
-    /** For kha's engine: returns this plan with other {@link #highlights()}. */
-    public Plan withHighlights(List<Highlight> highlights) {
-        return copy(basis, origin, highlights);
+        return PlanParts.changed(this, copy -> copy.problems = Lists.concat(parts.problems, more));
     }
 
     /**
@@ -245,12 +122,7 @@ public final class Plan implements JsonDocument {
      * {@link #diff()} begin with it. Empty for a plan without changes, and before {@linkplain #format() format} 3.
      */
     public List<Highlight> highlights() {
-        return highlights;
-    }
-
-    /** For kha's engine: returns this plan with another {@link #revision()} and {@link #updatesHistory()}. */
-    public Plan withRevision(int revision, boolean updatesHistory) {
-        return copy(new Basis(format(), basis.identity, revision, updatesHistory), origin, highlights);
+        return parts.highlights;
     }
 
     /**
@@ -258,7 +130,7 @@ public final class Plan implements JsonDocument {
      * revision that has not ended does not count, since it may still end. 0 if there is none, and before {@linkplain #format() format} 3.
      */
     public int revision() {
-        return basis.revision;
+        return parts.revision;
     }
 
     /**
@@ -266,7 +138,7 @@ public final class Plan implements JsonDocument {
      * cluster of an earlier version of kha.
      */
     public boolean updatesHistory() {
-        return basis.updatesHistory;
+        return parts.updatesHistory;
     }
 
     /**
@@ -274,37 +146,39 @@ public final class Plan implements JsonDocument {
      * hosts belonged to no cluster, and in a plan of {@linkplain #format() format} 1, which does not record it.
      */
     public Optional<String> identity() {
-        return Optional.of(basis.identity).filter(it -> !it.isEmpty());
+        return Optional.of(parts.identity).filter(it -> !it.isEmpty());
     }
 
     /** The format that {@link #toJson()} writes: 5, or less if an earlier version of kha saved this plan. */
     public int format() {
-        return basis.format;
+        return parts.format;
     }
 
     /** Returns whether this plan was saved for another definition than it was read with. Its apply then fails, and changes nothing. */
     public boolean isForAnotherDefinition() {
-        return saved && !origin.definition().isEmpty() && !NormalForm.isDigestOf(origin.definition(), cluster);
+        return parts.saved
+                && !parts.origin.definition().isEmpty()
+                && !NormalForm.isDigestOf(parts.origin.definition(), parts.cluster);
     }
 
     /** Returns whether this plan was read from a document. */
     public boolean saved() {
-        return saved;
+        return parts.saved;
     }
 
     /** The cluster that the hosts shall become. Hosts that were given by DNS name have their addresses here. */
     public Cluster cluster() {
-        return cluster;
+        return parts.cluster;
     }
 
     /** The steps that will change something. */
     public List<PlannedStep> steps() {
-        return steps;
+        return parts.steps;
     }
 
     /** The number of steps that will change something. */
     public int changes() {
-        return steps.size();
+        return parts.steps.size();
     }
 
     /**
@@ -312,7 +186,7 @@ public final class Plan implements JsonDocument {
      * {@link #isUpToDate()} to ask whether a cluster is as defined.
      */
     public boolean isEmpty() {
-        return steps.isEmpty();
+        return parts.steps.isEmpty();
     }
 
     /** Returns whether there is nothing to do and nothing is wrong: the plan has no steps and no errors, and postpones nothing. It may have warnings. */
@@ -329,7 +203,7 @@ public final class Plan implements JsonDocument {
     }
 
     Stream<Diagnostic> coded(ErrorCode code) {
-        return problems.stream().filter(it -> it.code().equals(code));
+        return parts.problems.stream().filter(it -> it.code().equals(code));
     }
 
     /**
@@ -338,7 +212,9 @@ public final class Plan implements JsonDocument {
      * apply fails before its first change if it would destroy something else by then.
      */
     public List<Loss> destroys() {
-        return steps.stream().flatMap(step -> StepLosses.of(step).stream()).toList();
+        return parts.steps.stream()
+                .flatMap(step -> StepLosses.of(step).stream())
+                .toList();
     }
 
     /**
@@ -355,22 +231,22 @@ public final class Plan implements JsonDocument {
 
     /** Returns whether {@link #destroys()} lists anything. A program should not apply such a plan without a person's approval. */
     public boolean isDestructive() {
-        return steps.stream().anyMatch(PlannedStep::destroys);
+        return parts.steps.stream().anyMatch(PlannedStep::destroys);
     }
 
     /** The names of hosts that were allowed to be absent. An apply of this plan does not need them either. */
     public Set<String> absent() {
-        return absent;
+        return parts.absent;
     }
 
     /** Errors and warnings. A plan with errors cannot be applied. */
     public List<Problem> problems() {
-        return Diagnostics.problems(problems);
+        return Diagnostics.problems(parts.problems);
     }
 
     /** The {@link #problems()} with their codes, in the same order. */
     public List<Diagnostic> diagnostics() {
-        return problems.stream().map(cluster.sources::located).toList();
+        return parts.problems.stream().map(parts.cluster.sources::located).toList();
     }
 
     /**
@@ -379,7 +255,7 @@ public final class Plan implements JsonDocument {
      * @throws KhaException if the plan has errors, which are its {@link KhaException#diagnostics()}
      */
     public Plan orThrow() {
-        Problem.requireNone(Diagnostics.errors(diagnostics()), saved);
+        Problem.requireNone(Diagnostics.errors(diagnostics()), parts.saved);
         return this;
     }
 
@@ -392,7 +268,7 @@ public final class Plan implements JsonDocument {
 
     /** The number of remote executions that planning took, on all hosts. Requests to the Kubernetes API are not counted. */
     public int executions() {
-        return executions;
+        return parts.executions;
     }
 
     /**
@@ -403,12 +279,12 @@ public final class Plan implements JsonDocument {
     public String diff() {
         var text = new StringBuilder(beginning(""))
                 .append(addresses(Integer.MAX_VALUE))
-                .append(HighlightsText.whole(highlights));
+                .append(HighlightsText.whole(parts.highlights));
         if (!errors().isEmpty() && !isEmpty()) {
             text.append("\nWithout these problems, at least this would change:\n")
                     .append(LossText.listed(destroys()));
         }
-        return text + StepsText.of(steps);
+        return text + StepsText.of(parts.steps);
     }
 
     /**
@@ -416,7 +292,7 @@ public final class Plan implements JsonDocument {
      * warnings, the most harmful first. A refused plan begins with its errors. The same characters are escaped as in {@link #diff()}.
      */
     public String summary() {
-        return beginning(WorkText.of(steps)) + (errors().isEmpty() ? addresses(SUMMARY_ADDRESSES) : "");
+        return beginning(WorkText.of(parts.steps)) + (errors().isEmpty() ? addresses(SUMMARY_ADDRESSES) : "");
     }
 
     /** Errors and root causes come first. Warnings follow the losses, because long ones would hide them. */
@@ -430,7 +306,7 @@ public final class Plan implements JsonDocument {
 
     /** Returns a line for each of the first DNS names. */
     private String addresses(int most) {
-        var addresses = Resolution.addresses(cluster);
+        var addresses = Resolution.addresses(parts.cluster);
         addresses.values().removeIf(Ip::isDnsName);
         var rest = addresses.size() > most ? "  and " + counted(addresses.size() - most, "more DNS name") + "\n" : "";
         return addresses.entrySet().stream()
@@ -447,20 +323,20 @@ public final class Plan implements JsonDocument {
     @Override
     public String toString() {
         var errors = ProblemsText.errorCount(this);
-        var others = problems.stream()
+        var others = parts.problems.stream()
                 .filter(it -> errors > 0 || !it.code().equals(ErrorCode.POSTPONED))
                 .toList();
         var warnings = Problem.merged(Diagnostics.problems(others)).stream()
                 .filter(it -> it.severity() == Problem.Severity.WARNING)
                 .filter(it -> !ProblemsText.isEffect(it, this))
                 .count();
-        var text = cluster.name() + ": ";
+        var text = parts.cluster.name() + ": ";
         if (errors > 0) {
             text += "cannot be applied: " + counted(errors, "problem");
         } else if (isEmpty()) {
             text += "no changes";
         } else {
-            text += counted(changes(), "change") + " on " + WorkText.places(steps);
+            text += counted(changes(), "change") + " on " + WorkText.places(parts.steps);
         }
         if (errors == 0 && !postponed().isEmpty()) {
             text += " now, other work is postponed";

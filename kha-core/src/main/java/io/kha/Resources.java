@@ -156,7 +156,7 @@ final class Resources implements AutoCloseable {
             throw e;
         }
         var sent = new SentChanges();
-        return PartialApply.added(engine.apply(plan, job, author, events, cancellation, sent), sent);
+        return sent.addedTo(engine.apply(plan, job, author, events, cancellation, sent));
     }
 
     /** Applies a plan with the display of its progress, and keeps a failure for a diagnosis. */

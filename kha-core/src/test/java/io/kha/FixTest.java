@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Plans;
 import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.model.CheckIds;
 import io.kha.internal.model.RootCauses;
@@ -78,11 +79,12 @@ class FixTest {
     void aSavedPlanKeepsItsDataAndAnOlderOneItsWords() throws Exception {
         var cluster = Definition.parse(DEFINITION.formatted(""));
         var waits = Problem.warning(Diagnostics.POSTPONED_PLACE, "later", "wait");
-        var plan = Plan.of(cluster, List.of(), List.of(waits), 0, List.of())
+        var plan = Plans.of(cluster, List.of(), List.of(waits), 0, List.of())
                 .plus(List.of(silent("postponed", Wording.JAVA)));
         assertEquals(plan.diagnostics(), Plan.read(cluster, plan.toJson()).diagnostics());
         assertEquals(
-                plan.diagnostics(), plan.with(List.of(), plan.problems(), 0).diagnostics());
+                plan.diagnostics(),
+                Plans.with(plan, List.of(), plan.problems(), 0).diagnostics());
 
         var json = ((ObjectNode) JsonTrees.JSON.readTree(plan.toJson())).put("format", 4);
         json.get("problems").forEach(it -> ((ObjectNode) it).retain("severity", "where", "what", "remedy"));

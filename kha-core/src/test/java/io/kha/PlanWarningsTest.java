@@ -3,6 +3,8 @@ package io.kha;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.fixtures.Plans;
+import io.kha.internal.document.PlanParts;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.remedy.Statement;
 import java.util.List;
@@ -12,13 +14,14 @@ class PlanWarningsTest {
     private static final Cluster CLUSTER =
             Cluster.of("prod", c -> c.kubernetes("1.36.2").masters("10.0.0.1").network(Cni.bridge("10.244.0.0/16")));
 
-    private final Plan plan = Plan.of(CLUSTER, List.of(), List.of(), 0, List.of())
-            .plus(List.of(
-                    Diagnostic.of(ErrorCode.INVALID_DEFINITION, Problem.warning("dns", "risky", "edit")),
-                    Diagnostic.of(ErrorCode.UNSAFE_CHANGE, Problem.warning("prod", "no API", "wait")),
-                    Diagnostic.of(ErrorCode.DRAIN_BLOCKED, Problem.warning("drain", "a is down", "scale")),
-                    Diagnostic.of(ErrorCode.DRAIN_BLOCKED, Problem.warning("drain", "b is down", "scale"))))
-            .withHighlights(List.of(Highlight.of(Highlight.EFFECT, "outage", "", "", List.of(), "no API")));
+    private final Plan plan = PlanParts.changed(
+            Plans.of(CLUSTER, List.of(), List.of(), 0, List.of())
+                    .plus(List.of(
+                            Diagnostic.of(ErrorCode.INVALID_DEFINITION, Problem.warning("dns", "risky", "edit")),
+                            Diagnostic.of(ErrorCode.UNSAFE_CHANGE, Problem.warning("prod", "no API", "wait")),
+                            Diagnostic.of(ErrorCode.DRAIN_BLOCKED, Problem.warning("drain", "a is down", "scale")),
+                            Diagnostic.of(ErrorCode.DRAIN_BLOCKED, Problem.warning("drain", "b is down", "scale")))),
+            parts -> parts.highlights = List.of(Highlight.of(Highlight.EFFECT, "outage", "", "", List.of(), "no API")));
 
     @Test
     void theMostHarmfulComeFirst_andNothingIsSaidTwice() {

@@ -2,6 +2,7 @@ package io.kha;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.kha.fixtures.Plans;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class PrintedTest {
     private static final PlannedStep STEP = new PlannedStep(
             "host/swap", "swap is off", "m1", "swap is on", List.of(), false, List.of("swapoff -a"), "");
-    private static final Plan PLAN = Plan.of(
+    private static final Plan PLAN = Plans.of(
             Definition.parse(
                     "{name: one, kubernetes: 1.36.2, programs: present, masters: [10.0.0.1], network: {bridge: 10.244.0.0/16}}"),
             List.of(STEP),

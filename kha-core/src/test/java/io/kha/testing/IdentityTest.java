@@ -17,6 +17,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Rotation;
+import io.kha.fixtures.Plans;
 import io.kha.internal.simulation.base.Json;
 import java.nio.file.Path;
 import java.util.List;
@@ -327,7 +328,8 @@ class IdentityTest {
         site.asReleased();
         site.fleet.host("h2").delete("/etc/sysctl.d/90-kha.conf");
         var plan = site.plan(first);
-        var old = (ObjectNode) Json.read(plan.with(
+        var old = (ObjectNode) Json.read(Plans.with(
+                        plan,
                         plan.steps().stream()
                                 .filter(step -> step.id().equals("host/sysctl"))
                                 .toList(),

@@ -11,6 +11,7 @@ import io.kha.Pool;
 import io.kha.Problem;
 import io.kha.Programs;
 import io.kha.fixtures.Fleets;
+import io.kha.fixtures.Plans;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.objects.ApiPath;
@@ -293,7 +294,7 @@ final class Trial {
         } catch (Killed e) {
             texts.add(e.toString());
         }
-        return new Outcome.Cancelled(0, io.kha.Plan.of(lab.cluster, List.of(), List.of(), 0, List.of()));
+        return new Outcome.Cancelled(0, Plans.of(lab.cluster, List.of(), List.of(), 0, List.of()));
     }
 
     /** Another controller puts out the one that is at work, or finds that it cannot, and applies by itself. */

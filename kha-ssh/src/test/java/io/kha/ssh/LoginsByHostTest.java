@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
+import io.kha.Kha;
 import io.kha.Plan;
 import io.kha.Pool;
 import io.kha.Programs;
+import io.kha.step.Recipe;
+import io.kha.testing.SimulatedFleet;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import java.nio.file.Files;
@@ -35,7 +38,10 @@ class LoginsByHostTest extends WithSshd {
 
     /** The cluster of a plan for which the host's DNS name had the loopback address. */
     private static Cluster resolved(Host host) {
-        var json = Plan.of(pooled(HERE), List.of(), List.of(), 0, List.of()).toJson();
+        String json;
+        try (var kha = Kha.over(SimulatedFleet.of(pooled(HERE)), o -> o.recipe(Recipe.of(List.of())))) {
+            json = kha.plan(pooled(HERE)).toJson();
+        }
         return Plan.read(pooled(host), json.replaceFirst("\\{", "{\"addresses\": {\"" + NAME + "\": \"127.0.0.1\"},"))
                 .cluster();
     }

@@ -8,6 +8,7 @@ import io.kha.Kha;
 import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.PlannedStep;
+import io.kha.fixtures.Plans;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class JournalTest {
     private final Plan plan =
-            Plan.of(Definitions.cluster("one"), List.of(step("a"), step("b")), List.of(), 0, List.of());
+            Plans.of(Definitions.cluster("one"), List.of(step("a"), step("b")), List.of(), 0, List.of());
 
     private static PlannedStep step(String what) {
         return new PlannedStep(

@@ -19,6 +19,7 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Programs;
+import io.kha.fixtures.Plans;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Content;
@@ -148,7 +149,7 @@ class DestructivePlansTest {
         assertEquals(plan.destroys(), saved(plan).destroys());
         assertEquals(
                 plan.destroys(),
-                Plan.of(cluster, plan.steps(), List.of(), 0, List.of()).destroys());
+                Plans.of(cluster, plan.steps(), List.of(), 0, List.of()).destroys());
     }
 
     @Test

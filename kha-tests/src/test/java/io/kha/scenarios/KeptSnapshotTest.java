@@ -15,6 +15,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
 import io.kha.Secret;
+import io.kha.fixtures.Plans;
 import io.kha.fixtures.SlowAfterFirstCase;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
@@ -185,7 +186,7 @@ class KeptSnapshotTest extends WithSnapshots {
         var steps = new ArrayList<>(plan.steps());
         assertTrue(steps.removeIf(
                 it -> it.id().equals("snapshot/upgrade") && it.host().equals(host(1).name())));
-        apply(Plan.read(newer(), plan.with(steps, plan.problems(), 0).toJson()));
+        apply(Plan.read(newer(), Plans.with(plan, steps, plan.problems(), 0).toJson()));
         assertEquals(List.of("upgrade"), kept());
     }
 

@@ -17,7 +17,9 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
 import io.kha.Secret;
+import io.kha.fixtures.Plans;
 import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanParts;
 import io.kha.internal.recipe.base.Notes;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +39,7 @@ class PlanOriginTest extends WithSeededHosts {
     }
 
     private static String digest(Cluster cluster) {
-        return origin(Plan.of(cluster, List.of(), List.of(), 0, List.of())).definition();
+        return origin(Plans.of(cluster, List.of(), List.of(), 0, List.of())).definition();
     }
 
     @Test
@@ -181,9 +183,7 @@ class PlanOriginTest extends WithSeededHosts {
     private void applyUnnamed(Plan plan, String job) {
         var named = String.join(" ", origin(plan).job());
         assertTrue(named.matches(job), named);
-        var copy = Plan.of(cluster, plan.steps(), plan.problems(), 0, plan.absent())
-                .withIdentity(plan.identity().orElseThrow())
-                .withRevision(plan.revision(), plan.updatesHistory());
+        var copy = PlanParts.changed(plan, parts -> parts.origin = PlanOrigin.UNKNOWN);
         assertTrue(kha.apply(copy).orThrow().changes() > 0);
     }
 

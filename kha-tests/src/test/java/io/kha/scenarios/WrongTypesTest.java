@@ -99,9 +99,7 @@ class WrongTypesTest {
         int stride = Sample.stride(17);
         for (int i = Sample.offset(stride); i < variants.size(); i += stride) {
             var said = result.apply(variants.get(i).getValue());
-            assertFalse(
-                    said.contains("Exception"),
-                    variants.get(i).getKey() + ": " + said);
+            assertFalse(said.contains("Exception"), variants.get(i).getKey() + ": " + said);
         }
     }
 

@@ -1,6 +1,6 @@
-package io.kha;
+package io.kha.internal.document;
 
-import io.kha.internal.engine.SentChanges;
+import io.kha.PlannedStep;
 import io.kha.internal.util.Shown;
 import java.util.List;
 
@@ -10,28 +10,13 @@ import java.util.List;
  *
  * @param unverified the remaining steps that were or may have been started
  */
-record PartialApply(List<String> hosts, List<PlannedStep> unverified) {
-    static final PartialApply NONE = new PartialApply(List.of(), List.of());
+public record PartialApply(List<String> hosts, List<PlannedStep> unverified) {
+    public static final PartialApply NONE = new PartialApply(List.of(), List.of());
 
     private static final int NAMED_HOSTS = 10;
 
-    static Outcome added(Outcome outcome, SentChanges sent) {
-        return switch (outcome) {
-            case Outcome.Applied _ -> outcome;
-            case Outcome.Failed(var failure, var changes, var remaining) ->
-                new Outcome.Failed(failure, changes, added(remaining, sent));
-            case Outcome.Cancelled(var changes, var remaining) ->
-                new Outcome.Cancelled(changes, added(remaining, sent));
-        };
-    }
-
-    private static Plan added(Plan rest, SentChanges sent) {
-        var started = rest.steps().stream().filter(step -> sent.hasStarted(step.id(), step.host()));
-        return rest.after(new PartialApply(sent.hosts(), started.toList()));
-    }
-
     /** What follows the number of remaining steps. */
-    String text() {
+    public String text() {
         int more = hosts.size() - NAMED_HOSTS;
         var names = more > 0
                 ? String.join(", ", hosts.subList(0, NAMED_HOSTS)) + " and " + more + " more"

@@ -6,6 +6,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Problem;
+import io.kha.internal.document.PlanParts;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -93,7 +94,11 @@ final class ClosingTime {
                 "the window " + window.orElseThrow() + (end.equals(Instant.MIN) ? " is not open" : " has closed")
                         + (nodes.isEmpty() ? "" : "; nodes that remain: " + Lists.few(nodes)),
                 "apply again in the next window");
-        return rest.with(
-                rest.steps(), Lists.concat(UnfitWorkers.in(rest), rest.postponed(), List.of(why)), rest.executions());
+        return PlanParts.changed(
+                rest,
+                parts -> parts.replaceSteps(
+                        rest.steps(),
+                        Lists.concat(UnfitWorkers.in(rest), rest.postponed(), List.of(why)),
+                        rest.executions()));
     }
 }

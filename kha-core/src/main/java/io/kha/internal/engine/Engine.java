@@ -13,6 +13,7 @@ import io.kha.Plan;
 import io.kha.Report;
 import io.kha.RunEvent;
 import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanParts;
 import io.kha.internal.engine.OwnerCheck.Foreign;
 import io.kha.internal.handover.Handover;
 import io.kha.internal.progress.Waiting;
@@ -162,7 +163,8 @@ public final class Engine implements AutoCloseable {
         var planner = planner(cluster, job, facts);
         var plan = planner.result(connections.executions() - before);
         var highlights = highlights(job, planner, facts, !plan.errors().isEmpty());
-        return job.identified(plan.withHighlights(highlights), view(cluster, facts, Inventory.EMPTY));
+        return job.identified(
+                PlanParts.changed(plan, parts -> parts.highlights = highlights), view(cluster, facts, Inventory.EMPTY));
     }
 
     private static List<Highlight> highlights(Job job, Planner planner, Facts facts, boolean refused) {
@@ -209,11 +211,12 @@ public final class Engine implements AutoCloseable {
             var overtaken = job.overtaken(given, fleet);
             // Earlier formats do not tell, and of a plan without steps nothing else tells its job.
             boolean records = given.format() < 3 ? !given.isEmpty() : given.updatesHistory();
-            plan = PlanOrigin.of(fresh)
-                    .on(given)
-                    .with(fresh.steps(), List.of(), fresh.executions())
-                    .withRevision(given.revision(), records && overtaken.isEmpty());
-            plan = plan.plus(fresh.diagnostics());
+            var parts = PlanParts.of(given);
+            parts.origin = PlanOrigin.of(fresh);
+            parts.replaceSteps(fresh.steps(), List.of(), fresh.executions());
+            parts.problems = fresh.diagnostics();
+            parts.updatesHistory = records && overtaken.isEmpty();
+            plan = parts.plan();
             var stale = job.otherCluster(given, fleet)
                     .or(() -> overtaken.filter(
                             why -> SavedPlanCheck.hasWork(fresh, planner) || !job.isInForce(given, fleet)))
@@ -223,7 +226,7 @@ public final class Engine implements AutoCloseable {
                 var failure = stale.get().failure();
                 reporter.accept(new Event.Failed(failure.host(), failure.step(), failure.said()));
                 return new Outcome.Failed(
-                        failure, 0, PlanOrigin.ended(given, stale.get().diagnostics()));
+                        failure, 0, PlanParts.ended(given, stale.get().diagnostics()));
             }
         }
         if (plan.isEmpty() && !plan.postponed().isEmpty()) {

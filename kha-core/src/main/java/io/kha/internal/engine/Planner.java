@@ -10,6 +10,7 @@ import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.Problem;
 import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanParts;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.remedy.Remedy;
@@ -374,7 +375,11 @@ final class Planner {
                 .map(Host::name)
                 .filter(name -> steps.stream().noneMatch(step -> step.host().equals(name)))
                 .forEach(accepted::add);
-        return new PlanOrigin("", "", job.name(), unfit.leftOut(), postponements.agenda())
-                .on(Plan.of(cluster, steps, List.of(), executions, accepted).plus(diagnostics()));
+        var parts = new PlanParts(cluster, accepted);
+        parts.origin = new PlanOrigin("", "", job.name(), unfit.leftOut(), postponements.agenda());
+        parts.steps = steps;
+        parts.problems = diagnostics();
+        parts.executions = executions;
+        return parts.plan();
     }
 }

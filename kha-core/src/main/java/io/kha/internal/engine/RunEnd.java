@@ -3,7 +3,7 @@ package io.kha.internal.engine;
 import io.kha.ErrorCode;
 import io.kha.Outcome;
 import io.kha.Plan;
-import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanParts;
 import io.kha.internal.step.Refusal;
 import java.util.Set;
 
@@ -39,7 +39,7 @@ record RunEnd(
         var remaining = schedule.remaining(plan, connections.executions() - before, changed);
         if (failed != null) {
             return new Outcome.Failed(
-                    failed.failure(), counter.changes(remaining), PlanOrigin.ended(remaining, failed.diagnostics()));
+                    failed.failure(), counter.changes(remaining), PlanParts.ended(remaining, failed.diagnostics()));
         }
         return !whole
                 ? new Outcome.Cancelled(counter.changes(remaining), closing.explained(remaining, job.recipe()))

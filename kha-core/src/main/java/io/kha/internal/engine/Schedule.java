@@ -3,6 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.internal.document.PlanParts;
 import io.kha.internal.util.Lists;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -100,10 +101,12 @@ final class Schedule {
                         s.diff(),
                         ReadDigests.after(s, changed)))
                 .toList();
-        return plan.with(
-                LossBounds.carriedOver(plan, steps, graph),
-                Lists.concat(UnfitWorkers.in(plan), plan.postponed()),
-                executions);
+        return PlanParts.changed(
+                plan,
+                parts -> parts.replaceSteps(
+                        LossBounds.carriedOver(plan, steps, graph),
+                        Lists.concat(UnfitWorkers.in(plan), plan.postponed()),
+                        executions));
     }
 
     /** Whether all gates on other hosts that a change of this node waits for are done. */

@@ -1,6 +1,10 @@
 package io.kha.internal.engine;
 
 import io.kha.Host;
+import io.kha.Outcome;
+import io.kha.Plan;
+import io.kha.internal.document.PartialApply;
+import io.kha.internal.document.PlanParts;
 import io.kha.transport.OpResult;
 import io.kha.transport.Reply;
 import java.util.HashMap;
@@ -50,5 +54,22 @@ public final class SentChanges {
 
     public boolean hasStarted(String step, String host) {
         return steps.contains(List.of(step, host));
+    }
+
+    /** Returns the outcome of an apply that has ended early, with the hosts and steps that it has touched. */
+    public Outcome addedTo(Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.Applied _ -> outcome;
+            case Outcome.Failed(var failure, var changes, var remaining) ->
+                new Outcome.Failed(failure, changes, addedTo(remaining));
+            case Outcome.Cancelled(var changes, var remaining) -> new Outcome.Cancelled(changes, addedTo(remaining));
+        };
+    }
+
+    private Plan addedTo(Plan rest) {
+        var started = rest.steps().stream()
+                .filter(step -> hasStarted(step.id(), step.host()))
+                .toList();
+        return PlanParts.changed(rest, parts -> parts.partial = new PartialApply(hosts(), started));
     }
 }

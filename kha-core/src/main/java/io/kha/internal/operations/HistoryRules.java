@@ -6,6 +6,7 @@ import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanParts;
 import io.kha.internal.document.StepLosses;
 import io.kha.internal.engine.Job;
 import io.kha.internal.recipe.base.Known;
@@ -76,9 +77,11 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
             return plan;
         }
         var newest = history(fleet).newest();
-        return plan.withRevision(
-                newest.map(it -> it.ended() ? it.number() : it.number() - 1).orElse(0),
-                records() && (!plan.isEmpty() || !isRecorded(fleet)));
+        return PlanParts.changed(plan, parts -> {
+            parts.revision =
+                    newest.map(it -> it.ended() ? it.number() : it.number() - 1).orElse(0);
+            parts.updatesHistory = records() && (!plan.isEmpty() || !isRecorded(fleet));
+        });
     }
 
     /**

@@ -4,6 +4,7 @@ import io.kha.ErrorCode;
 import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.internal.document.PlanParts;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.HostReset;
@@ -39,11 +40,12 @@ public final class PlanIdentity {
                                 "not reset, because " + why.what())
                         .as(Problem.Severity.WARNING, why.where()))
                 .toList();
-        return plan.plus(warnings)
-                .withIdentity(Known.orEmpty(
-                                () -> ownership.witnesses().stream().findFirst().map(ownership::of))
-                        .map(identity -> identity.names().collect(Collectors.joining(" ")))
-                        .orElse(""));
+        var parts = PlanParts.of(plan.plus(warnings));
+        parts.identity = Known.orEmpty(
+                        () -> ownership.witnesses().stream().findFirst().map(ownership::of))
+                .map(identity -> identity.names().collect(Collectors.joining(" ")))
+                .orElse("");
+        return parts.plan();
     }
 
     /** Refuses a plan that was made for another cluster than the hosts have now. */

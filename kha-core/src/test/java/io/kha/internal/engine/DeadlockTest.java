@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Outcome;
-import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.fixtures.Plans;
 import io.kha.step.Decision;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
@@ -149,7 +149,7 @@ class DeadlockTest {
             var fresh = new Bench();
             try (var kha = fresh.kha(placements)) {
                 var plan = kha.plan(fresh.cluster);
-                var forced = Plan.of(fresh.cluster, plan.steps(), List.of(), plan.executions(), plan.absent());
+                var forced = Plans.of(fresh.cluster, plan.steps(), List.of(), plan.executions(), plan.absent());
                 var outcome = kha.apply(forced);
                 var name = "seed " + seed + ": " + outcome + " " + plan.problems();
                 if (plan.problems().isEmpty()) {

@@ -6,9 +6,9 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Endpoint;
 import io.kha.Host;
-import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Programs;
+import io.kha.fixtures.Plans;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +35,7 @@ class PlanBoundsTest {
                         .network(Cni.none("10.244.0.0/16"))
                         .programs(Programs.present()));
         var step = new PlannedStep("join", "joined", "m1", "", List.of(PlannedOps.of(shown)), false, List.of(), "");
-        return new PlanBounds(Plan.of(cluster, List.of(step), List.of(), 0, List.of()))
+        return new PlanBounds(Plans.of(cluster, List.of(step), List.of(), 0, List.of()))
                 .beyond("join", "m1", List.of(done));
     }
 

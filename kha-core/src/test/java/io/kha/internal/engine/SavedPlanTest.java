@@ -16,6 +16,8 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Problem;
+import io.kha.fixtures.Plans;
+import io.kha.internal.document.PlanParts;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.Lists;
@@ -399,9 +401,12 @@ class SavedPlanTest {
     void theIdentityIsSavedAndCopied() {
         var plan = Plan.read(bench.cluster, saved(CURIOUS));
         assertEquals(Optional.empty(), plan.identity());
-        var read = Plan.read(bench.cluster, plan.withIdentity("4f2a").toJson());
+        var read = Plan.read(
+                bench.cluster,
+                PlanParts.changed(plan, parts -> parts.identity = "4f2a").toJson());
         assertEquals(Optional.of("4f2a"), read.identity());
-        assertEquals(Optional.of("4f2a"), read.with(List.of(), List.of(), 0).identity());
+        assertEquals(
+                Optional.of("4f2a"), Plans.with(read, List.of(), List.of(), 0).identity());
         assertEquals(5, read.format());
     }
 
@@ -413,7 +418,7 @@ class SavedPlanTest {
         tree.remove(List.of("identity", "destroys", "revision", "updatesHistory", "highlights", "origin"));
         var read = Plan.read(bench.cluster, tree.toString());
         assertEquals(tree, JSON.readTree(read.toJson()));
-        var copy = read.with(read.steps(), List.of(), 0);
+        var copy = Plans.with(read, read.steps(), List.of(), 0);
         assertEquals(1, Plan.read(bench.cluster, copy.toJson()).format());
     }
 
@@ -467,7 +472,7 @@ class SavedPlanTest {
     private String full() {
         var read = Plan.read(bench.cluster, saved(CURIOUS, on("m2", file("/opt/b", "y"))));
         var problems = List.of(Problem.warning("m3", "is left out", "bring it back"));
-        return Plan.of(bench.cluster, read.steps(), problems, read.executions(), Set.of("m3"))
+        return Plans.of(bench.cluster, read.steps(), problems, read.executions(), Set.of("m3"))
                 .toJson();
     }
 

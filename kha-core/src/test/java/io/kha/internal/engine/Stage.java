@@ -3,8 +3,8 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Host;
-import io.kha.Plan;
 import io.kha.PlannedStep;
+import io.kha.fixtures.Plans;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -82,7 +82,7 @@ public final class Stage {
                 false,
                 List.of(),
                 "");
-        return new PlanBounds(Plan.of(cluster, List.of(planned), List.of(), 0, List.of()))
+        return new PlanBounds(Plans.of(cluster, List.of(planned), List.of(), 0, List.of()))
                 .beyond(step.id(), host.name(), ops);
     }
 }

@@ -8,6 +8,7 @@ import io.kha.Event;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.Programs;
+import io.kha.fixtures.Plans;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -92,7 +93,7 @@ class ScreenTest {
         var steps = Arrays.stream(hosts)
                 .map(h -> new PlannedStep("a/step", "the step is done", h, "", List.of(), false, List.of(), ""))
                 .toList();
-        return Plan.of(cluster, steps, List.of(), 0, Set.of());
+        return Plans.of(cluster, steps, List.of(), 0, Set.of());
     }
 
     private void tell(int second, Event event) {

@@ -386,7 +386,8 @@ final class Revision {
         try {
             var base64 = Base64.getDecoder();
             var packed = base64.decode(base64.decode(asText(secret.at("/data/release"))));
-var read = JSON.readTree(new GZIPInputStream(new ByteArrayInputStream(packed), 1 << 16)).asObject();
+            var read = JSON.readTree(new GZIPInputStream(new ByteArrayInputStream(packed), 1 << 16))
+                    .asObject();
             var chart = read.withObject("/chart").retain("metadata", "files");
             var files = Lists.stream(chart.path("files"))
                     .filter(file -> asText(file.path("name")).matches("crds/.*\\.(ya?ml|json)"))
@@ -394,7 +395,7 @@ var read = JSON.readTree(new GZIPInputStream(new ByteArrayInputStream(packed), 1
                     .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
             files.forEach(chart.putArray("files")::add);
             split(asText(read.path("manifest"))).forEach(read.putArray("manifest")::add);
-return read;
+            return read;
         } catch (IOException | JacksonException | IllegalArgumentException e) { // its message may quote values
             throw ErrorCode.UNREADABLE_STATE.exception(
                     "the Secret " + ObjectConditions.name(secret) + " is not a Helm release record that kha can read",

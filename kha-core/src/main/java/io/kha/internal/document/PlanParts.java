@@ -1,0 +1,114 @@
+package io.kha.internal.document;
+
+import io.kha.Cluster;
+import io.kha.Diagnostic;
+import io.kha.ErrorCode;
+import io.kha.Highlight;
+import io.kha.Plan;
+import io.kha.PlannedStep;
+import io.kha.Problem;
+import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.Lists;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+
+/** The content of a {@link Plan}, from which the engine assembles one. A plan never changes its parts, and hands out only copies. */
+public final class PlanParts {
+    private static final Set<String> OF_THE_DEFINITION = Set.of(Highlight.PURPOSE, Highlight.EDIT, Highlight.REVERT);
+
+    public final Cluster cluster;
+    public final Set<String> absent;
+    public List<PlannedStep> steps = List.of();
+    public List<Diagnostic> problems = List.of();
+    public List<Highlight> highlights = List.of();
+    public int executions;
+    public boolean saved;
+    public int format = PlanDocument.FORMAT;
+    public String identity = "";
+    public int revision;
+    public boolean updatesHistory;
+    public PlanOrigin origin = PlanOrigin.UNKNOWN;
+
+    /** Why an apply has left this plan undone. */
+    public List<Diagnostic> end = List.of();
+
+    public PartialApply partial = PartialApply.NONE;
+
+    /** The cluster's hosts must have their addresses. */
+    public PlanParts(Cluster cluster, Collection<String> absent) {
+        this.cluster = cluster;
+        this.absent = Collections.unmodifiableSet(new TreeSet<>(absent));
+    }
+
+    private PlanParts(PlanParts other) {
+        cluster = other.cluster;
+        absent = other.absent;
+        steps = List.copyOf(other.steps);
+        problems = List.copyOf(other.problems);
+        highlights = List.copyOf(other.highlights);
+        executions = other.executions;
+        saved = other.saved;
+        format = other.format;
+        identity = other.identity;
+        revision = other.revision;
+        updatesHistory = other.updatesHistory;
+        origin = other.origin;
+        end = List.copyOf(other.end);
+        partial = other.partial;
+    }
+
+    /** Returns a plan like this one, after a change of its parts. */
+    public static Plan changed(Plan plan, Consumer<PlanParts> change) {
+        var parts = of(plan);
+        change.accept(parts);
+        return parts.plan();
+    }
+
+    /** Returns the plan as the rest of an apply that has ended for these reasons. */
+    public static Plan ended(Plan rest, List<Diagnostic> why) {
+        var hosts = Lists.concat(rest.cluster().hosts(), rest.cluster().leaving());
+        return changed(rest, parts -> parts.end = Diagnostics.withHosts(why, hosts));
+    }
+
+    /** Replaces what planning has found. The plan is then not a saved one, and with other steps it loses the highlights that speak of steps. */
+    public void replaceSteps(List<PlannedStep> steps, List<Problem> problems, int executions) {
+        highlights = highlights.stream()
+                .filter(it -> steps.equals(this.steps) || (!steps.isEmpty() && OF_THE_DEFINITION.contains(it.kind())))
+                .toList();
+        var own = Diagnostics.problems(this.problems);
+        this.problems = problems.stream()
+                .map(it ->
+                        own.contains(it) ? this.problems.get(own.indexOf(it)) : Diagnostics.of(it, ErrorCode.UNKNOWN))
+                .toList();
+        this.steps = steps;
+        this.executions = executions;
+        saved = false;
+        end = List.of();
+    }
+
+    /** Returns a copy of a plan's parts. Reflection keeps this class out of the public signatures of {@link Plan}. */
+    public static PlanParts of(Plan plan) {
+        try {
+            var field = Plan.class.getDeclaredField("parts");
+            field.setAccessible(true);
+            return new PlanParts((PlanParts) field.get(plan));
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("Plan has no parts", e);
+        }
+    }
+
+    /** Returns a plan with a copy of these parts. */
+    public Plan plan() {
+        try {
+            var constructor = Plan.class.getDeclaredConstructor(PlanParts.class);
+            constructor.setAccessible(true);
+            return constructor.newInstance(new PlanParts(this));
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("Plan has no constructor for its parts", e);
+        }
+    }
+}
