@@ -82,8 +82,8 @@ final class Adoption {
         Cluster cluster;
         try {
             cluster = Definition.parse(revision.definition(), wording);
-            Definition.toYaml(cluster, setting -> Map.of()); // which refuses secrets
-        } catch (KhaException e) {
+            Definition.toYaml(cluster, _ -> Map.of()); // which refuses secrets
+        } catch (KhaException _) {
             return Optional.empty(); // the warning names what it needs
         }
         var told = Statement.of("the definition comes from revision " + revision.number()

@@ -37,7 +37,7 @@ public final class Bundle implements JsonDocument {
 
     /** Writes a bundle for hosts with amd64. */
     public static Bundle write(Cluster cluster, Path file) {
-        return write(cluster, file, options -> {});
+        return write(cluster, file, _ -> {});
     }
 
     /**
@@ -64,7 +64,7 @@ public final class Bundle implements JsonDocument {
 
     /** Tries a definition's downloads for hosts with amd64. */
     public static DownloadReport probe(Cluster cluster) {
-        return probe(cluster, options -> {});
+        return probe(cluster, _ -> {});
     }
 
     /**
@@ -179,7 +179,7 @@ public final class Bundle implements JsonDocument {
         private final List<String> leftOut = new ArrayList<>();
         private Optional<Path> helm = Optional.empty();
         private Optional<Path> cache = Optional.empty();
-        private Consumer<? super Event> listener = event -> {};
+        private Consumer<? super Event> listener = _ -> {};
 
         private Options() {}
 

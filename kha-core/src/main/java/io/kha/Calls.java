@@ -197,7 +197,7 @@ final class Calls {
                 resources.beginCall(cluster, run, kind);
                 resources.engine().connections().cancelWhen(() -> kind.stopsAtOnce() && own.isCancelled());
                 return closed ? notBegun.get() : work.run(resources);
-            } catch (CancelledException e) {
+            } catch (CancelledException _) {
                 return notBegun.get();
             } finally {
                 resources.engine().endCall();

@@ -49,7 +49,7 @@ public final class CertificateStatus implements JsonDocument {
         var refusal = "is not a certificate in PEM";
         try {
             return CertificateText.read(pem.text()).stream().findFirst().orElseThrow(() -> pem.wrong(refusal));
-        } catch (BadPemException e) { // its message may quote the text
+        } catch (BadPemException _) { // its message may quote the text
             throw pem.wrong(refusal);
         }
     }

@@ -358,7 +358,7 @@ public final class ClusterStatus implements JsonDocument {
          * @param name the master's name, the endpoint's address, or the URL of a member of an existing etcd
          */
         public Builder instance(String component, String name, boolean works) {
-            instances.computeIfAbsent(component, any -> new LinkedHashMap<>()).merge(name, works, Boolean::logicalOr);
+            instances.computeIfAbsent(component, _ -> new LinkedHashMap<>()).merge(name, works, Boolean::logicalOr);
             return this;
         }
 

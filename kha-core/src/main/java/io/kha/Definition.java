@@ -203,7 +203,7 @@ public final class Definition {
      *     {@code Map.of("file", setting)}, or the same with {@code "env"} or {@code "secret"}
      */
     public static String toYaml(Cluster cluster, Function<String, Map<String, String>> references) {
-        return DefinitionText.yaml(cluster.draft, (where, secret) -> references.apply(where));
+        return DefinitionText.yaml(cluster.draft, (where, _) -> references.apply(where));
     }
 
     /**
@@ -221,7 +221,7 @@ public final class Definition {
      * @param references returns the reference to write instead of a private key, as for {@link #toYaml(Cluster, Function)}
      */
     public static String toJson(Cluster cluster, Function<String, Map<String, String>> references) {
-        return DefinitionText.json(cluster.draft, (where, secret) -> references.apply(where));
+        return DefinitionText.json(cluster.draft, (where, _) -> references.apply(where));
     }
 
     /** Returns the JSON Schema of definitions, with which editors complete and check them. */
@@ -235,7 +235,7 @@ public final class Definition {
     }
 
     static Cluster cluster(DefinitionText definition, Wording wording) {
-        return cluster(definition, wording, UnaryOperator.identity(), warning -> {});
+        return cluster(definition, wording, UnaryOperator.identity(), _ -> {});
     }
 
     static Cluster cluster(

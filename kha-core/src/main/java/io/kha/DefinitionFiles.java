@@ -106,12 +106,12 @@ public final class DefinitionFiles {
      * @return the warnings, among them one for each URL and each missing secret or variable, which were not checked
      */
     public List<Problem> validate() {
-        return validate(cluster -> List.of());
+        return validate(_ -> List.of());
     }
 
     /** The same with a further check, such as {@code ssh::check}. Its cluster may lack secrets and manifests, so do not plan it. */
     public List<Problem> validate(Function<Cluster, List<Problem>> further) {
-        var cluster = validated(warning -> {});
+        var cluster = validated(_ -> {});
         return Lists.concat(cluster.warnings(), further.apply(cluster));
     }
 

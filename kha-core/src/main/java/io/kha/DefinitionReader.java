@@ -129,7 +129,7 @@ public final class DefinitionReader {
      * @throws InvalidClusterException if the definition has other errors
      */
     public Set<String> addresses() {
-        var cluster = addresses(any -> true).read(Purpose.VALIDATE);
+        var cluster = addresses(_ -> true).read(Purpose.VALIDATE);
         return Collections.unmodifiableSet(NamedAddresses.of(cluster.draft).keySet());
     }
 

@@ -90,8 +90,8 @@ public final class DualStack {
     /** The second address of a host; empty if it has none. An entry with the host's name goes before one with its first address. */
     public Optional<String> addressOf(Host host) {
         return Optional.ofNullable(addresses.get(host.name()))
-                .or(() -> Optional.ofNullable(addresses.get(host.address()))
-                        .filter(any -> !Ip.isDnsName(host.address())));
+                .or(() ->
+                        Optional.ofNullable(addresses.get(host.address())).filter(_ -> !Ip.isDnsName(host.address())));
     }
 
     @Override

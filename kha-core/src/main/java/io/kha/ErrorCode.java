@@ -138,7 +138,7 @@ public final class ErrorCode implements Serializable {
     }
 
     private static ErrorCode code(String id, boolean retryable) {
-        return ALL.computeIfAbsent(id, any -> new ErrorCode(id, retryable));
+        return ALL.computeIfAbsent(id, _ -> new ErrorCode(id, retryable));
     }
 
     /** Returns the code with this id, or {@link #UNKNOWN} if this version of kha has none. */

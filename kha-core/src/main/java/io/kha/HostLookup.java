@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HostLookup extends ForwardingTransport {
     private final @Nullable Function<String, List<String>> resolver;
-    private volatile Predicate<Host> unresolved = host -> false;
+    private volatile Predicate<Host> unresolved = _ -> false;
 
     HostLookup(Transport transport, @Nullable Function<String, List<String>> resolver) {
         super(transport);
@@ -36,7 +36,7 @@ final class HostLookup extends ForwardingTransport {
     }
 
     void beginCall() {
-        unresolved = host -> false;
+        unresolved = _ -> false;
     }
 
     /** A host of which the cluster has no record either keeps its DNS name in place of an address. */
@@ -63,7 +63,7 @@ final class HostLookup extends ForwardingTransport {
         plan.steps().forEach(step -> optional.remove(step.host()));
         var lost = new HashSet<String>();
         for (var host : Where.withLeaving(cluster)) {
-            var name = cluster.dnsName(host).filter(any -> optional.contains(host.name()));
+            var name = cluster.dnsName(host).filter(_ -> optional.contains(host.name()));
             if (name.isPresent()
                     && lookUp(name.get(), engine).stream().map(Ip::canonical).noneMatch(host.address()::equals)) {
                 lost.add(host.name());
@@ -85,7 +85,7 @@ final class HostLookup extends ForwardingTransport {
     private List<String> interruptibly(String name) throws InterruptedException {
         try {
             return DaemonThreads.call("kha-dns", () -> false, () -> resolve(name));
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw new InterruptedException("looking up " + name);
         }
     }

@@ -46,7 +46,7 @@ public final class Kha implements AutoCloseable {
 
     /** Creates a {@code Kha} with the standard recipe. Closing it closes the transport. */
     public static Kha over(Transport transport) {
-        return over(transport, options -> {});
+        return over(transport, _ -> {});
     }
 
     /** Creates a {@code Kha} with options. Closing it closes the transport. */
@@ -422,7 +422,7 @@ public final class Kha implements AutoCloseable {
 
     /** Returns a drill with the default parts. See {@link #drill(Cluster, Consumer)}. */
     public Drill drill(Cluster cluster) {
-        return drill(cluster, options -> {});
+        return drill(cluster, _ -> {});
     }
 
     /**
@@ -440,7 +440,7 @@ public final class Kha implements AutoCloseable {
 
     /** Carries out a drill without reporting progress. */
     public DrillReport run(Drill drill) {
-        return run(drill, line -> {}, Cancellation.create());
+        return run(drill, _ -> {}, Cancellation.create());
     }
 
     /**

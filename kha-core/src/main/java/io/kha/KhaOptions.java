@@ -40,7 +40,7 @@ final class KhaOptions {
     int parallelism = 16;
     Duration reconnectTimeout = Duration.ofMinutes(2);
     String author = Environment.user();
-    Consumer<RunEvent> listener = event -> {};
+    Consumer<RunEvent> listener = _ -> {};
     final List<Consumer<? super String>> logs = new ArrayList<>();
     final List<Check> checks = new ArrayList<>();
 }

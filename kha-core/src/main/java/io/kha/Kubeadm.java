@@ -247,7 +247,7 @@ public final class Kubeadm {
      */
     public Kubeadm patches(Map<String, String> patches) {
         var all = new TreeMap<>(Given.strings("patches", patches));
-        all.replaceAll((name, text) -> document("patches", text));
+        all.replaceAll((_, text) -> document("patches", text));
         return with(v -> v.patches = Collections.unmodifiableMap(all));
     }
 

@@ -92,7 +92,7 @@ final class ManifestUrls {
             return GivenManifest.of(url.toString(), transfers.read(url, GivenManifest.LIMIT), "");
         } catch (KhaException e) {
             return new GivenManifest(url.toString(), "", String.valueOf(e.getMessage()), e.code());
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return new GivenManifest(url.toString(), "", "the download was interrupted", ErrorCode.INTERRUPTED);
         }

@@ -236,7 +236,7 @@ public final class Metrics implements JsonDocument {
                                     .replace("\"", "\\\"")
                                     .replace("\n", "\\n") + "\"")
                     .collect(joining(",", "{", "}"));
-            all.computeIfAbsent(family, any -> new LinkedHashMap<>())
+            all.computeIfAbsent(family, _ -> new LinkedHashMap<>())
                     .putIfAbsent(text, new Sample(family.id(), named, value));
         }
     }

@@ -99,7 +99,7 @@ public sealed interface Outcome extends JsonDocument {
                     .or(() -> remaining
                             .coded(ErrorCode.POSTPONED)
                             .min(Comparator.comparing(Cancelled::needsOnlyApply))
-                            .filter(any -> remaining.isEmpty()));
+                            .filter(_ -> remaining.isEmpty()));
         }
 
         /** Another apply does not help while there is a cause that the user has to remove. */

@@ -48,7 +48,7 @@ public record Problem(Severity severity, String where, String what, String remed
     static List<Problem> merged(List<Problem> problems) {
         var places = new LinkedHashMap<Problem, Set<String>>();
         problems.forEach(
-                p -> places.computeIfAbsent(new Problem(p.severity, "", p.what, p.remedy), k -> new LinkedHashSet<>())
+                p -> places.computeIfAbsent(new Problem(p.severity, "", p.what, p.remedy), _ -> new LinkedHashSet<>())
                         .add(p.where));
         return places.entrySet().stream()
                 .map(e -> new Problem(

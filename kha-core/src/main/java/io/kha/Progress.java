@@ -20,7 +20,7 @@ public final class Progress {
 
     /** Returns a listener that ignores every event. */
     public static Consumer<Event> none() {
-        return event -> {};
+        return _ -> {};
     }
 
     /**

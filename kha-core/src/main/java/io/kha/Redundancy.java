@@ -106,10 +106,10 @@ final class Redundancy {
                         uncounted
                                 ? "the endpoint in use may have no spare"
                                 : groups.get(0).words())
-                .filter(any -> least == 0 || !known)
+                .filter(_ -> least == 0 || !known)
                 .or(() -> Optional.of(
                                 "kha cannot tell who provides the endpoint, and assumes that it reaches all masters")
-                        .filter(any ->
+                        .filter(_ ->
                                 usesEndpoint() && !told(HealthPart.NO_PROVIDER).isEmpty()));
         return new Health(
                 trouble.isPresent() ? State.DEGRADED : State.HEALTHY,

@@ -80,7 +80,7 @@ final class Resolution {
                         "correct the name or its DNS record, or give the master's address"));
         var resolved = new Host(master.name(), address, master.port());
         return new Cluster(
-                entry.draft.withHosts(host -> resolved),
+                entry.draft.withHosts(_ -> resolved),
                 List.of(),
                 Map.of(address, master.address()),
                 entry.wording(),
@@ -95,7 +95,7 @@ final class Resolution {
         // Debian gives a machine's own name the address 127.0.1.1.
         return Ip.trouble(usable.get(0))
                 .or(() ->
-                        Ip.address(usable.get(0)).filter(ip -> ip.isLoopback()).map(ip -> "is a loopback address"))
+                        Ip.address(usable.get(0)).filter(ip -> ip.isLoopback()).map(_ -> "is a loopback address"))
                 .map(what -> resolves + ", which " + what);
     }
 

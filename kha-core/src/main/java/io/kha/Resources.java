@@ -212,7 +212,7 @@ final class Resources implements AutoCloseable {
         var resolved = resolved(cluster);
         HostLookup.requireAddresses(resolved, Where.mastersAndEtcd(resolved)); // for certificates
         var asked = Where.whileLeaving(Where::withLeaving).apply(resolved);
-        var fleet = engine.read(resolved, asked, host -> Ownership.READS);
+        var fleet = engine.read(resolved, asked, _ -> Ownership.READS);
         var leaving = resolved.leaving().stream()
                 .filter(host -> Known.orElse(() -> Ownership.isOurs(host, fleet), true))
                 .map(Host::name)
@@ -272,7 +272,7 @@ final class Resources implements AutoCloseable {
         var names = HostNames.of(resolved, absent);
         engine.waitOutOutages(resolved, names, reconnectTimeout, listener);
         return retries.run(
-                () -> inventories.plan(resolved, event -> {}, files -> ordinary(resolved, recipe, files, names)),
+                () -> inventories.plan(resolved, _ -> {}, files -> ordinary(resolved, recipe, files, names)),
                 e -> e.code().equals(ErrorCode.DOWNLOAD_FAILED));
     }
 

@@ -30,7 +30,7 @@ final class SharedListener<T> implements Consumer<T> {
                 deliver(value);
                 return;
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         late.add(value);

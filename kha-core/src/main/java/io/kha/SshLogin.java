@@ -59,7 +59,7 @@ public final class SshLogin {
     public static SshLogin of(Cluster cluster, Host host) {
         var common = cluster.ssh()
                 .overriddenBy(cluster.node(host).pool().map(Pool::ssh).orElse(defaults()));
-        return common.with(v -> v.port = v.port.filter(any -> host.port() == 22))
+        return common.with(v -> v.port = v.port.filter(_ -> host.port() == 22))
                 .overriddenBy(cluster.ssh().hosts().getOrDefault(host.name(), defaults()));
     }
 

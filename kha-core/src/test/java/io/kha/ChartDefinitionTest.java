@@ -49,7 +49,7 @@ class ChartDefinitionTest {
                 .cloudProvider(CloudProvider.external()
                         .controller(REMOTE.name("cloud").values(Map.of("a", Map.of("b", "no")))))
                 .addons(HELM.install(List.of(local, REMOTE)).purge("old").keep("found")));
-        var text = Definition.toYaml(full, where -> Map.of("file", password.toString()));
+        var text = Definition.toYaml(full, _ -> Map.of("file", password.toString()));
         assertFalse(text.contains("swordfish"), text);
         assertEquals(full, Definition.parse(text), text);
         assertEquals(
@@ -142,8 +142,7 @@ class ChartDefinitionTest {
         assertEquals("{db={name=b, port=1}, gone=null, list=[3]}", shop.values().toString());
         var web = cluster.addons().all().get(1);
         assertEquals("web restricted false", web.namespace() + " " + web.podSecurity() + " " + web.waits());
-        assertEquals(
-                cluster, Definition.parse(Definition.toYaml(cluster, where -> Map.of("file", password.toString()))));
+        assertEquals(cluster, Definition.parse(Definition.toYaml(cluster, _ -> Map.of("file", password.toString()))));
     }
 
     @Test
@@ -178,7 +177,7 @@ class ChartDefinitionTest {
                 "{'a':[{'b':1,'c':'swordfish'},['swordfish']]}".replace('\'', '"'),
                 ChartValues.of(given, full).toString());
         var file = Files.writeString(folder.resolve("password"), "swordfish");
-        assertEquals(full, Definition.parse(Definition.toYaml(full, where -> Map.of("file", file.toString()))));
+        assertEquals(full, Definition.parse(Definition.toYaml(full, _ -> Map.of("file", file.toString()))));
         for (var path : List.of("a.0.c", "a[0]c")) {
             var wrong = HELM.install(List.of(chart.secretValue(path, secret)));
             var said = assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.addons(wrong)))

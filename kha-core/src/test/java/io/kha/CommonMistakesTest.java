@@ -106,7 +106,7 @@ class CommonMistakesTest {
 
     @Test
     void theWayAroundTheAmbiguousOverloadCompiles() {
-        var said = String.valueOf(new Outcome.Applied(0, 0).<String>match(a -> "a", f -> "f", c -> "c"));
+        var said = String.valueOf(new Outcome.Applied(0, 0).<String>match(_ -> "a", _ -> "f", _ -> "c"));
         assertEquals("a", said);
     }
 }

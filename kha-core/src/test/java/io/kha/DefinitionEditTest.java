@@ -290,14 +290,14 @@ class DefinitionEditTest {
         var wanted = DefinitionReader.confined()
                 .text("prod", text)
                 .networks("10.0.0.0/8")
-                .manifests(url -> MANIFEST)
+                .manifests(_ -> MANIFEST)
                 .read();
         assertEquals(text.replace("1.35.8", "1.36.4"), Definition.edit(text, wanted.with(c -> c.kubernetes("1.36.4"))));
     }
 
     @Test
     void secrets_stayReferences_andANewOneIsRefused() {
-        Function<String, Secret> secrets = name -> Secret.of("hunter2");
+        Function<String, Secret> secrets = _ -> Secret.of("hunter2");
         var second = "  - {name: b, chart: " + SHOP + ", version: 1.0.0, secretValue: {pw: {secret: of-b}}}\n";
         var first = second.replace("name: b", "name: a").replace("of-b", "of-a");
         var text = HEAD + "addons:\n  install:\n" + first + second;

@@ -195,7 +195,7 @@ class DefinitionFilesTest {
         for (int i = 0; i < 30; i++) {
             var key = "k" + random.nextInt(5);
             var value = expected.containsKey(key) && random.nextBoolean() ? null : "v" + i;
-            expected.compute(key, (same, old) -> value);
+            expected.compute(key, (_, _) -> value);
             files.add(file("f" + i, "addons: {install: [{name: a, values: {m: {" + key + ": " + value + "}}}]}"));
             var cluster = DefinitionFiles.of(files.toArray(Path[]::new)).read();
             assertEquals(Map.of("m", expected), ((Chart) cluster.addons().all().get(0)).values());

@@ -112,7 +112,7 @@ class DnsNamesTest {
                 "the plan has no address for w2.example.org: use the cluster that it was made for, or plan again",
                 assertThrows(KhaException.class, () -> Plan.read(grown, plan.toJson()))
                         .getMessage());
-        assertFalse(plan(plan.cluster().with(c -> {})).toJson().contains("addresses"));
+        assertFalse(plan(plan.cluster().with(_ -> {})).toJson().contains("addresses"));
     }
 
     @Test

@@ -70,12 +70,12 @@ class FileCacheTest {
         try (var cache = FileCache.create()) {
             var all = IntStream.range(0, 8)
                     .parallel()
-                    .mapToObj(i -> kubelet(cache, cluster))
+                    .mapToObj(_ -> kubelet(cache, cluster))
                     .toList();
             first = all.get(0);
             assertEquals(Set.of(first), Set.copyOf(all));
             try (var kha = Kha.over(SimulatedFleet.of(cluster), o -> o.fileCache(cache))) {
-                var unused = kha.plan(cluster);
+                var _ = kha.plan(cluster);
             }
             assertSame(first.sha256(), kubelet(cache, cluster).sha256());
             assertTrue(Files.exists(first.path()));

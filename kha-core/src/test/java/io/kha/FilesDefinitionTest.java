@@ -93,7 +93,7 @@ class FilesDefinitionTest {
         refused("1.34.3", k -> k.oidc(OIDC.clientId("")), "the OIDC client ID is missing");
         refused("1.34.3", k -> k.oidc(OIDC).extraArgs(APISERVER, Map.of("oidc-client-id", "a")), "also has the flag");
         var closed = Kubeadm.of(k -> k.extraArgs(APISERVER, Map.of("anonymous-auth", "false")));
-        refused("1.34.3", k -> closed, "{path: /livez}");
+        refused("1.34.3", _ -> closed, "{path: /livez}");
         cluster("1.34.3", c -> c.kubeadm(closed).binaries(Binaries.units()));
     }
 
@@ -119,7 +119,7 @@ class FilesDefinitionTest {
         var text = ConfigFile.text("a");
         var patched = Kubeadm.of(k -> k.patches(Map.of("kube-apiserver.yaml", "{spec: {}}")));
         refusedAs("1.34.3", c -> c.kubeadm(patched).binaries(Binaries.units()), "patches need kubeadm");
-        refused("1.21.0", k -> patched, "1.22 or later");
+        refused("1.21.0", _ -> patched, "1.22 or later");
         refused("1.34.3", k -> k.file(APISERVER, "../a", text), "cannot be the name");
         refused("1.34.3", k -> k.file(KUBELET, "a", text), "system.files");
         refused("1.34.3", k -> k.file(APISERVER, "a", text.mode("4755")), "is not a mode");
@@ -266,7 +266,7 @@ class FilesDefinitionTest {
                                 .file(APISERVER, "b.conf", ConfigFile.text("b \n"))
                                 .patches(Map.of("kube-apiserver.yaml", "spec: {priority: 1}"))));
         assertEquals(expected, Definition.read(file));
-        var written = Definition.toYaml(expected, where -> Map.of("file", secret.toString()));
+        var written = Definition.toYaml(expected, _ -> Map.of("file", secret.toString()));
         assertFalse(written.contains("hidden"), written);
         assertEquals(expected, Definition.read(Files.writeString(file, written)));
     }

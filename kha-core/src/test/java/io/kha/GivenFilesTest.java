@@ -88,7 +88,7 @@ class GivenFilesTest {
                   - {name: shop, repository: "https://charts.example.org", chart: shop, version: 1.0.0, secretValue: {a.b: {secret: DB}}}
                 """;
         for (var name : List.of("TOKEN", "LOGIN", "CA", "DB")) {
-            refused("secret \"" + name + "\" is empty", () -> Definition.parse(text, any -> Secret.of(nothing)));
+            refused("secret \"" + name + "\" is empty", () -> Definition.parse(text, _ -> Secret.of(nothing)));
         }
 
         var cluster = Definition.parse(BRIDGE);

@@ -42,7 +42,7 @@ class HardeningSettingsTest {
 
     @Test
     void yamlHasTheOneLine_andNothingThatFollowsFromIt() {
-        var cluster = hardened(c -> {});
+        var cluster = hardened(_ -> {});
         var yaml = Definition.toYaml(cluster);
         assertTrue(yaml.contains("\nhardening: cis\n"), yaml);
         assertFalse(yaml.contains("profiling") || yaml.contains("PodSecurity") || yaml.contains("audit"), yaml);

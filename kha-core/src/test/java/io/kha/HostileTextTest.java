@@ -73,19 +73,19 @@ class HostileTextTest {
     static Stream<Setter> setters() {
         var vip = Endpoint.vip("10.0.0.10").on("eth0");
         return Stream.of(
-                        new Part(good(), (c, v) -> {}),
+                        new Part(good(), (_, _) -> {}),
                         new Part(Etcd.external(), (c, v) -> c.etcd((Etcd) v)),
                         new Part(vip, (c, v) -> c.endpoint((Endpoint) v)),
-                        new Part(vip.loadBalancer(), (c, v) -> c.endpoint(vip.nginx(n -> (Nginx) v))),
+                        new Part(vip.loadBalancer(), (c, v) -> c.endpoint(vip.nginx(_ -> (Nginx) v))),
                         new Part(Cni.flannel("10.244.0.0/16"), (c, v) -> c.network((Cni) v)),
                         new Part(Programs.apt(), (c, v) -> c.programs((Programs) v)),
                         new Part(Binaries.units(), (c, v) -> c.binaries((Binaries) v)),
                         new Part(Hardening.cis(), (c, v) -> c.hardening((Hardening) v)),
                         new Part(Images.pulled(), (c, v) -> c.images((Images) v)),
-                        new Part(SshLogin.defaults(), (c, v) -> c.ssh(s -> s.forHost("10.0.0.1", h -> (SshLogin) v))),
-                        new Part(Dns.defaults(), (c, v) -> c.dns(d -> (Dns) v)),
-                        new Part(Downloads.defaults(), (c, v) -> c.downloads(d -> (Downloads) v)),
-                        new Part(Maintenance.defaults(), (c, v) -> c.maintenance(m -> (Maintenance) v)),
+                        new Part(SshLogin.defaults(), (c, v) -> c.ssh(s -> s.forHost("10.0.0.1", _ -> (SshLogin) v))),
+                        new Part(Dns.defaults(), (c, v) -> c.dns(_ -> (Dns) v)),
+                        new Part(Downloads.defaults(), (c, v) -> c.downloads(_ -> (Downloads) v)),
+                        new Part(Maintenance.defaults(), (c, v) -> c.maintenance(_ -> (Maintenance) v)),
                         new Part(
                                 SnapshotTimer.every(Duration.ofHours(1)),
                                 (c, v) -> c.maintenance(m -> m.snapshots((SnapshotTimer) v))),

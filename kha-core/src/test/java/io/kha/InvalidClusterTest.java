@@ -380,7 +380,7 @@ class InvalidClusterTest {
 
     @Test
     void name_notALabel() {
-        assertEquals("name: \"Prod\" is not an RFC 1123 label", problems("Prod", c -> {}));
+        assertEquals("name: \"Prod\" is not an RFC 1123 label", problems("Prod", _ -> {}));
     }
 
     @Test

@@ -354,7 +354,7 @@ class InventoryTest {
                 assertFalse(Inventory.read(Files.writeString(folder.resolve("hosts"), text))
                         .hosts()
                         .isEmpty());
-            } catch (InvalidClusterException e) {
+            } catch (InvalidClusterException _) {
                 refused++;
             }
         }

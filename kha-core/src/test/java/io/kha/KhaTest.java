@@ -43,8 +43,7 @@ class KhaTest {
             assertEquals(List.of(), plan.problems());
             assertTrue(plan.isEmpty());
             assertThrows(
-                    IllegalArgumentException.class,
-                    () -> kha.apply(plan, event -> {}, Cancellation.create(), "nobody"));
+                    IllegalArgumentException.class, () -> kha.apply(plan, _ -> {}, Cancellation.create(), "nobody"));
         }
     }
 }

@@ -118,7 +118,7 @@ class NamedNetworkTest {
                         .toList());
         assertThrows(
                 IllegalArgumentException.class,
-                () -> Cni.cilium("10.244.0.0/16", "1.20.0").chart(c -> Chart.of("cilium", folder)));
+                () -> Cni.cilium("10.244.0.0/16", "1.20.0").chart(_ -> Chart.of("cilium", folder)));
     }
 
     @ParameterizedTest

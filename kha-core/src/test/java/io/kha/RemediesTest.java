@@ -158,7 +158,7 @@ class RemediesTest {
             var warnings = Definition.parse(with(form.replace("FIELD", field))).warnings();
             assertEquals(List.of(remedy), warnings.stream().map(Problem::remedy).toList());
             var judged = DefinitionReader.confined()
-                    .addresses(any -> true)
+                    .addresses(_ -> true)
                     .text("cluster.yaml", with(form.replace("FIELD", field)))
                     .validate();
             assertEquals(

@@ -19,12 +19,12 @@ class SkippedDrillPartsTest {
     void onlyAProgramIsToldToGiveAPowerSwitch() {
         var command = builder.build(Wording.COMMAND);
         var why = "only the Java API can power off a host, not the kha command";
-        assertEquals(why, Drill.of(command, options -> {}).skipped().get(Drill.HOST));
+        assertEquals(why, Drill.of(command, _ -> {}).skipped().get(Drill.HOST));
         var refusal = assertThrows(
                 IllegalArgumentException.class, () -> Drill.of(command, options -> options.parts(Drill.HOST)));
         assertTrue(refusal.toString().endsWith(why), refusal::toString);
 
-        var skipped = Drill.of(builder.build(), options -> {}).skipped();
+        var skipped = Drill.of(builder.build(), _ -> {}).skipped();
         assertTrue(skipped.toString().contains("call power(..)"), skipped::toString);
     }
 }

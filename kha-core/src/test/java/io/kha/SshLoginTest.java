@@ -40,7 +40,7 @@ class SshLoginTest {
         assertEquals(cluster, Definition.parse(printed));
 
         var named = cluster.with(c -> c.ssh(s -> s.forHost("w2.example.org", h -> h.address("203.0.113.2"))));
-        var resolved = Resolution.with(named, Resolution.lookUp(named, name -> List.of("10.0.0.22")));
+        var resolved = Resolution.with(named, Resolution.lookUp(named, _ -> List.of("10.0.0.22")));
         assertEquals(
                 Optional.of("203.0.113.2"),
                 SshLogin.of(resolved, resolved.host("w2")).address());

@@ -132,7 +132,7 @@ class WrittenDefinitionTest {
                         .pki(p -> p.clusterCa(ca.certificate(), ca.key())));
         var thrown = assertThrows(KhaException.class, () -> Definition.toYaml(cluster));
         assertTrue(thrown.getMessage().startsWith("pki.clusterCa.key is a secret"), thrown.getMessage());
-        var yaml = Definition.toYaml(cluster, where -> Map.of("file", "ca.key"));
+        var yaml = Definition.toYaml(cluster, _ -> Map.of("file", "ca.key"));
         assertTrue(yaml.contains("key: {file: ca.key}"), yaml);
         Files.write(folder.resolve("ca.key"), ca.key().reveal());
         assertEquals(cluster, Definition.read(Files.writeString(folder.resolve("one.yaml"), yaml)));

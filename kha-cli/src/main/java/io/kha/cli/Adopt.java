@@ -67,7 +67,7 @@ final class Adopt extends HostsCommand {
             var problems = Definition.diagnostics(cluster);
             terminal().warn(problems);
             Definition.write(file, cluster);
-            var unused = Definition.toYaml(
+            var _ = Definition.toYaml(
                     cluster,
                     where -> { // only tells which secrets there are
                         secrets.add(file.resolveSibling(where.replaceAll("[/:\\\\]", "_")));

@@ -208,7 +208,7 @@ abstract class ClusterCommand extends HostsCommand {
                 .filter(option -> CARRIED.contains(option.longestName()))
                 .flatMap(option -> option.originalStringValues().stream()
                         .flatMap(it -> option.typeInfo().isBoolean()
-                                ? Stream.of(option.longestName()).filter(any -> Boolean.TRUE.equals(option.getValue()))
+                                ? Stream.of(option.longestName()).filter(_ -> Boolean.TRUE.equals(option.getValue()))
                                 : Stream.of(option.longestName(), it)));
         var command = Stream.concat(Stream.of(words), options)
                 .map(word -> word.matches("[\\w./:=,+@-]+") ? word : "'" + word.replace("'", "'\\''") + "'")

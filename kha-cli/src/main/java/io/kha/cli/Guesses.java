@@ -29,7 +29,7 @@ final class Guesses {
 
     /** Refuses Terraform's options that would pass as a short option with a value: {@code -out=x} would write the file {@code ut=x}. */
     static void refuseLookalikes(CommandLine kha) {
-        kha.getCommandSpec().preprocessor((args, command, argument, info) -> {
+        kha.getCommandSpec().preprocessor((args, _, _, _) -> {
             for (var word : args) {
                 if (word.matches("-(out|input|force|upgrade)(=.*)?") && !args.contains("--")) {
                     throw new CommandLine.ParameterException(kha, "Unknown option: '" + word + "'");

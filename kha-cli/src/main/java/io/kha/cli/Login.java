@@ -92,7 +92,7 @@ final class Login {
 
     Ssh ssh(Map<String, String> environment) {
         boolean builtIn = !usesSystemSsh(environment);
-        var agent = value(environment, "SSH_AUTH_SOCK").filter(any -> builtIn).map(Path::of);
+        var agent = value(environment, "SSH_AUTH_SOCK").filter(_ -> builtIn).map(Path::of);
         var ssh = (builtIn ? Ssh.as("root") : Ssh.system())
                 .wording(Wording.COMMAND)
                 .sudo()

@@ -137,7 +137,7 @@ public final class Main {
                 .setExpandAtFiles(false)
                 .registerConverter(Path.class, Main::path)
                 .setParameterExceptionHandler((e, typed) -> misused(e, typed, terminal, output))
-                .setExecutionExceptionHandler((e, command, parsed) -> failed(e, terminal, output));
+                .setExecutionExceptionHandler((e, _, _) -> failed(e, terminal, output));
     }
 
     /** Only the command that is called, if one is: picocli takes a tenth of a second to read the options of all. */

@@ -9,7 +9,7 @@ final class Seconds implements ITypeConverter<Integer> {
     public Integer convert(String typed) {
         try {
             return Integer.valueOf(typed);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             throw new TypeConversionException("give a number of seconds, such as 600, not '" + typed + "'");
         }
     }

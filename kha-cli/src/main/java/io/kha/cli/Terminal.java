@@ -63,7 +63,7 @@ record Terminal(
         try {
             return out.equals(err)
                     || (out.equals(System.out) && Files.isSameFile(Path.of("/dev/fd/1"), Path.of("/dev/fd/2")));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return !window.equals(Window.NONE);
         }
     }

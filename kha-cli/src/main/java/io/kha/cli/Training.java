@@ -44,7 +44,7 @@ final class Training {
                 System.err,
                 Window.NONE,
                 Map.of(),
-                (login, environment) -> hosts,
+                (_, _) -> hosts,
                 Clock.systemUTC());
         if (Main.run(terminal, args) != Main.DONE) {
             System.exit(Main.FAILED);

@@ -43,7 +43,7 @@ class InterruptionTest {
             var fleet = SimulatedFleet.of(Hosts.range("10.0.0.11", 1));
             var in = new BufferedReader(new StringReader(""));
             var terminal = new Terminal(
-                    in, System.in, System.out, System.err, Window.NONE, Map.of(), (login, all) -> fleet, fleet.clock());
+                    in, System.in, System.out, System.err, Window.NONE, Map.of(), (_, _) -> fleet, fleet.clock());
             Main.run(terminal, "apply", "--yes", "-f", args[0]);
             fleet.failAt(
                     point -> {

@@ -65,7 +65,7 @@ class JsonOutputTest {
                 new PrintStream(OutputStream.nullOutputStream(), true, UTF_8),
                 Window.NONE,
                 Map.of(),
-                (login, environment) -> fleet,
+                (_, _) -> fleet,
                 fleet.clock());
         assertEquals(exit, Main.run(terminal, words.toArray(String[]::new)), () -> line + ": " + out.toString(UTF_8));
         var json = ONE.readTree(out.toByteArray());

@@ -84,7 +84,7 @@ class KeptHostsTest {
                 out,
                 Window.NONE,
                 Map.of("KHA_SIMULATED", folder.toString(), "XDG_CACHE_HOME", folder.toString()),
-                (login, environment) -> fail("real hosts"),
+                (_, _) -> fail("real hosts"),
                 Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
         int code = Main.run(
                 terminal,
@@ -380,7 +380,7 @@ class KeptHostsTest {
         kha(0, "backup ./backup --simulated");
         var noDownloads = "programs: {apt: {uri: 'https://packages.example.org/k8s'}}";
         var cluster = Definition.parse(ONE_MASTER + noDownloads);
-        try (var kha = Kha.over(host -> fail("a host was asked"))) {
+        try (var kha = Kha.over(_ -> fail("a host was asked"))) {
             var said = assertThrows(KhaException.class, () -> kha.restore(cluster, Backup.at(folder.resolve("backup"))))
                     .getMessage();
             assertTrue(said.contains("made on simulated hosts"), said);

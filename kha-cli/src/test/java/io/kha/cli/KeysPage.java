@@ -105,7 +105,7 @@ final class KeysPage {
             form.get("properties")
                     .properties()
                     .forEach(key ->
-                            owners.computeIfAbsent(key, it -> new ArrayList<>()).add(form));
+                            owners.computeIfAbsent(key, _ -> new ArrayList<>()).add(form));
         }
         boolean top = forms.equals(List.of(schema));
         var rows = new ArrayList<String>();

@@ -109,7 +109,7 @@ class MainTest {
                         new PrintStream(err, true, UTF_8),
                         window,
                         Map.of(),
-                        (login, environment) -> fleet,
+                        (_, _) -> fleet,
                         fleet.clock()),
                 words.toArray(String[]::new));
         piped = out.toByteArray();
@@ -215,7 +215,7 @@ class MainTest {
         Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
         var failures = new AtomicInteger();
         fleet.failAlways(
-                point -> out.toString(UTF_8).contains("Stage 2 of 2") && failures.incrementAndGet() < 10,
+                _ -> out.toString(UTF_8).contains("Stage 2 of 2") && failures.incrementAndGet() < 10,
                 Fault.lostBefore());
         kha(0, "apply --yes").says("waiting up to 120 s for a connection");
         kha(0, "plan");
@@ -842,7 +842,7 @@ class MainTest {
     @Test
     void etcdIsUnknownIfNoneOfItsHostsCanBeRead() throws IOException {
         Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
-        fleet.failAlways(point -> true, Fault.lostBefore());
+        fleet.failAlways(_ -> true, Fault.lostBefore());
         var report = kha(2, "verify").says("etcd's state is unknown").out();
         assertFalse(report.contains("quorum") || report.contains("restore"), report);
     }
@@ -862,7 +862,7 @@ class MainTest {
     void aFullHeapIsToldInWords() throws IOException {
         Files.writeString(folder.resolve("cluster.yaml"), ONE_MASTER);
         fleet.failAlways(
-                point -> {
+                _ -> {
                     throw new OutOfMemoryError("Java heap space");
                 },
                 Fault.lostBefore());

@@ -54,7 +54,7 @@ class SlipsTest {
                 out,
                 Window.NONE,
                 Map.of("XDG_CACHE_HOME", folder.toString()),
-                (login, environment) -> fail("real hosts"),
+                (_, _) -> fail("real hosts"),
                 Clock.fixed(Instant.EPOCH, ZoneOffset.UTC));
         var words = Stream.of(line.split(" ", -1))
                 .map(word -> word.startsWith("./") ? folder.resolve(word).toString() : word);

@@ -25,7 +25,7 @@ final class Terminals {
                 out,
                 new Window(TerminalPicture.COLUMNS),
                 Map.of(),
-                (login, environment) -> fleet,
+                (_, _) -> fleet,
                 fleet.clock());
     }
 

@@ -81,7 +81,7 @@ final class YamlExamples {
                     && (keys.has(first.group(1))
                             || first.group(1).matches("apiVersion|kind")
                             || YAML.readTree(example.text()).valueStream().anyMatch(JsonNode::isContainer));
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return false;
         }
     }
@@ -143,7 +143,7 @@ final class YamlExamples {
                 Files.writeString(file, content(name.toLowerCase(Locale.ROOT)));
             }
         }
-        Definition.read(Files.writeString(folder.resolve("example.yaml"), text), name -> Secret.of(SECRET));
+        Definition.read(Files.writeString(folder.resolve("example.yaml"), text), _ -> Secret.of(SECRET));
     }
 
     /** Every value that could be a path within the folder. A file too many does no harm. */

@@ -42,7 +42,7 @@ public record Placement(
 
     /** Places a step on the Kubernetes API. */
     public static Placement onApi(Step step) {
-        return on(c -> List.of(Fleet.API), step);
+        return on(_ -> List.of(Fleet.API), step);
     }
 
     /**

@@ -93,8 +93,8 @@ public final class TransportKit {
             check("files", () -> files(first));
             check("operations", () -> operations(first));
             check("tunnels", () -> tunnels(first));
-            check("interrupt", () -> stopped(InterruptedException.class, (connection, batch) -> batch.cancel(true)));
-            check("close", () -> stopped(TransportException.class, (connection, batch) -> connection.close()));
+            check("interrupt", () -> stopped(InterruptedException.class, (_, batch) -> batch.cancel(true)));
+            check("close", () -> stopped(TransportException.class, (connection, _) -> connection.close()));
             check("takeover", this::takeover);
         } catch (AssertionError | InterruptedException e) {
             try {

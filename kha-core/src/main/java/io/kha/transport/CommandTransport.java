@@ -103,7 +103,7 @@ public final class CommandTransport implements Transport {
         return failures.stream()
                 .filter(failure -> printed.contains(failure.getKey()))
                 .map(Map.Entry::getValue)
-                .reduce(Kind.UNREACHABLE, (earlier, later) -> later);
+                .reduce(Kind.UNREACHABLE, (_, later) -> later);
     }
 
     @Override

@@ -47,7 +47,7 @@ public interface Transport extends AutoCloseable {
             return Stream.of(InetAddress.getAllByName(name))
                     .map(InetAddress::getHostAddress)
                     .toList();
-        } catch (UnknownHostException e) {
+        } catch (UnknownHostException _) {
             return List.of();
         }
     }

@@ -36,7 +36,7 @@ class BringUpTest {
             var second = kha.plan(lab.cluster);
             assertTrue(second.isEmpty(), second.diff());
             assertEquals(
-                    lab.cluster.hosts().stream().collect(Collectors.toMap(h -> h.name(), h -> 1)),
+                    lab.cluster.hosts().stream().collect(Collectors.toMap(h -> h.name(), _ -> 1)),
                     withoutApi(lab.fleet.executions()),
                     "a host on which nothing has to change costs one remote execution");
             assertEquals(List.of(), kha.verify(lab.cluster).findings());

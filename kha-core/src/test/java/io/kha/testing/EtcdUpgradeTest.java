@@ -89,7 +89,7 @@ class EtcdUpgradeTest {
 
     @Test
     void etcd37WaitsForASnapshotOf36() throws IOException {
-        build(c -> {});
+        build(_ -> {});
         apply("3.6.14", Map.of());
         send("3.7.1", Map.of());
         isRefused("the etcd member's write-ahead log still has entries of etcd 3.5");
@@ -269,7 +269,7 @@ class EtcdUpgradeTest {
 
     @Test
     void theRunningProgramIsAskedByThePlan() {
-        build(c -> {});
+        build(_ -> {});
         define(c -> c.etcd(Etcd.external().extraArgs(Map.of("feature-gates", "InitialCorruptCheck=true"))));
         isRefused("flag provided but not defined: -feature-gates");
     }

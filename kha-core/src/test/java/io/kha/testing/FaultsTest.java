@@ -65,7 +65,7 @@ class FaultsTest {
     @Test
     void aDetachedRunOutlivesItsConnectionAndIsJoined() throws Exception {
         var count = new int[1];
-        sim.fleet.program("work", (host, argv, input) -> {
+        sim.fleet.program("work", (_, _, _) -> {
             count[0]++;
             return Program.ok("done");
         });
@@ -154,7 +154,7 @@ class FaultsTest {
 
     @Test
     void whatADetachedCommandWroteIsGoneWithThePowerUntilItHasEnded() throws Exception {
-        sim.fleet.program("writer", (host, argv, input) -> {
+        sim.fleet.program("writer", (host, argv, _) -> {
             host.write("/opt/" + argv.get(1), "x");
             host.delete("/opt/old");
             sim.fleet.parts().phase(host, "writer/" + argv.get(1));

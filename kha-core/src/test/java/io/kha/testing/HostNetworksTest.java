@@ -31,7 +31,7 @@ class HostNetworksTest {
 
     /** Gives the worker further addresses, each as an interface and an address with its prefix length. */
     private static void interfaces(Lab lab, String... more) {
-        lab.fleet.program("ip", (host, argv, input) -> {
+        lab.fleet.program("ip", (host, argv, _) -> {
             var lines = new StringBuilder("2: eth0    inet " + host.address() + "/24 scope global eth0\n");
             for (var each : host.name().equals(WORKER) ? more : new String[0]) {
                 lines.append("3: " + each.replace(" ", "    inet ") + " scope global\n");
@@ -162,7 +162,7 @@ class HostNetworksTest {
         var built = Lab.built(lab.cluster);
         built.fleet.program(
                 "ip",
-                (host, argv, input) -> Program.ok(
+                (host, argv, _) -> Program.ok(
                         argv.contains("link") && host.name().equals(WORKER)
                                 ? "7: veth1a@if2: <BROADCAST,UP> mtu 9000 qdisc noqueue master cni0 state UP\n"
                                 : ""));

@@ -187,7 +187,7 @@ class HostOperationsTest {
 
     @Test
     void keepsWhatBecameOfADetachedRun() throws Exception {
-        sim.fleet.program("work", (host, argv, input) -> new io.kha.transport.CommandAnswer(3, "out", "err"));
+        sim.fleet.program("work", (_, _, _) -> new io.kha.transport.CommandAnswer(3, "out", "err"));
         assertEquals(RunState.ABSENT, sim.read(new Read.Run("r")));
         assertEquals(3, sim.run(exec("r", "work")).exit());
         var run = sim.read(new Read.Run("r"));
@@ -202,7 +202,7 @@ class HostOperationsTest {
         assertTrue(assertThrows(IllegalStateException.class, () -> sim.run(exec(null, "frobnicate")))
                 .getMessage()
                 .contains("frobnicate"));
-        sim.fleet.programWhenInstalled("late", (host, argv, input) -> Program.ok("here"));
+        sim.fleet.programWhenInstalled("late", (_, _, _) -> Program.ok("here"));
         assertEquals(127, sim.read(Read.command("late")).exit());
         sim.host.write("/usr/local/bin/late", "");
         assertEquals("here", sim.read(Read.command("late")).out());
@@ -213,7 +213,7 @@ class HostOperationsTest {
         var start = sim.fleet.clock().instant();
         sim.fleet.program(
                 "ready",
-                (host, argv, input) ->
+                (_, _, _) ->
                         Program.failed(sim.fleet.clock().instant().isBefore(start.plusSeconds(10)) ? 1 : 0, "not yet"));
         var late = new Op.Await("ready", List.of("ready"), Duration.ofSeconds(5), Duration.ofSeconds(1));
         var result = sim.run(late);
@@ -226,7 +226,7 @@ class HostOperationsTest {
 
     @Test
     void aUnitWhoseEnvironmentFileIsMissingDoesNotStart() {
-        sim.fleet.program("worker", (host, argv, input) -> Program.ok(""));
+        sim.fleet.program("worker", (_, _, _) -> Program.ok(""));
         sim.host.write(
                 "/etc/systemd/system/w.service",
                 "[Service]\nEnvironmentFile=/etc/w.env\nEnvironmentFile=-/etc/more.env\nExecStart=/usr/bin/worker\n");

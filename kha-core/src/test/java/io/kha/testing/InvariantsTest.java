@@ -108,7 +108,7 @@ class InvariantsTest {
 
     @Test
     void whatComesBackWithThePowerWasNotTakenAway() throws InterruptedException {
-        lab.fleet.program("lose-power", (host, argv, input) -> {
+        lab.fleet.program("lose-power", (host, _, _) -> {
             host.delete(KEY);
             lab.fleet.crash(host);
             throw new PowerLost();

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 /** A simulated fleet, a cluster for it, and kha on one thread. */
 final class Lab {
     static final List<KeyPair> KEYS =
-            IntStream.range(0, 6).mapToObj(i -> pair()).toList();
+            IntStream.range(0, 6).mapToObj(_ -> pair()).toList();
 
     static final ClusterApi API = new MapsApi(new NodesOnly());
 
@@ -125,7 +125,7 @@ final class Lab {
     }
 
     Kha kha(Transport transport) {
-        return kha(transport, 1, o -> {});
+        return kha(transport, 1, _ -> {});
     }
 
     /** Controllers of different numbers have different names and make different serial numbers. */

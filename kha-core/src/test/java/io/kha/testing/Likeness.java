@@ -180,7 +180,7 @@ final class Likeness {
                 return same ? List.of() : List.of(both(recorded, simulated));
             }
             return Trees.lacking("", JSON.readTree(recorded.body()), JSON.readTree(simulated.body()));
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return List.of(both(recorded, simulated));
         }
     }

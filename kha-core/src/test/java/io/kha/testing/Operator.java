@@ -227,7 +227,7 @@ final class Operator {
                 .map(found -> word(found, "endpoint ([^:]+):"))
                 .map(vip -> cluster.with(c -> c.endpoint(Endpoint.vip(vip).on("eth0"))))
                 .or(() -> saying(problems, "the settings and the version one after the other")
-                        .flatMap(found -> cluster.masters().stream()
+                        .flatMap(_ -> cluster.masters().stream()
                                 .filter(master -> site.stored(master.name()).isPresent())
                                 .findFirst())
                         .map(master -> KubernetesPrograms.version(site.fleet.host(master.name()), "kubelet"))

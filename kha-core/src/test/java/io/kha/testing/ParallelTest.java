@@ -53,7 +53,7 @@ class ParallelTest {
         var threads = Executors.newSingleThreadExecutor();
         try {
             // The other host is busy until the waiting one has begun, and then makes what is waited for.
-            sim.fleet.program("make", (host, argv, input) -> {
+            sim.fleet.program("make", (_, _, _) -> {
                 sim.host.write("/opt/there", "");
                 return Program.ok("");
             });
@@ -63,7 +63,7 @@ class ParallelTest {
                 public void begin(int index) {
                     try {
                         begun.await();
-                    } catch (InterruptedException e) {
+                    } catch (InterruptedException _) {
                         Thread.currentThread().interrupt();
                     }
                 }
@@ -94,7 +94,7 @@ class ParallelTest {
                         public void begin(int index) {
                             try {
                                 hold.await();
-                            } catch (InterruptedException e) {
+                            } catch (InterruptedException _) {
                                 Thread.currentThread().interrupt();
                             }
                         }

@@ -142,7 +142,7 @@ class ProxyTest {
         var cluster = behind(cluster("1.36.2"), "sesame ");
         var yaml = Definition.toYaml(cluster, where -> Map.of("secret", where));
         assertFalse(PASSWORD.matcher(yaml).find());
-        assertEquals(cluster, Definition.parse(yaml, name -> Secret.of("sesame \r\n")));
+        assertEquals(cluster, Definition.parse(yaml, _ -> Secret.of("sesame \r\n")));
     }
 
     @Test

@@ -144,7 +144,7 @@ class QuorumGateTest {
     private static List<List<State>> orders(int n) {
         var all = new LinkedHashSet<List<State>>();
         if (n <= 5) {
-            grow(new ArrayList<>(), n, s -> 0, all);
+            grow(new ArrayList<>(), n, _ -> 0, all);
             return List.copyOf(all);
         }
         var multisets = new ArrayList<List<State>>();

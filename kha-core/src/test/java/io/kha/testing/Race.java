@@ -133,7 +133,7 @@ final class Race {
                     return false;
                 },
                 Fault.lostBefore());
-        lab.fleet.failAlways(point -> !over[0] && seen[0] == lost && lost > 0, Fault.of(Fault.Kind.LOST_LATE));
+        lab.fleet.failAlways(_ -> !over[0] && seen[0] == lost && lost > 0, Fault.of(Fault.Kind.LOST_LATE));
     }
 
     private void another() {
@@ -174,7 +174,7 @@ final class Race {
     }
 
     private Kha kha(int number, List<String> silent) {
-        return lab.kha(new Partition(lab.fleet, silent), number, o -> {});
+        return lab.kha(new Partition(lab.fleet, silent), number, _ -> {});
     }
 
     /** By one of another name: if a third comes meanwhile, what follows is a run of its own. */

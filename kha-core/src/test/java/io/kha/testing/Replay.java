@@ -133,7 +133,7 @@ final class Replay {
 
     private void answered(JsonNode line) throws InterruptedException {
         var host = line.get("host").asString();
-        var before = last.computeIfAbsent(host, h -> new HashMap<>());
+        var before = last.computeIfAbsent(host, _ -> new HashMap<>());
         line.path("answers").properties().forEach(e -> before.put(Integer.valueOf(e.getKey()), e.getValue()));
         var asked = new LinkedHashMap<Read<?>, Object>();
         for (var number : line.path("unanswered")) {

@@ -101,7 +101,7 @@ class ScenariosTest {
         var lab = new Lab();
         var made = new boolean[1];
         lab.fleet.failAlways(
-                point -> {
+                _ -> {
                     made[0] |= lab.fleet.host("ip-10-0-0-1").file(superAdmin).exists();
                     return false;
                 },
@@ -175,7 +175,7 @@ class ScenariosTest {
                                     && p.toString().contains("ip-10-0-0-3")),
                     problems::toString);
             var plan = kha.plan(lab.cluster, "ip-10-0-0-3");
-            kha.apply(plan, e -> {}, io.kha.Cancellation.create(), "ip-10-0-0-3")
+            kha.apply(plan, _ -> {}, io.kha.Cancellation.create(), "ip-10-0-0-3")
                     .orThrow();
             assertTrue(lab.fleet
                     .host("ip-10-0-0-1")
@@ -208,7 +208,7 @@ class ScenariosTest {
         var done = new int[1];
         try (var kha = lab.kha()) {
             var plan = kha.plan(lab.cluster);
-            var outcome = kha.apply(plan, e -> {
+            var outcome = kha.apply(plan, _ -> {
                 if (++done[0] == 20) {
                     lab.takeOver("ip-10-0-0-1");
                 }

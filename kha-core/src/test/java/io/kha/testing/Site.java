@@ -46,7 +46,7 @@ final class Site {
     private int controllers;
 
     Site(Path folder) {
-        this(folder, options -> {});
+        this(folder, _ -> {});
     }
 
     Site(Path folder, Consumer<Kha.Builder> options) {
@@ -157,7 +157,7 @@ final class Site {
             var host = fleet.host(name);
             unmounted.computeIfAbsent(
                     name,
-                    n -> host.below(DATA).stream()
+                    _ -> host.below(DATA).stream()
                             .filter(path -> host.file(path).isFile())
                             .collect(Collectors.toMap(path -> path, host::text)));
             host.delete(DATA + "/member");

@@ -14,7 +14,7 @@ class SlowHostTest {
     private final Lab lab = new Lab();
 
     private void slow(String name) {
-        lab.fleet.program("uname", (host, argv, input) -> {
+        lab.fleet.program("uname", (host, _, _) -> {
             if (host.name().equals(name)) {
                 lab.fleet.advance(Duration.ofSeconds(130));
             }

@@ -28,7 +28,7 @@ final class State {
             // A set of names, to which each run of set-kubelet appends its own.
             all.computeIfPresent(
                     host + " " + FLAG_NAMES,
-                    (key, what) -> withoutDigest(what) + " "
+                    (_, what) -> withoutDigest(what) + " "
                             + host.text(FLAG_NAMES).lines().distinct().toList());
             host.running()
                     .keySet()

@@ -41,7 +41,7 @@ class TransportKitTest {
 
     private Transport after(String command) {
         var script = "mount --bind \"$0\" /var && " + command + " && exec \"$@\"";
-        return CommandTransport.ofArguments(h -> List.of("unshare", "-m", "bash", "-c", script, folder.toString()));
+        return CommandTransport.ofArguments(_ -> List.of("unshare", "-m", "bash", "-c", script, folder.toString()));
     }
 
     private List<String> left() throws IOException {

@@ -60,7 +60,7 @@ class VipCheckTest {
 
     @Test
     void what_had_no_time_to_end_has_said_nothing() {
-        lab.fleet.program("ip", (host, argv, input) -> Program.failed(137, ""));
+        lab.fleet.program("ip", (_, _, _) -> Program.failed(137, ""));
         var found = findings();
         assertEquals(4, found.size(), found::toString);
         assertEquals(

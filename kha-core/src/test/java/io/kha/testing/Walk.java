@@ -344,14 +344,14 @@ final class Walk {
         try {
             var outcome = kha.apply(plan);
             log.add("  " + plan + ": "
-                    + outcome.match(a -> "applied", f -> f.failure().message(), c -> "cancelled"));
+                    + outcome.match(_ -> "applied", f -> f.failure().message(), _ -> "cancelled"));
             return outcome instanceof Outcome.Failed failed
                     ? List.of(Problem.error(
                             failed.failure().host(),
                             failed.failure().said(),
                             failed.failure().remedy()))
                     : List.of();
-        } catch (Killed e) {
+        } catch (Killed _) {
             log.add("  " + plan + ": killed");
             return List.of();
         } finally {

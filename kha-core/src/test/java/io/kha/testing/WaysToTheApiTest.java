@@ -39,7 +39,7 @@ class WaysToTheApiTest {
         assertEquals(List.of(), lab.findings("endpoint/reached"));
         lab.fleet.program(
                 "bash",
-                (host, argv, input) -> host.name().equals("ip-10-0-0-11")
+                (host, _, _) -> host.name().equals("ip-10-0-0-11")
                         ? Program.failed(1, "10.0.0.80: line 1: connect: No route to host\n")
                         : Program.ok(""));
         assertEquals(

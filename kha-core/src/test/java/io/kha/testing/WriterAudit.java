@@ -103,7 +103,7 @@ final class WriterAudit implements Observer {
     /** Who never had a host may ask for it as anybody may; who was put out there must not have it again. */
     @Override
     public void leases(SimulatedHost host, String holder) {
-        var before = had.computeIfAbsent(host, h -> new HashSet<>());
+        var before = had.computeIfAbsent(host, _ -> new HashSet<>());
         if (!before.add(holder) && !host.parts().lease.writer().equals(holder)) {
             broken(host + ": its lease by one that was taken over");
         }

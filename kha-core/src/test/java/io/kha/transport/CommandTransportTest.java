@@ -30,7 +30,7 @@ class CommandTransportTest {
     Path folder;
 
     private CommandTransport client(String script) {
-        return CommandTransport.ofArguments(h -> List.of("sh", "-c", script, folder + "/file"));
+        return CommandTransport.ofArguments(_ -> List.of("sh", "-c", script, folder + "/file"));
     }
 
     private static void fails(Kind kind, String words, Executable call) {
@@ -48,7 +48,7 @@ class CommandTransportTest {
         var denied = client("echo access denied >&2; exit 1");
         refused(Kind.UNREACHABLE, "here: sh started no command on the host: access denied", denied);
         refused(Kind.AUTHENTICATION, "access denied", denied.failure("denied", Kind.AUTHENTICATION));
-        refused(Kind.REFUSED, "installed", CommandTransport.ofLine(h -> List.of(folder + "/none")));
+        refused(Kind.REFUSED, "installed", CommandTransport.ofLine(_ -> List.of(folder + "/none")));
         refused(Kind.PROTOCOL, "standard input", client("exec \"$@\" </dev/null"));
     }
 
@@ -106,8 +106,8 @@ class CommandTransportTest {
     @SuppressWarnings("NullAway") // a user's mistake
     void withoutAClientNothingRuns() {
         for (var given : Arrays.<List<String>>asList(List.of(), null, Arrays.asList("false", null))) {
-            refused(Kind.REFUSED, "returned no usable command", CommandTransport.ofLine(h -> given));
-            refused(Kind.REFUSED, "returned no usable command", CommandTransport.ofArguments(h -> given));
+            refused(Kind.REFUSED, "returned no usable command", CommandTransport.ofLine(_ -> given));
+            refused(Kind.REFUSED, "returned no usable command", CommandTransport.ofArguments(_ -> given));
         }
     }
 }

@@ -195,7 +195,7 @@ public final class TlsServer implements AutoCloseable {
         var thread = new Thread(() -> {
             try {
                 work.run();
-            } catch (Exception e) {
+            } catch (Exception _) {
                 return; // the other side went away
             }
         });

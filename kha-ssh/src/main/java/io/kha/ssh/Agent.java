@@ -66,7 +66,7 @@ final class Agent {
                 answer.readString(); // a comment
             }
             return keys;
-        } catch (Buffer.BufferException e) {
+        } catch (Buffer.BufferException _) {
             throw new AgentException("the agent at " + socket + " sent an answer that kha cannot read", true);
         }
     }
@@ -80,7 +80,7 @@ final class Agent {
                     .putBytes(data)
                     .putUInt32(flags);
             return ask("sign", request, SIGNATURE, CONFIRM).readBytes();
-        } catch (Buffer.BufferException e) {
+        } catch (Buffer.BufferException _) {
             throw new AgentException("the agent at " + socket + " sent an answer that kha cannot read", true);
         }
     }
@@ -100,7 +100,7 @@ final class Agent {
             return new Buffer.PlainBuffer(Arrays.copyOfRange(answer, 1, answer.length));
         } catch (InterruptedException | AgentException e) {
             throw e;
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             throw new AgentException(
                     "the agent at " + socket + " did not " + what + " within " + limit.toSeconds() + " s", true);
         } catch (Exception e) {
@@ -134,7 +134,7 @@ final class Agent {
     private static void close(SocketChannel channel) {
         try {
             channel.close();
-        } catch (IOException e) {
+        } catch (IOException _) {
             // it is closed all the same
         }
     }

@@ -59,7 +59,7 @@ final class CommandChannel extends SessionChannel {
             LockSupport.parkNanos(1_000_000);
         }
         try {
-            int unused = getInputStream().available() + getErrorStream().available();
+            var _ = getInputStream().available() + getErrorStream().available();
         } catch (IOException e) {
             throw new ConnectionException(e);
         }
@@ -71,7 +71,7 @@ final class CommandChannel extends SessionChannel {
     protected void closeAllStreams() {
         try {
             end();
-        } catch (TransportException e) {
+        } catch (TransportException _) {
             // the connection has ended, which is told to all of them
         }
         super.closeAllStreams();

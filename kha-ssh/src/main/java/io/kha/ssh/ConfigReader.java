@@ -55,7 +55,7 @@ final class ConfigReader {
         reader.wanted = Pattern.compile("(?i)^(host|include)[\\s=]").asPredicate();
         try {
             return reader.read(file, 0);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return List.of();
         }
     }

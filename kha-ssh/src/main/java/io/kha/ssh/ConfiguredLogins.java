@@ -63,7 +63,7 @@ final class ConfiguredLogins {
                 defined.keySet().stream().filter(each -> each.refersTo(cluster)).findFirst();
         return defined.computeIfAbsent(
                 key.orElseGet(() -> new WeakReference<>(cluster)),
-                any -> new DefinedLogins(cluster.ssh(), common, transport));
+                _ -> new DefinedLogins(cluster.ssh(), common, transport));
     }
 
     /** Sends a login to the {@code HostName}, if there is one. */
@@ -120,6 +120,6 @@ final class ConfiguredLogins {
             s.jump = jump(before, Lists.with(behind, last));
         });
         return jumps.computeIfAbsent(
-                way, any -> new SharedConnection(Host.of(address.name(), address.name()), transport.apply(login)));
+                way, _ -> new SharedConnection(Host.of(address.name(), address.name()), transport.apply(login)));
     }
 }

@@ -38,7 +38,7 @@ final class ControlMasters {
 
     /** Returns the host's running master, a new one, or the attempt that failed. */
     SshRun of(SshArguments arguments, Host host, Settings login) throws IOException, InterruptedException {
-        var lock = hosts.computeIfAbsent(arguments, any -> new ReentrantLock());
+        var lock = hosts.computeIfAbsent(arguments, _ -> new ReentrantLock());
         lock.lockInterruptibly();
         try {
             var master = masters.get(arguments);

@@ -33,7 +33,7 @@ final class DefinedLogins {
         this.top = top;
         this.transport = transport;
         this.common =
-                given.with(s -> top.config().filter(any -> !given.configGiven).ifPresent(file -> {
+                given.with(s -> top.config().filter(_ -> !given.configGiven).ifPresent(file -> {
                     if (s.system == null) {
                         s.config = ConfigLine.read(file);
                         s.usualKeys = true;
@@ -44,9 +44,7 @@ final class DefinedLogins {
                                         + Remedy.SSH_CONFIG.in(s.wording));
                     }
                 }));
-        top.inventory()
-                .filter(any -> !given.inventoryGiven)
-                .ifPresent(file -> list(Inventory.read(file, given.wording)));
+        top.inventory().filter(_ -> !given.inventoryGiven).ifPresent(file -> list(Inventory.read(file, given.wording)));
     }
 
     private void list(Inventory inventory) {
@@ -89,7 +87,7 @@ final class DefinedLogins {
         var keyFile = login.key().or(inventory::key);
         var configured = shared.computeIfAbsent(
                 List.of(keyFile, login.knownHosts()),
-                any -> new ConfiguredLogins(
+                _ -> new ConfiguredLogins(
                         withFiles(
                                 common,
                                 both(top.key(), keyFile).stream()
@@ -108,10 +106,10 @@ final class DefinedLogins {
                     s.user = user.orElse(s.user);
                     s.userOverConfig = user.isPresent();
                     s.usualKeys = common.usualKeys;
-                    s.definedPort = login.port().or(() -> inventory.port().filter(any -> host.port() == 22));
+                    s.definedPort = login.port().or(() -> inventory.port().filter(_ -> host.port() == 22));
                     login.address()
                             .or(inventory::address)
-                            .filter(any -> given.otherAddress(host, dnsName).isEmpty())
+                            .filter(_ -> given.otherAddress(host, dnsName).isEmpty())
                             .ifPresent(other -> s.addresses = Map.of(address, Address.parse(other)));
                     s.jumpOverConfig = s.jump != null || login.jump().isPresent();
                     s.definedJump = login.jump();

@@ -131,7 +131,7 @@ final class Dial {
         if (s != null) {
             try {
                 s.close();
-            } catch (IOException e) {
+            } catch (IOException _) {
                 socket = null;
             }
         }
@@ -229,7 +229,7 @@ final class Dial {
     private static boolean identified(SSHClient client) {
         try {
             return client.getTransport().getServerVersion() != null;
-        } catch (StringIndexOutOfBoundsException e) {
+        } catch (StringIndexOutOfBoundsException _) {
             return false; // which is how sshj 0.50 says so
         }
     }

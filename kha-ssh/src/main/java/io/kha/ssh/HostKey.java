@@ -74,7 +74,7 @@ record HostKey(String type, String encoded) {
             byte[] fields = other.getCompactData();
             return fields.length <= mine.available()
                     && Arrays.equals(fields, Arrays.copyOf(mine.getCompactData(), fields.length));
-        } catch (Buffer.BufferException e) {
+        } catch (Buffer.BufferException _) {
             return false;
         }
     }

@@ -233,7 +233,7 @@ final class HostKeyCheck implements HostKeyVerifier {
             return SIGNATURES.contains(signature)
                     ? null
                     : "is signed with " + signature + ", which is known to be weak";
-        } catch (Buffer.BufferException e) {
+        } catch (Buffer.BufferException _) {
             return "has a signature that cannot be read";
         }
     }

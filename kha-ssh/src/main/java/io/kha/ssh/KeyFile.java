@@ -111,7 +111,7 @@ final class KeyFile {
                     key.form() == KeyText.Form.PUTTY ? new PuTTYKeyFile() : new OpenSSHKeyV1KeyFile();
             file.init(key.text(), null, PasswordUtils.createOneOff(passphrase));
             return new KeyPair(file.getPublic(), file.getPrivate());
-        } catch (Exception e) {
+        } catch (Exception _) {
             return null;
         }
     }

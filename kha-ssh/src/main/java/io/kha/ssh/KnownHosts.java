@@ -68,7 +68,7 @@ final class KnownHosts {
                         }
                     }
                 });
-            } catch (NoSuchFileException e) {
+            } catch (NoSuchFileException _) {
                 continue;
             } catch (IOException e) {
                 throw e instanceof MalformedException ? e : new IOException(file + ": " + e.getMessage(), e);

@@ -30,7 +30,7 @@ final class LoginFiles {
             try {
                 var login = logins.apply(host);
                 if (login.system != null) {
-                    var unused = SshArguments.of(login, host, cluster.dnsName(host));
+                    var _ = SshArguments.of(login, host, cluster.dnsName(host));
                     files.syntax(login.configFile.orElseGet(Settings::usersConfig));
                 }
                 files.check(login);
@@ -52,7 +52,7 @@ final class LoginFiles {
     /** Does not ask {@code ssh -G}, which would run the commands of {@code Match exec} and look up names. */
     private void syntax(Path config) {
         if (seen.add(config) && Files.isRegularFile(config)) {
-            var unused = ConfigLine.read(config);
+            var _ = ConfigLine.read(config);
         }
     }
 
@@ -85,7 +85,7 @@ final class LoginFiles {
             problems.add(Problem.warning(WHERE, file + " does not exist", "put the hosts' keys into it"));
         }
         try {
-            KnownHosts.read(List.of(file), hosts -> false);
+            KnownHosts.read(List.of(file), _ -> false);
         } catch (IOException e) {
             error(e);
         }

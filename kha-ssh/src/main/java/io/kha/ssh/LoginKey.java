@@ -38,9 +38,9 @@ record LoginKey(@Nullable Path file, Secret itself, boolean required) {
         }
         try {
             return SavedText.read(file, 1);
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             throw new KeyFile.UnusableException("the key file " + file + " does not exist");
-        } catch (AccessDeniedException e) {
+        } catch (AccessDeniedException _) {
             throw unreadable("the user who runs kha may not read the file");
         } catch (IOException e) {
             throw unreadable(

@@ -42,7 +42,7 @@ final class MasterConnection extends ForwardingConnection {
                 if (opens(process)) {
                     return new Forwarded(process, process.getInputStream(), process.getOutputStream());
                 }
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // the shell's tunnel tells what is wrong
             }
         }

@@ -29,7 +29,7 @@ record OpenSshKey(boolean locked, HostKey publicKey) {
                 in.readBytes();
                 return new OpenSshKey(locked, publicKey);
             }
-        } catch (Buffer.BufferException | RuntimeException e) {
+        } catch (Buffer.BufferException | RuntimeException _) {
             throw new IllegalArgumentException("the key is damaged or cut off");
         }
         throw new IllegalArgumentException("the key is damaged or cut off");

@@ -26,7 +26,7 @@ final class PublicHalf {
     private static @Nullable HostKey in(Path file) {
         try {
             return in(SavedText.read(file, 1));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return null; // who reads the private half says why
         }
     }
@@ -38,7 +38,7 @@ final class PublicHalf {
             return line.find()
                     ? new HostKey(line.group(1), line.group(2))
                     : KeyText.in(text).half();
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return null; // likewise
         }
     }

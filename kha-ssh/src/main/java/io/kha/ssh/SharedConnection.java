@@ -78,7 +78,7 @@ final class SharedConnection {
                 return new Share(shell, () -> leave(taken));
             } catch (ExecutionException e) {
                 throw (RuntimeException) e.getCause();
-            } catch (CancellationException e) {
+            } catch (CancellationException _) {
                 continue; // who made it was interrupted
             } finally {
                 if (!open) {

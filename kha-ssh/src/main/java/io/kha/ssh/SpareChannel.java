@@ -52,7 +52,7 @@ final class SpareChannel {
         try {
             spare.awaitOpen();
             return !spare.over();
-        } catch (OpenFailException e) {
+        } catch (OpenFailException _) {
             synchronized (this) {
                 refused = true;
             }

@@ -203,7 +203,7 @@ public final class Ssh implements Transport {
 
     /** Adds a private key to log in with, as {@link #key(String)} does. */
     public Ssh key(Path path) {
-        var unused = noKey(path.toString());
+        var _ = noKey(path.toString());
         Path file = Settings.expand(path);
         if (Files.isDirectory(file)) {
             throw new IllegalArgumentException(

@@ -146,7 +146,7 @@ final class SshProgram implements AutoCloseable {
         try (var terminal = new FileOutputStream(device)) {
             terminal.write(text.replaceAll("[\\p{Cc}&&[^\r\n]]", "?").getBytes(UTF_8));
             return true;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -170,9 +170,9 @@ final class SshProgram implements AutoCloseable {
                 cleanup.getOutputStream().close();
                 cleanup.waitFor(2, TimeUnit.SECONDS);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // only a temporary directory stays
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         processes.forEach(ProcessHandle::destroyForcibly);

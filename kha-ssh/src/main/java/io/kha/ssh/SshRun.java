@@ -77,7 +77,7 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
                     tree.forEach(ProcessHandle::destroy);
                 }
             }
-            var unused = log.toFile().delete(); // Windows refuses while a ProxyCommand has it open
+            var _ = log.toFile().delete(); // Windows refuses while a ProxyCommand has it open
         }
     }
 
@@ -99,7 +99,7 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
     /** The line that says who refused the login. */
     Optional<String> refusal() {
         return line("(.*(?:Permission denied \\(|Too many authentication failures).*)")
-                .filter(any -> !succeeded);
+                .filter(_ -> !succeeded);
     }
 
     /** The fingerprint and type of the host's key, which ssh logs at the level DEBUG1. */

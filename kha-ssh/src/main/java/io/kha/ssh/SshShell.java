@@ -205,9 +205,9 @@ final class SshShell implements ShellHost {
                         return true;
                     },
                     this::breakOff);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             interrupted = true;
-        } catch (Exception e) {
+        } catch (Exception _) {
             breakSocket.run();
         }
         if (interrupted) {
@@ -235,10 +235,10 @@ final class SshShell implements ShellHost {
                         word.say();
                         return true;
                     },
-                    late -> {});
-        } catch (InterruptedException e) {
+                    _ -> {});
+        } catch (InterruptedException _) {
             interrupted = true;
-        } catch (Exception e) {
+        } catch (Exception _) {
             // it is said later, or the connection is gone and the channel with it
         }
         if (interrupted) {

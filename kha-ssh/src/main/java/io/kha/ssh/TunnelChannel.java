@@ -55,7 +55,7 @@ final class TunnelChannel extends DirectConnection {
     protected void closeAllStreams() {
         try {
             end();
-        } catch (TransportException e) {
+        } catch (TransportException _) {
             // the connection has ended, which is told to all of them
         }
         super.closeAllStreams();

@@ -38,9 +38,9 @@ final class TunnelSocket extends Socket {
                 Thread.sleep(left / 1_000_000 + 1);
             }
             tunnel.close();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // closed
-        } catch (IOException e) {
+        } catch (IOException _) {
             // it is closed all the same
         }
     }

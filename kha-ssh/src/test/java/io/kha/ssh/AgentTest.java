@@ -160,7 +160,7 @@ class AgentTest extends WithSshd {
                             answer(client, half, pair);
                         }
                     }
-                } catch (Exception e) {
+                } catch (Exception _) {
                     Thread.yield(); // the end, or the login fails
                 }
             });

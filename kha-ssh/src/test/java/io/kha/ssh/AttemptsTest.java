@@ -35,7 +35,7 @@ class AttemptsTest {
                         server.accept().close();
                         count.incrementAndGet();
                     }
-                } catch (IOException e) {
+                } catch (IOException _) {
                     Thread.yield(); // the end
                 }
             });

@@ -25,6 +25,6 @@ class BoundedTest {
                 assertThrows(NoClassDefFoundError.class, () -> Bounded.call(background, "a", limit, work, () -> {})));
         assertSame(
                 missing,
-                assertThrows(NoClassDefFoundError.class, () -> Bounded.open(background, "a", limit, work, late -> {})));
+                assertThrows(NoClassDefFoundError.class, () -> Bounded.open(background, "a", limit, work, _ -> {})));
     }
 }

@@ -84,7 +84,7 @@ class CancelledApplyTest extends WithSshd {
                         + " && eval \"$SSH_ORIGINAL_COMMAND\"");
         sshd = Sshd.start(folder, "ForceCommand exec unshare --mount " + folder.resolve("bin/login"));
         var ssh = sshd.ssh();
-        transport = host -> ssh.connect(sshd.host());
+        transport = _ -> ssh.connect(sshd.host());
     }
 
     private Ssh impatient(Ssh ssh, int port) throws Exception {
@@ -102,8 +102,8 @@ class CancelledApplyTest extends WithSshd {
                 .formatted(known, folder, port, Sshd.ADDRESS);
         var ssh = impatient(Ssh.as(Sshd.ME), port);
         transport = openSsh
-                ? CommandTransport.ofLine(host -> List.of(client.split(" ")))
-                : host -> ssh.connect(sshd.host().port(port));
+                ? CommandTransport.ofLine(_ -> List.of(client.split(" ")))
+                : _ -> ssh.connect(sshd.host().port(port));
     }
 
     private void program(String name, String text) throws Exception {
@@ -262,7 +262,7 @@ class CancelledApplyTest extends WithSshd {
         try (var relay = new Relay(sshd.port);
                 var ssh = impatient(Ssh.system(), relay.port())
                         .config(Files.writeString(folder.resolve("config"), "IdentityAgent none\n"))) {
-            transport = host -> ssh.connect(sshd.host().port(relay.port()));
+            transport = _ -> ssh.connect(sshd.host().port(relay.port()));
             joinAfter(relay, outage);
         }
     }
@@ -363,7 +363,7 @@ class CancelledApplyTest extends WithSshd {
         }
         var ssh = sshd.ssh();
         try (var silent = new ServerSocket(0, 5, InetAddress.getByName(Sshd.ADDRESS))) {
-            transport = host -> ssh.connect(sshd.host().port(silent.getLocalPort()));
+            transport = _ -> ssh.connect(sshd.host().port(silent.getLocalPort()));
             try (var kha = kha(waiting())) {
                 var plan = Plan.read(CLUSTER, saved);
                 long start = System.nanoTime();

@@ -216,7 +216,7 @@ class ConfigTest extends WithSshd {
         var common = new Settings(ME);
         common.agent = folder.resolve("agent");
         common.config = ConfigLine.read(config("Host m1\nIdentityAgent none"));
-        var logins = new ConfiguredLogins(common, any -> Ssh.as(ME));
+        var logins = new ConfiguredLogins(common, _ -> Ssh.as(ME));
         assertNull(logins.of(common, Host.of("m1", "127.0.0.1"), Optional.empty()).agent);
         assertEquals(common.agent, logins.of(common, Host.of("m2", "127.0.0.1"), Optional.empty()).agent);
     }

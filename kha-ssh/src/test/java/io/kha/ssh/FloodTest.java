@@ -69,7 +69,7 @@ class FloodTest extends WithSshd {
                     most.accumulateAndGet((int) ((used() - before) >> 10), Math::max);
                     samples.incrementAndGet();
                 }
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.yield(); // the end
             }
         });

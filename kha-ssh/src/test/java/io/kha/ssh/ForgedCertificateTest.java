@@ -99,8 +99,8 @@ class ForgedCertificateTest {
             server.setKeyExchangeFactories(List.of(ServerBuilder.DH2KEX.apply(exchange)));
             server.setKeyPairProvider(new FileKeyPairProvider(folder.resolve("host")));
             server.setSignatureFactories(List.of(new CertifiedSignature(), BuiltinSignatures.nistp256));
-            server.setHostKeyCertificateProvider(session -> List.of(certificate));
-            server.setPublickeyAuthenticator((user, key, session) -> {
+            server.setHostKeyCertificateProvider(_ -> List.of(certificate));
+            server.setPublickeyAuthenticator((_, _, _) -> {
                 logins.incrementAndGet();
                 return false;
             });

@@ -19,7 +19,7 @@ final class FullPort implements AutoCloseable {
             fillers.add(filler);
             try {
                 filler.connect(server.getLocalSocketAddress(), 300);
-            } catch (SocketTimeoutException e) {
+            } catch (SocketTimeoutException _) {
                 taken = false;
             }
         }

@@ -49,7 +49,7 @@ class HostKeyCheckTest {
     }
 
     private static boolean kha(Sshd sshd, Path known) throws Exception {
-        try (var c = Ssh.as(Sshd.ME)
+        try (var _ = Ssh.as(Sshd.ME)
                 .key(sshd.folder.resolve("user"))
                 .knownHosts(known)
                 .connect(sshd.host())) {

@@ -74,10 +74,10 @@ class JumpHostTest extends WithSshd {
             assertEquals(1, count(gate, "Accepted publickey"));
 
             ((Connection) all.get(0)).close(); // the others go on
-            assertEquals(Sshd.ME, whoami(host -> (Connection) all.get(1), inner.host()));
+            assertEquals(Sshd.ME, whoami(_ -> (Connection) all.get(1), inner.host()));
 
             Sshd.signal("KILL", gate.sessions()); // what is behind ends with it, and can be reached anew
-            assertThrows(TransportException.class, () -> whoami(host -> (Connection) all.get(2), inner.host()));
+            assertThrows(TransportException.class, () -> whoami(_ -> (Connection) all.get(2), inner.host()));
             assertEquals(Sshd.ME, whoami(ssh, inner.host()));
             assertEquals(2, count(gate, "Accepted publickey"));
             all.forEach(one -> ((Connection) one).close());
@@ -118,7 +118,7 @@ class JumpHostTest extends WithSshd {
     @Test
     void a_host_that_has_too_many_logins_is_named_as_such() throws Exception {
         try (var gate = Sshd.start(folder, "MaxStartups 1:100:1");
-                var idle = admitted(gate)) {
+                var _ = admitted(gate)) {
             var e = refused(Kind.UNREACHABLE, gate.ssh().connectAttempts(1), gate.host());
             assertTrue(e.getMessage().contains("MaxStartups"), e.getMessage());
             assertTrue(e.getMessage().contains("PerSourcePenalties"), e.getMessage());
@@ -128,7 +128,7 @@ class JumpHostTest extends WithSshd {
                 try (var s = other.accept()) {
                     s.getOutputStream().write("SSH-1.5-old\r\n".getBytes());
                     s.getInputStream().read();
-                } catch (java.io.IOException e) {
+                } catch (java.io.IOException _) {
                     Thread.yield(); // the test ends
                 }
             });

@@ -46,7 +46,7 @@ class KeyFileTest {
 
     @BeforeAll
     static void write_keys() throws Exception {
-        var unused = Ssh.as("ops"); // tells sshj to leave the JVM's providers alone
+        var _ = Ssh.as("ops"); // tells sshj to leave the JVM's providers alone
         for (String type : List.of("ed25519", "rsa", "ecdsa")) {
             for (String form : type.equals("ed25519") ? List.of("RFC4716") : List.of("RFC4716", "PEM", "PKCS8")) {
                 for (String words : List.of("", WORDS)) {

@@ -152,7 +152,7 @@ class LoginTest extends WithSshd {
                         server.accept().close();
                         accepted.incrementAndGet();
                     }
-                } catch (java.io.IOException e) {
+                } catch (java.io.IOException _) {
                     Thread.yield(); // closed
                 }
             });

@@ -84,7 +84,7 @@ class ReaderLimitsTest {
             login.config = ConfigLine.read(Files.writeString(file, "ProxyJump " + jump.getKey()));
             refused(
                     jump.getValue(),
-                    () -> new ConfiguredLogins(login, any -> Ssh.as("ops")).of(login, Host.of("m1"), Optional.empty()));
+                    () -> new ConfiguredLogins(login, _ -> Ssh.as("ops")).of(login, Host.of("m1"), Optional.empty()));
         }
     }
 

@@ -68,7 +68,7 @@ final class Relay implements AutoCloseable {
                     new Thread(() -> copy(host, client)).start();
                 }
             }
-        } catch (IOException | InterruptedException e) {
+        } catch (IOException | InterruptedException _) {
             // the relay is closed
         }
     }
@@ -85,7 +85,7 @@ final class Relay implements AutoCloseable {
             if (!dead.contains(to)) {
                 to.shutdownOutput();
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the connection has ended
         }
     }

@@ -40,7 +40,7 @@ class SilentHostTest extends WithSshd {
                 try {
                     Thread.sleep(1000);
                     Sshd.signal("STOP", sessions);
-                } catch (Exception e) {
+                } catch (Exception _) {
                     Thread.currentThread().interrupt();
                 }
             });
@@ -128,7 +128,7 @@ class SilentHostTest extends WithSshd {
                             in.write(new byte[1 << 20]);
                             written++;
                         }
-                    } catch (IOException e) {
+                    } catch (IOException _) {
                         return written;
                     }
                 }));

@@ -172,7 +172,7 @@ class SshTest extends WithSshd {
             try {
                 filler.connect(full.getLocalSocketAddress(), 300);
                 fillers.add(filler);
-            } catch (SocketTimeoutException e) {
+            } catch (SocketTimeoutException _) {
                 filler.close();
                 return;
             }

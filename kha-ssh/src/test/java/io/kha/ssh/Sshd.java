@@ -72,9 +72,9 @@ final class Sshd implements AutoCloseable {
                 .start();
         var sshd = new Sshd(folder, port, process);
         for (int i = 0; i < 100; i++) {
-            try (var s = new Socket(ADDRESS, port)) {
+            try (var _ = new Socket(ADDRESS, port)) {
                 return sshd;
-            } catch (IOException e) {
+            } catch (IOException _) {
                 Thread.sleep(50);
             }
         }

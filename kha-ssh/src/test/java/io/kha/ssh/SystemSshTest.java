@@ -202,8 +202,8 @@ class SystemSshTest extends WithSshd {
     @Test
     void a_slow_answer_is_awaited_and_a_wrong_one_is_not_asked_again() throws Exception {
         var second = Duration.ofSeconds(1);
-        try (var gate = server("gate", TWO_FACTORS);
-                var hosts = server("m1 m2 m3")) {
+        try (var _ = server("gate", TWO_FACTORS);
+                var _ = server("m1 m2 m3")) {
             try (var ssh = ssh(true, "sleep 7; echo 123456", "ProxyJump gate", "ConnectTimeout 1")) {
                 assertEquals(ME, whoami(ssh.connectTimeout(second).keepAlive(second), M1));
             }
@@ -218,7 +218,7 @@ class SystemSshTest extends WithSshd {
     @Test
     void the_users_open_connection_to_a_bastion_is_used_and_stays() throws Exception {
         try (var gate = server("gate");
-                var hosts = server("m1");
+                var _ = server("m1");
                 var ssh = ssh("ProxyJump gate", "Host gate", "ControlPath " + folder.resolve("own"))) {
             var config = "-F" + folder.resolve("config");
             Sshd.run(0, "ssh", config, "-M", "-oControlPersist=60", "gate", "true");
@@ -233,7 +233,7 @@ class SystemSshTest extends WithSshd {
     @Test
     void an_interrupt_ends_a_prompt() throws Exception {
         try (var gate = server("gate", TWO_FACTORS);
-                var hosts = server("m1");
+                var _ = server("m1");
                 var ssh = ssh(true, "sleep 100", "ProxyJump gate")) {
             var login = new FutureTask<>(() -> assertThrows(InterruptedException.class, () -> ssh.connect(M1)));
             var thread = new Thread(login);
@@ -301,7 +301,7 @@ class SystemSshTest extends WithSshd {
     @ParameterizedTest
     @CsvSource({"true, yes", "true, no", "false, no"})
     void it_passes_the_transport_kit(boolean multiplexes, String forwarding) throws Exception {
-        try (var hosts = withOwnState(forwarding);
+        try (var _ = withOwnState(forwarding);
                 var ssh = ssh(multiplexes, "false")) {
             TransportKit.verify(ssh.sudo(), M1);
         }
@@ -314,7 +314,7 @@ class SystemSshTest extends WithSshd {
                 var one = ssh();
                 var other = ssh();
                 var former = one.connect(M1);
-                var lease = former.lease("former", false);
+                var _ = former.lease("former", false);
                 var tunnel = former.tunnel(Sshd.ADDRESS, hosts.port);
                 var next = other.connect(M1)) {
             next.lease("next", true).close();
@@ -341,7 +341,7 @@ class SystemSshTest extends WithSshd {
     @ParameterizedTest
     @CsvSource({"'', ''", "'', prefer", "'', force", ":0, ''", ":0, never"})
     void askpass_counts_only_where_ssh_runs_it(String display, String require) throws Exception {
-        try (var hosts = server("m1", TWO_FACTORS)) {
+        try (var _ = server("m1", TWO_FACTORS)) {
             ssh().close(); // writes the askpass program
             var askpass = folder.resolve("askpass").toString();
             var environment = Map.of("SSH_ASKPASS", askpass, "DISPLAY", display, "SSH_ASKPASS_REQUIRE", require);
@@ -354,7 +354,7 @@ class SystemSshTest extends WithSshd {
 
     @Test
     void without_multiplexing_nobody_is_asked() throws Exception {
-        try (var hosts = server("m1", TWO_FACTORS);
+        try (var _ = server("m1", TWO_FACTORS);
                 var ssh = ssh(false, "echo 123456")) {
             assertTrue(refused(Kind.AUTHENTICATION, ssh, M1).getMessage().contains("WSL"));
             assertEquals("", asked());
@@ -364,7 +364,7 @@ class SystemSshTest extends WithSshd {
     @ParameterizedTest
     @ValueSource(strings = {"ProxyCommand no-such-proxy %h", "NoSuchKeyword yes", "Ciphers 3des-cbc"})
     void a_mistake_in_the_configuration_is_not_retried(String line) throws Exception {
-        try (var hosts = server("m1");
+        try (var _ = server("m1");
                 var ssh = ssh(line)) {
             refused(Kind.REFUSED, ssh, M1);
         }
@@ -479,8 +479,8 @@ class SystemSshTest extends WithSshd {
             var login = new Settings(i % 3 == 0 ? word : "");
             login.definedJump = i % 3 == 1 ? Optional.of(word) : Optional.empty();
             try {
-                var unused = SshArguments.of(login, M1, i % 3 == 2 ? Optional.of(word) : Optional.empty());
-            } catch (IllegalArgumentException e) {
+                var _ = SshArguments.of(login, M1, i % 3 == 2 ? Optional.of(word) : Optional.empty());
+            } catch (IllegalArgumentException _) {
                 continue;
             }
             passed++;

@@ -44,7 +44,7 @@ final class HostSession implements AutoCloseable {
             }
         } catch (UncheckedIOException e) {
             LoggerFactory.getLogger(HostSession.class).debug("the worker has closed the socket, or was killed", e);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

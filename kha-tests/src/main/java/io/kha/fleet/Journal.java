@@ -94,7 +94,7 @@ record Journal(List<Entry> entries) {
     private static Optional<Entry> identity(String host, List<Entry> changes) {
         return changes.stream()
                 .filter(e -> e.host().equals(host) && e.what().startsWith(IDENTITY))
-                .reduce((first, second) -> second);
+                .reduce((_, second) -> second);
     }
 
     private static boolean shows(PlannedStep step, Entry entry) {

@@ -14,8 +14,7 @@ public final class TrainingRun {
         var name = Definitions.names(1).get(0);
         var hosts = SimulatedFleet.of(Definitions.cluster(name));
         try (var temporal = new LocalTemporal();
-                var worker = new FleetWorker(
-                        temporal.client(), login -> hosts, Definitions::secret, Definitions.DOWNLOADS, 1)) {
+                var _ = new FleetWorker(temporal.client(), _ -> hosts, Definitions::secret, Definitions.DOWNLOADS, 1)) {
             var workflows = new Workflows(temporal.client(), Duration.ofMinutes(5));
             workflows.fleet().define(Definitions.spec(name));
             workflows.await(name, Phase.WAITING);

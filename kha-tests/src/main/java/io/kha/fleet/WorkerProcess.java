@@ -15,7 +15,7 @@ public final class WorkerProcess {
         temporal.getWorkflowServiceStubs()
                 .connect(Duration.ofMinutes(1)); // a new JVM on a busy machine misses the deadline of a first call
         var hosts = Integer.parseInt(args[2]);
-        try (var worker = new FleetWorker(
+        try (var _ = new FleetWorker(
                 temporal,
                 login -> Definitions.login(hosts, login),
                 Definitions::secret,

@@ -57,7 +57,7 @@ final class ApiShape {
                 return object.toString();
             }
             return body;
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return body;
         }
     }

@@ -92,7 +92,7 @@ class BehindProxyTest extends OnTheLab {
     private Cluster remote() {
         var env = new HashMap<>(lab.env());
         Stream.of("LAB_APT", "LAB_RPM", "LAB_DOCKER_RPM")
-                .forEach(name -> env.computeIfPresent(name, (key, uri) -> uri.replace(GATEWAY, Squid.PACKAGES)));
+                .forEach(name -> env.computeIfPresent(name, (_, uri) -> uri.replace(GATEWAY, Squid.PACKAGES)));
         var far = new Lab(env);
         var base =
                 binaries ? far.fromBinaries() : env.containsKey("LAB_RPM") ? far.rpms(cluster) : far.packages(cluster);
@@ -100,13 +100,13 @@ class BehindProxyTest extends OnTheLab {
         var images = Images.pulled().repository(repository);
         if (docker()) {
             var etcd = lab.imageOf("etcd").replaceFirst(".*/", "/");
-            return base.with(c -> c.images(i -> images)
+            return base.with(c -> c.images(_ -> images)
                     .etcd(base.etcd().image(repository + etcd))
                     .endpoint(base.endpoint().vip().orElseThrow().nginx(n -> n.image(repository + "/nginx:1"))));
         }
         var mirror = "https://" + PrivateRegistry.MIRROR; // the hosts' own containerd names the sandbox image
         var sandbox = lab.version().atLeast(1, 25) ? "registry.k8s.io" : "k8s.gcr.io";
-        return base.with(c -> c.images(i -> images.mirror(sandbox, mirror).mirror("kha.lab", mirror)));
+        return base.with(c -> c.images(_ -> images.mirror(sandbox, mirror).mirror("kha.lab", mirror)));
     }
 
     private Secret password(String word) {

@@ -257,7 +257,7 @@ final class ClusterLife {
         var again = kha.plan(cluster);
         assertTrue(again.isUpToDate(), again::diff);
         assertEquals(
-                cluster.hosts().stream().collect(Collectors.toMap(Host::name, host -> "v" + cluster.kubernetes())),
+                cluster.hosts().stream().collect(Collectors.toMap(Host::name, _ -> "v" + cluster.kubernetes())),
                 ask(api -> new CoreV1Api(api).listNode().execute()).getItems().stream()
                         .collect(Collectors.toMap(
                                 node -> node.getMetadata().getName(),

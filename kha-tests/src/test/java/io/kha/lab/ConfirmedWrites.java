@@ -53,7 +53,7 @@ final class ConfirmedWrites {
                     confirmed.add(name);
                     OnTheLab.pause(Duration.ofMillis(500));
                 }
-            } catch (ApiException | KhaException noApiYet) {
+            } catch (ApiException | KhaException _) {
                 OnTheLab.pause(Duration.ofSeconds(5));
             }
         }

@@ -60,7 +60,7 @@ class FullEtcdTest extends OnTheLab {
     void itsHistoryIsDropped() {
         become(small);
         write("create", "changing").orFail("the first write");
-        fill(i -> write("replace", "changing"));
+        fill(_ -> write("replace", "changing"));
         letTheAlarmStand();
         become(small);
         write("replace", "changing").orFail("a write after the apply");
@@ -74,7 +74,7 @@ class FullEtcdTest extends OnTheLab {
             var name = "kept-" + round + "-";
             fill(i -> write("create", name + i));
             said = kha.apply(kha.plan(small))
-                    .match(applied -> "", failed -> failed.failure().message(), cancelled -> "cancelled");
+                    .match(_ -> "", failed -> failed.failure().message(), _ -> "cancelled");
         }
         System.out.println(said);
         var named = Pattern.compile("quota-backend-bytes=(\\d+)").matcher(said);

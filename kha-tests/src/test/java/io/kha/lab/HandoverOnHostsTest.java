@@ -105,7 +105,7 @@ class HandoverOnHostsTest extends OnTheLab {
             assertFalse(plan.isEmpty(), plan::diff);
             var size = plan.steps().stream()
                     .flatMap(step -> step.ops().stream())
-                    .collect(Collectors.toMap(PlannedOp::sha256, PlannedOp::size, (a, b) -> a))
+                    .collect(Collectors.toMap(PlannedOp::sha256, PlannedOp::size, (a, _) -> a))
                     .values()
                     .stream()
                     .mapToLong(Long::longValue)

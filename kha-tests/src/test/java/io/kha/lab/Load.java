@@ -44,7 +44,7 @@ final class Load implements AutoCloseable {
             ask(sockets, server, paths[0]);
         }
         var turn = new AtomicInteger();
-        var unused = threads.scheduleAtFixedRate(
+        var _ = threads.scheduleAtFixedRate(
                 () -> threads.execute(() -> ask(sockets, server, paths[turn.getAndIncrement() % paths.length])),
                 0,
                 100,

@@ -120,7 +120,7 @@ abstract class LongLivedStages extends LongLivedCluster {
         var key = Files.writeString(home.resolve("secrets.key"), "A".repeat(43) + "=");
         var secret = Secret.of(Files.readString(key));
         var wanted = before.with(c -> c.endpoint(Endpoint.nodeProxy()).kubeadm(k -> k.encryptionKeys(secret)));
-        change(Definition.parse(Definition.toYaml(wanted, any -> Map.of("file", key.toString()))));
+        change(Definition.parse(Definition.toYaml(wanted, _ -> Map.of("file", key.toString()))));
         for (var worker : wanted.workers()) {
             says("127.0.0.1:8443", script.ssh(worker.name(), "grep server: /etc/kubernetes/kubelet.conf"));
         }

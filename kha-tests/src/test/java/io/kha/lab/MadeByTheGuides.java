@@ -75,7 +75,7 @@ abstract class MadeByTheGuides extends InStages {
         user.types("rm -rf prod; mkdir prod; cd prod; kha adopt " + first.address() + "; ls -lR");
         System.out.println(Files.readString(definition));
         var site = Definition.parse(user.definition(lab.get("LAB_VERSION")) + user.site.mirrors());
-        edit(c -> c.downloads(any -> site.downloads().orElseThrow())
+        edit(c -> c.downloads(_ -> site.downloads().orElseThrow())
                 .kubeadm(k -> k.ignorePreflight("SystemVerification", "Swap", "Mem", "NumCPU")));
     }
 

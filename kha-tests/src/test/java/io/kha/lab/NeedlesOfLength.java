@@ -34,7 +34,7 @@ final class NeedlesOfLength {
             hash = hash * BASE + (b & 0xff);
         }
         if (forms.putIfAbsent(Arrays.toString(needle), form) == null) {
-            byHash.computeIfAbsent(hash, h -> new ArrayList<>()).add(needle);
+            byHash.computeIfAbsent(hash, _ -> new ArrayList<>()).add(needle);
             hashes[bit(hash) >>> 6] |= 1L << bit(hash);
         }
     }

@@ -49,7 +49,7 @@ final class RecordedText {
     }
 
     synchronized void leased(String host, String holder, boolean breaking, boolean again) {
-        int number = holders.computeIfAbsent(holder, h -> holders.size() + 1);
+        int number = holders.computeIfAbsent(holder, _ -> holders.size() + 1);
         add(object().put("host", host)
                 .put("lease", "controller " + number)
                 .put("breaking", breaking)
@@ -80,7 +80,7 @@ final class RecordedText {
         var unanswered = line.putArray("unanswered");
         var same = line.putArray("same");
         var told = line.putObject("answers");
-        var before = last.computeIfAbsent(host, h -> new HashMap<>());
+        var before = last.computeIfAbsent(host, _ -> new HashMap<>());
         for (var read : reads) {
             int number = number(read);
             if (!answers.containsKey(read)) {

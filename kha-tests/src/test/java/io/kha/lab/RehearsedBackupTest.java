@@ -111,7 +111,7 @@ class RehearsedBackupTest extends OnTheLab {
     void aGoodBackupPasses_andTheClusterNoticesNothing() throws IOException {
         var defined = encrypting(cluster);
         become(defined);
-        Files.writeString(home.resolve("cluster.yaml"), Definition.toYaml(defined, any -> Map.of("file", "key")));
+        Files.writeString(home.resolve("cluster.yaml"), Definition.toYaml(defined, _ -> Map.of("file", "key")));
         persistently("create", "-f", "src/test/resources/rehearsed.yaml");
         persistently("wait", "--for=condition=Established", "crd/shops.example.org");
         onMaster("echo '{\"apiVersion\": \"example.org/v1\", \"kind\": \"Shop\", \"metadata\": {\"name\": \"a\"}}' | "

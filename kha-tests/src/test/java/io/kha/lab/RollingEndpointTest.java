@@ -70,7 +70,7 @@ class RollingEndpointTest extends OnTheLab {
                 socket.connect(new InetSocketAddress(lab.get("LAB_VIP"), 8443), 500);
                 gap(last);
                 last = System.nanoTime();
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // counts when the next one gets through
             }
             asked++;

@@ -284,7 +284,7 @@ class RolloutTest extends OnTheLab {
     @Order(5)
     void theRecipeEndsWithASmokeApplication() {
         var recipe = Recipe.standard(new KubernetesApi())
-                .after("dns/spread", KubernetesApi.smoke("kha.lab/http:1", 8080, 30080), c -> List.of(Fleet.API));
+                .after("dns/spread", KubernetesApi.smoke("kha.lab/http:1", 8080, 30080), _ -> List.of(Fleet.API));
         try (var proving = Kha.over(lab.ssh(), o -> o.recipe(recipe))) {
             var http = Stream.of(Path.of(lab.get("LAB_IMAGES"), "http.tar"));
             var networked = networked()

@@ -107,7 +107,7 @@ final class ServiceProcess implements AutoCloseable {
     }
 
     private static JsonNode last(Stream<JsonNode> events) {
-        return events.reduce((earlier, later) -> later).orElseThrow();
+        return events.reduce((_, later) -> later).orElseThrow();
     }
 
     private static JsonNode parse(String text) {

@@ -59,7 +59,7 @@ class TakeOverTest extends OnTheLab {
         try (var in = tunnel.in()) {
             in.readNBytes(1024);
             return in.read();
-        } catch (java.io.IOException e) {
+        } catch (java.io.IOException _) {
             return -1;
         }
     }

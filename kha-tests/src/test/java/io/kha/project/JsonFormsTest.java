@@ -99,7 +99,7 @@ class JsonFormsTest {
             var plan = kha.plan(cluster);
             var cancellation = Cancellation.create();
             cancellation.cancel();
-            all.add(kha.apply(plan, event -> {}, cancellation));
+            all.add(kha.apply(plan, _ -> {}, cancellation));
             fleet.failAlways(point -> point.op() instanceof Op.Exec, Fault.exit(1, "broken"));
             all.add(assertThrows(RunFailedException.class, kha.apply(plan)::orThrow));
             fleet.clearFailures();
@@ -115,7 +115,7 @@ class JsonFormsTest {
         }
         var ofDrill = Drill.class.getDeclaredMethod("of", Cluster.class, Consumer.class);
         ofDrill.setAccessible(true);
-        all.add(ofDrill.invoke(null, Simulated.cluster(), (Consumer<Object>) options -> {}));
+        all.add(ofDrill.invoke(null, Simulated.cluster(), (Consumer<Object>) _ -> {}));
         var warnings = List.of(Problem.warning("images", "some are unknown", "name them"));
         all.add(constructed(
                 DownloadReport.class,

@@ -85,7 +85,7 @@ class ReleasedHostsTest {
                 changes.add("runtime/settings");
             }
             assertEquals(changes, steps(plan), plan.diff());
-            var outcome = engine.apply(plan, job, "this test", e -> {}, Cancellation.create(), new SentChanges());
+            var outcome = engine.apply(plan, job, "this test", _ -> {}, Cancellation.create(), new SentChanges());
             assertEquals(Outcome.Applied.class, outcome.getClass(), outcome.toString());
             var second = engine.plan(cluster, job);
             assertEquals(Set.of(), steps(second), second.diff());

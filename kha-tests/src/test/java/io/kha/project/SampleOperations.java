@@ -115,8 +115,8 @@ final class SampleOperations {
                 restricted.with(c -> c.kubernetes("1.20.2")
                         .runtime(ContainerRuntime.docker())
                         .etcd(Etcd.external())),
-                host -> {});
-        planOn(packaged.with(c -> c.etcd(Etcd.stacked())), host -> {});
+                _ -> {});
+        planOn(packaged.with(c -> c.etcd(Etcd.stacked())), _ -> {});
         planOn(
                 packaged.with(c -> c.system(s -> s.packages("open-iscsi")
                         .services("iscsid")
@@ -124,31 +124,31 @@ final class SampleOperations {
                         .sysctl(Map.of("vm.swappiness", "1"))
                         .ports("443/tcp"))),
                 host -> host.write("/etc/ufw/ufw.conf", "ENABLED=yes\n"));
-        planOn(packaged.with(c -> c.endpoint(Endpoint.nodeProxy())), host -> {});
+        planOn(packaged.with(c -> c.endpoint(Endpoint.nodeProxy())), _ -> {});
         planOn(
                 packaged.with(c -> c.etcd(Etcd.existing(e -> e.endpoints("https://10.0.0.31:2379")))
                         .masters(MASTER, SPARE)),
                 host -> Stream.of("ca.crt", "client.crt", "client.key")
-                        .filter(file -> host.name().equals(SPARE.name()))
+                        .filter(_ -> host.name().equals(SPARE.name()))
                         .forEach(file -> host.write("/etc/kubernetes/pki/existing-etcd/" + file, file)));
         planOn(
                 packaged.with(c -> c.kubernetes("1.22.17")
                         .runtime(ContainerRuntime.containerd())
                         .system(s -> s.update())),
-                host -> {});
+                _ -> {});
         planOn(
                 packaged.with(c -> c.programs(Programs.folder(folder)).binaries(Binaries.units())),
                 host -> host.write("/etc/systemd/system/kubelet.service.d/10-kubeadm.conf", "[Service]\n"));
         planOn(
                 packaged.with(c -> c.system(s -> s.proxy(HttpProxy.at("http://proxy.example.org:3128")))
                         .kubeadm(k -> k.apiserverProxy(true))),
-                host -> {});
+                _ -> {});
         for (var version : List.of("1.7.0", "1.36.2")) {
             planOn(
                     packaged.with(c -> c.kubernetes(version)
                             .programs(Programs.folder(folder))
                             .etcd(Etcd.external())),
-                    host -> {});
+                    _ -> {});
         }
         planOn(
                 packaged.with(c -> c.kubernetes("1.7.0")
@@ -156,7 +156,7 @@ final class SampleOperations {
                         .etcd(Etcd.external())
                         .network(Cni.flannel("10.244.0.0/16"))
                         .binaries(Binaries.units().environmentFiles().flanneld("0.14.0"))),
-                host -> {});
+                _ -> {});
     }
 
     private static void rocky(SimulatedHost host) {

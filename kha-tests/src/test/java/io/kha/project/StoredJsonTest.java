@@ -305,7 +305,7 @@ class StoredJsonTest {
         }
 
         void maybe(Runnable... settings) {
-            Stream.of(settings).filter(it -> random.nextBoolean()).forEach(Runnable::run);
+            Stream.of(settings).filter(_ -> random.nextBoolean()).forEach(Runnable::run);
         }
 
         String text() {

@@ -301,7 +301,7 @@ class AddonComparisonTest extends WithSnapshots {
     }
 
     private static <T> T refusing(Class<T> type, T real, String words) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, call, with) -> {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (_, call, with) -> {
             var result = call.invoke(real, with);
             if (result instanceof Reply reply) {
                 var answers = new HashMap<>(reply.answers());

@@ -113,7 +113,7 @@ class AdoptionSeedsTest {
         try (var kha = Built.kha(site.fleet)) {
             var plan = kha.plan(site.definition);
             assertEquals(List.of(), plan.destroys());
-            CrossingWitness.apply(kha, plan.orThrow(), site, (host, op) -> {}).orThrow();
+            CrossingWitness.apply(kha, plan.orThrow(), site, (_, _) -> {}).orThrow();
         }
         assertEquals(running, running(), "the first apply restarts pods");
         assertEquals(launches, launches(), "the first apply restarts units");
@@ -162,7 +162,7 @@ class AdoptionSeedsTest {
 
     private void apply(String what, Kha kha, Plan plan) {
         assertEquals(List.of(), plan.errors(), what);
-        CrossingWitness.apply(kha, plan, site, (host, op) -> {}).orThrow();
+        CrossingWitness.apply(kha, plan, site, (_, _) -> {}).orThrow();
         requireEdits(what, plan.problems() + " " + plan.destroys());
     }
 

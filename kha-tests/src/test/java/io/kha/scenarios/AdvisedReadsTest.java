@@ -72,7 +72,7 @@ class AdvisedReadsTest extends WithSnapshots {
         var path = "/var/lib/kha/backups/" + old.name();
         fleet.program(
                 "df",
-                (host, argv, input) -> Program.ok("Filesystem 1024-blocks Used Available Capacity Mounted on\n"
+                (host, _, _) -> Program.ok("Filesystem 1024-blocks Used Available Capacity Mounted on\n"
                         + "/dev/vda1 9000000 8000000 " + (host.below(path).isEmpty() ? 999999 : 409600) + " 90% /\n"));
         var newer = cluster.with(c -> c.kubernetes("1.36.2"));
 

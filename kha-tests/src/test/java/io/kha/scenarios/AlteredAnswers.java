@@ -25,7 +25,7 @@ final class AlteredAnswers {
     /** Plans a cluster while each text that a command prints or the API returns goes through a function. */
     static Plan plan(
             SimulatedFleet fleet, Cluster cluster, BiFunction<Read<?>, String, String> alter, String... absent) {
-        try (var kha = kha(fleet, (host, read, answer) -> answer(answer, text -> alter.apply(read, text)))) {
+        try (var kha = kha(fleet, (_, read, answer) -> answer(answer, text -> alter.apply(read, text)))) {
             return kha.plan(cluster, absent);
         }
     }
@@ -41,7 +41,7 @@ final class AlteredAnswers {
 
     private static <T> T around(Class<T> type, T target, String host, Alter alter) {
         return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                type.getClassLoader(), new Class<?>[] {type}, (_, method, arguments) -> {
                     try {
                         var name = arguments != null && arguments[0] instanceof Host given ? given.name() : host;
                         return altered(method.invoke(target, arguments), name, alter);

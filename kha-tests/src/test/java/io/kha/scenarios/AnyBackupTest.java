@@ -207,7 +207,7 @@ class AnyBackupTest {
         try (var dying = Kha.over(controller[0], o -> o.executor(Runnable::run))) {
             dying.apply(dying.restore(cluster, snapshot)).orThrow();
             return false;
-        } catch (Effects.Died e) {
+        } catch (Effects.Died _) {
             return true;
         }
     }
@@ -421,7 +421,7 @@ class AnyBackupTest {
         build();
         var backup = backUp();
         restores(kha.restore(define(c -> c.masters(hosts("m1 m2 m4")).leaving(hosts("m3"))), backup), "m3");
-        apply(c -> {});
+        apply(_ -> {});
         assertEquals(List.of(), fleet.host("m3").below("/var/lib/kha/restore-kept"));
         define(c -> c.leaving(List.of()));
         isAsDefined(false);
@@ -434,10 +434,10 @@ class AnyBackupTest {
         stopAt("w1", "script update", kha.plan(define(c -> c.maintenance(m -> m.hostUpdate("january")))));
         var backup = backUp();
         says(get("/api/v1/nodes/w1"), "unschedulable");
-        apply(c -> {});
+        apply(_ -> {});
         restores(kha.restore(define(c -> c.maintenance(m -> m.hostUpdate("february"))), backup), "");
         assertFalse(get("/api/v1/nodes/w1").contains("unschedulable"));
-        apply(c -> {});
+        apply(_ -> {});
         define(c -> c.maintenance(m -> m.hostUpdate("january")));
         isAsDefined(false);
     }
@@ -476,7 +476,7 @@ class AnyBackupTest {
             var reset = kha.resetHosts(cluster, "w2");
             says(reset.destroys(), "without a drain");
             kha.apply(reset).orThrow();
-            apply(c -> {});
+            apply(_ -> {});
         }
         isAsDefined(false);
     }
@@ -504,11 +504,11 @@ class AnyBackupTest {
             says(mirrored.problems(), "cannot test the download of packages and images");
             assertTrue(mirrored.diff().indexOf("script pull-image")
                     > mirrored.diff().indexOf("script rebuild"));
-            fleet.registry(image -> true);
+            fleet.registry(_ -> true);
             stopAt("m1", "restore-try", kha.restore(then, backup));
         }
         assertFalse(fleet.log().toString().contains("script rebuild"));
-        apply(c -> {});
+        apply(_ -> {});
         isAsDefined(true);
         cluster = then;
         restores(kha.restore(cluster, backup), "w1 m1");

@@ -52,7 +52,7 @@ final class AnyImages implements AutoCloseable {
         while (!server.isClosed()) {
             try (var socket = server.accept()) {
                 answer(socket);
-            } catch (IOException e) {
+            } catch (IOException _) {
                 // the client or the test has ended, and the one who asked sees that
             }
         }

@@ -149,7 +149,7 @@ public final class ApiServer implements AutoCloseable {
     private boolean listens() {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             return socket.isConnected();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -202,7 +202,7 @@ public final class ApiServer implements AutoCloseable {
         for (int port = 20_000 + new Random().nextInt(10_000); ; port++) {
             try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return socket.getLocalPort();
-            } catch (BindException e) {
+            } catch (BindException _) {
                 continue; // to the next
             }
         }
@@ -217,7 +217,7 @@ public final class ApiServer implements AutoCloseable {
                 if (!process.waitFor(10, TimeUnit.SECONDS)) {
                     process.destroyForcibly();
                 }
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 process.destroyForcibly();
                 Thread.currentThread().interrupt();
             }

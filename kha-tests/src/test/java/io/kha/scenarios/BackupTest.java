@@ -205,7 +205,7 @@ class BackupTest {
                 dying.apply(dying.restore(cluster, backup)).orThrow();
                 assertTrue(refused > 0, "other plans are refused from the first stop to the last swap");
                 return;
-            } catch (Effects.Died e) {
+            } catch (Effects.Died _) {
                 fleet.crash(fleet.hosts().get(last % 3));
                 fleet.boot(fleet.hosts().get(last % 3));
                 refused += kha.plan(cluster).errors().toString().contains("a restore was started") ? 1 : 0;
@@ -259,7 +259,7 @@ class BackupTest {
             try {
                 var plan = kha.restore(cluster, backup);
                 assertTrue(!plan.errors().isEmpty() || plan.steps().equals(expected), "case " + i);
-            } catch (KhaException e) {
+            } catch (KhaException _) {
                 refused++;
             }
         }

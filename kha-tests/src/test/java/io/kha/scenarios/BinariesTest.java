@@ -177,7 +177,7 @@ class BinariesTest {
     void anUnknownFlagIsRefusedBeforeAnySettingChanges() {
         fleet.programWhenInstalled(
                 "kube-apiserver",
-                (host, argv, input) -> argv.contains("--nope=1")
+                (_, argv, _) -> argv.contains("--nope=1")
                         ? Program.failed(1, "Error: unknown flag: --nope\nUsage:")
                         : Program.ok("Kubernetes v1.35.6\n"));
         var bad = withFlag(Kubeadm.Component.APISERVER, "nope", "1");
@@ -330,7 +330,7 @@ class BinariesTest {
         try (var dying = Kha.over(controller[0], o -> o.executor(Runnable::run))) {
             dying.apply(plan).orThrow();
             return false;
-        } catch (Effects.Died e) {
+        } catch (Effects.Died _) {
             return true;
         }
     }

@@ -160,9 +160,9 @@ public final class BringUp {
     /** The same without what no two clusters have in common. Where it is the same, no object was given another spec more often. */
     public Map<String, String> objects() {
         var all = everything();
-        all.replaceAll((name, object) ->
+        all.replaceAll((_, object) ->
                 object.replaceAll("\"(uid|resourceVersion|creationTimestamp|lastUpdateTime)\":\"[^\"]*\",?", ""));
-        all.replaceAll((name, text) -> text.replaceAll("(CERTIFICATE-----|authority-data: )[\\w+/=\\\\]+", "$1"));
+        all.replaceAll((_, text) -> text.replaceAll("(CERTIFICATE-----|authority-data: )[\\w+/=\\\\]+", "$1"));
         return all;
     }
 

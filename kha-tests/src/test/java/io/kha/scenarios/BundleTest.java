@@ -193,8 +193,7 @@ class BundleTest {
         manifestsAsked.set(0);
 
         var first = Definition.parse(
-                Definition.toYaml(withAddons("1.33.90"), any -> Map.of("secret", "key")),
-                any -> Secret.of("swordfish"));
+                Definition.toYaml(withAddons("1.33.90"), _ -> Map.of("secret", "key")), _ -> Secret.of("swordfish"));
         var fleet = SimulatedFleet.of(List.of(first.host("m"), first.host("w"), Host.of("new", "10.0.0.22")));
         fleet.realDownloads();
         fleet.registry(image -> image.matches(".*/kube-(controller-manager|scheduler):.*")); // left out of the bundles
@@ -202,9 +201,9 @@ class BundleTest {
         var sent = operations(fleet, "m");
         try (var kha = kha(fleet)) {
             var told = new ArrayList<String>();
-            var unused = kha.plan(first, event -> told.add(event.toString()));
+            var _ = kha.plan(first, event -> told.add(event.toString()));
             assertTrue(told.contains("unpacking kube-proxy-v1.33.90-arm64.tar from the bundle, 0 MB"), told::toString);
-            var unused2 = kha.plan(first, event -> fail("nothing is left to unpack: " + event));
+            var _ = kha.plan(first, event -> fail("nothing is left to unpack: " + event));
             Converged.to(kha, first);
             assertTrue(fleet.host("m").text("/usr/bin/kubelet").endsWith("1.33.90/arm64\n"));
             assertTrue(fleet.host("w").text("/usr/local/bin/containerd").endsWith("/amd64\n"));
@@ -311,7 +310,7 @@ class BundleTest {
                 () -> Bundle.write(
                         cluster,
                         file(cluster),
-                        o -> o.listener(any -> Thread.currentThread().interrupt())));
+                        o -> o.listener(_ -> Thread.currentThread().interrupt())));
         assertTrue(Thread.interrupted());
         site.kubeadm = "exit 126";
         var older = cluster("1.31.90").with(c -> c.downloads(d -> d.version("etcd", "3.5.33")));

@@ -151,7 +151,7 @@ class CallersClientTest {
         answer = () -> {
             try {
                 end.await();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
             return 503;

@@ -253,7 +253,7 @@ class ChartLossesTest extends WithSnapshots {
         apply(kha.plan(with(Manifests.of("key", SPACE + "---\n" + SECRET), chart("1.0.0", DEPLOYMENT, CLAIM))));
         var before = uids(WEB, KEY, CLAIMS + "/data");
         var moved = with(chart("2.0.0", DEPLOYMENT, SECRET, CLAIM).name("store"));
-        Converged.stumblingEverywhere(kha, fleet, kha.plan(moved), op -> true);
+        Converged.stumblingEverywhere(kha, fleet, kha.plan(moved), _ -> true);
         Converged.check(kha, moved);
         assertEquals(before, uids(WEB, KEY, CLAIMS + "/data"));
     }

@@ -461,7 +461,7 @@ class ChartsTest extends WithSnapshots {
         var claims = "/api/v1/namespaces/shop/persistentvolumeclaims";
         assertTrue(has(claims + "/disk-store-db-0"));
         var purged = cluster.with(c -> c.addons(Addons.none().purge("store-db")));
-        Converged.stumblingEverywhere(kha, fleet, kha.plan(purged), op -> true);
+        Converged.stumblingEverywhere(kha, fleet, kha.plan(purged), _ -> true);
         Converged.check(kha, purged);
         assertTrue(has(CLAIM));
         assertFalse(has(claims + "/disk-store-db-0") || has(RECORD + 1) || exists("b"));

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 @Tag("slow")
 class ClusterClientTest {
     private final LoopbackHost host = new LoopbackHost();
-    private final Transport ssh = to -> host;
+    private final Transport ssh = _ -> host;
 
     private static int get(ClusterClient client, String path) throws IOException {
         var api = client.api();
@@ -66,7 +66,7 @@ class ClusterClientTest {
 
     @Test
     void anErrorOfTheTransportReachesTheCaller() throws Exception {
-        Transport broken = to -> {
+        Transport broken = _ -> {
             throw new NoClassDefFoundError("a class");
         };
         try (var server = new TlsServer();

@@ -155,7 +155,7 @@ class ConfinedKeysTest {
     void everyKeyIsRefusedByItsName_orIsListedAsNamingNothingOfThisMachine(@TempDir Path own) throws IOException {
         var open = new TreeSet<String>();
         var refused = new TreeSet<String>();
-        var generous = READER.folder(own).manifests(any -> "{kind: List, items: []}\n");
+        var generous = READER.folder(own).manifests(_ -> "{kind: List, items: []}\n");
         for (var key : keys()) {
             open.add(key.name);
             for (var value : List.of(file.toString(), folder.toString(), url)) {
@@ -172,7 +172,7 @@ class ConfinedKeysTest {
         var listed = new TreeSet<String>();
         for (var line : Files.readAllLines(Path.of("src/test/resources/unconfined-keys.txt"))) {
             var words = line.split(":? ", -1);
-            Stream.of(words).skip(1).filter(any -> !line.startsWith("#")).forEach(it -> listed.add(words[0] + it));
+            Stream.of(words).skip(1).filter(_ -> !line.startsWith("#")).forEach(it -> listed.add(words[0] + it));
         }
         assertEquals(List.of(), open.stream().filter(it -> !listed.contains(it)).toList(), "see unconfined-keys.txt");
         assertEquals(List.of(), listed.stream().filter(it -> !open.contains(it)).toList(), "listed without need");
@@ -213,9 +213,9 @@ class ConfinedKeysTest {
     void aManifestComesFromTheCaller_alsoAfterAChange() throws IOException {
         var map = "{apiVersion: v1, kind: ConfigMap, metadata: {name: map}}\n";
         var reader = READER.text("base", BASE).text("more", "addons: {install: [{name: a, manifests: '" + url + "'}]}");
-        var cluster = reader.manifests(any -> map).read().with(c -> c.downloads(d -> d.proxy(HttpProxy.at(url))));
+        var cluster = reader.manifests(_ -> map).read().with(c -> c.downloads(d -> d.proxy(HttpProxy.at(url))));
         assertEquals(map, ((Manifests) cluster.addons().all().get(0)).text());
-        var without = reader.manifests(any -> null);
+        var without = reader.manifests(_ -> null);
         assertEquals(
                 ErrorCode.NOT_ALLOWED,
                 assertThrows(KhaException.class, without::read).code());

@@ -99,31 +99,29 @@ record CrossingAdvice(Fix.Action action) {
 
     private Optional<Consumer<Kha>> work(CrossingSite site) {
         Consumer<Kha> work = switch (name()) {
-            case "make-reachable", "fix-login" -> kha -> site.switchOn(hosts());
-            case "repair-disk" -> kha -> hosts().forEach(host -> CrossingDamage.repairDisk(site, host));
-            case "run" -> kha -> hosts().forEach(host -> CrossingDamage.run(site, host, argument("command")));
-            case "allow-eviction" -> kha -> site.blocksDrains = false;
-            case "let-pods-run" -> kha -> site.addWorker(); // simulated pods never lack anything but a node
+            case "make-reachable", "fix-login" -> _ -> site.switchOn(hosts());
+            case "repair-disk" -> _ -> hosts().forEach(host -> CrossingDamage.repairDisk(site, host));
+            case "run" -> _ -> hosts().forEach(host -> CrossingDamage.run(site, host, argument("command")));
+            case "allow-eviction" -> _ -> site.blocksDrains = false;
+            case "let-pods-run" -> _ -> site.addWorker(); // simulated pods never lack anything but a node
             case "set kubeadm.encryptionKeys" ->
-                kha -> site.edit(c -> c.kubeadm(k -> k.encryptionKeys(CrossingOperation.KEY)));
+                _ -> site.edit(c -> c.kubeadm(k -> k.encryptionKeys(CrossingOperation.KEY)));
             case "match-backup" ->
-                kha -> site.edit(c -> c.endpoint(site.backedUp.endpoint()).programs(site.backedUp.programs()));
-            case "add masters" -> kha -> site.addMaster();
-            case "remove-hosts outForRepair" -> kha -> site.endRepair(hosts());
-            case "add-hosts outForRepair" -> kha -> site.repair(hosts());
-            case "move-hosts leaving" -> kha -> site.leave(hosts());
-            case "move-hosts masters" -> kha -> site.keepMasters(hosts());
-            case "remove-hosts" -> kha -> site.forget(hosts());
+                _ -> site.edit(c -> c.endpoint(site.backedUp.endpoint()).programs(site.backedUp.programs()));
+            case "add masters" -> _ -> site.addMaster();
+            case "remove-hosts outForRepair" -> _ -> site.endRepair(hosts());
+            case "add-hosts outForRepair" -> _ -> site.repair(hosts());
+            case "move-hosts leaving" -> _ -> site.leave(hosts());
+            case "move-hosts masters" -> _ -> site.keepMasters(hosts());
+            case "remove-hosts" -> _ -> site.forget(hosts());
             case "use-endpoint" ->
-                kha -> site.edit(c -> c.endpoint(
+                _ -> site.edit(c -> c.endpoint(
                         argument("address").startsWith("127.")
                                 ? Endpoint.nodeProxy()
                                 : Endpoint.vip(argument("address").split(":", -1)[0])));
-            case "set kubernetes" -> kha -> site.edit(c -> c.kubernetes(value()));
+            case "set kubernetes" -> _ -> site.edit(c -> c.kubernetes(value()));
             case "retry", "apply", "renew", "reset-cluster" ->
-                kha -> hosts().stream()
-                        .filter(site.definition.hosts()::contains)
-                        .forEach(site.absent::add);
+                _ -> hosts().stream().filter(site.definition.hosts()::contains).forEach(site.absent::add);
             case "backup-survivor" ->
                 kha -> site.backUp(
                         to -> kha.backup(site.definition, to, action.hosts().get(0)));

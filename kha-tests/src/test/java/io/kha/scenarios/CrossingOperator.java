@@ -127,7 +127,7 @@ final class CrossingOperator {
         var done = new ArrayList<Op>();
         var disturbed = site.failingOperation > 0;
         var pending = CrossingTruth.withoutNewSettings(site);
-        var outcome = CrossingWitness.apply(kha, plan, site, (host, op) -> done.add(op));
+        var outcome = CrossingWitness.apply(kha, plan, site, (_, op) -> done.add(op));
         log.append(outcome).append('\n');
         if (command.equals(CrossingCommand.RESTORE)) {
             pending.removeAll(CrossingTruth.withoutNewSettings(site));

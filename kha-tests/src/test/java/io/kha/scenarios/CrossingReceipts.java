@@ -58,8 +58,8 @@ final class CrossingReceipts {
         assertTrue(
                 steps <= counted && counted <= plan.changes(),
                 () -> steps + " of " + plan.changes() + " steps changed a host, but the outcome is: " + outcome);
-        List<String> named = outcome.match(
-                it -> List.copyOf(changed), Outcome.Failed::changedHosts, Outcome.Cancelled::changedHosts);
+        List<String> named =
+                outcome.match(_ -> List.copyOf(changed), Outcome.Failed::changedHosts, Outcome.Cancelled::changedHosts);
         assertTrue(
                 named.containsAll(changed) && reached.containsAll(named),
                 () -> "the outcome names " + named + ", but " + changed + " were changed: " + outcome);

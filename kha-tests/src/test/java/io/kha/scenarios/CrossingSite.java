@@ -124,7 +124,7 @@ final class CrossingSite {
     /** Hosts without a cluster. */
     static CrossingSite bare(Layout layout) {
         var builders = new ArrayList<Cluster.Builder>();
-        var unused = layout.cluster(PROGRAMS)
+        var _ = layout.cluster(PROGRAMS)
                 .with(c -> builders.add(c.masters(named("m1 m2 m3")).workers(named("w1 w2"))));
         var cluster = builders.get(0).build(Wording.COMMAND);
         var site = new CrossingSite(layout, SimulatedFleet.of(HOSTS), cluster);

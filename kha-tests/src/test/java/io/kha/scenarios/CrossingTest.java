@@ -155,7 +155,7 @@ class CrossingTest {
                 for (var pair : pairs) {
                     var lot = pair.random(point).nextDouble() / pair.weight(host, op);
                     if (!stops.containsKey(pair) || lot < stops.get(pair).lot()) {
-                        stops.put(pair, new Stop(lot, point, killed.computeIfAbsent(point, any -> killed(site))));
+                        stops.put(pair, new Stop(lot, point, killed.computeIfAbsent(point, _ -> killed(site))));
                     }
                 }
             });

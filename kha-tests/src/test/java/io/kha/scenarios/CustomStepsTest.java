@@ -194,7 +194,7 @@ class CustomStepsTest {
     @Test
     void theSameOrderStillRunsAsEarlierReleasesTookIt_withAWarning() {
         var recipe = Recipe.standard()
-                .after("upgrade/kubelet", team().step(), c -> List.of(Fleet.API))
+                .after("upgrade/kubelet", team().step(), _ -> List.of(Fleet.API))
                 .before("upgrade/control-plane", mark("early"), Cluster::workers);
         var fleet = Built.fleet(SMALL);
         var newer = SMALL.with(c -> c.kubernetes("1.37.0"));

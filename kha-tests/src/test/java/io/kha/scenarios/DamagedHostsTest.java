@@ -75,7 +75,7 @@ class DamagedHostsTest {
     void anApiserverOfUnknownStateIsNotHealthy() {
         try (var other = AlteredAnswers.kha(
                 fleet,
-                (host, read, answer) -> read instanceof Read.Api it && it.path().startsWith("https://10.0.0.3:")
+                (_, read, answer) -> read instanceof Read.Api it && it.path().startsWith("https://10.0.0.3:")
                         ? new ApiAnswer(401, "")
                         : answer)) {
             says(other.status(CLUSTER).health(), "DEGRADED", "2 of 3 apiservers are known to work");
@@ -161,7 +161,7 @@ class DamagedHostsTest {
                 () -> kha.restore(CLUSTER, Backup.from(new ByteArrayInputStream(backup.toByteArray())));
         // Hosts work in parallel, so the API may be gone by the time of the worker's turn.
         var asked = new AtomicBoolean();
-        try (var other = AlteredAnswers.kha(fleet, (host, read, answer) -> {
+        try (var other = AlteredAnswers.kha(fleet, (_, read, answer) -> {
             asked.compareAndSet(
                     false,
                     read instanceof Read.Api it
@@ -320,7 +320,7 @@ class DamagedHostsTest {
         var grown = CLUSTER.with(c -> c.masters(hosts(1, 2, 3, 5)));
         var cut = new Effects(
                 fleet,
-                at -> EtcdClusters.in(fleet).running().stream()
+                _ -> EtcdClusters.in(fleet).running().stream()
                         .filter(it -> it.host().name().equals("h5"))
                         .forEach(it -> {
                             it.member().learner = true;

@@ -239,9 +239,9 @@ class DefinedFilesTest {
                 kha.verify(FULL).findings().stream().map(Finding::what).toList());
         assertEquals(List.of("kube-apiserver", "kubelet"), restarted(FULL));
 
-        fleet.program("curl", (host, argv, input) -> Program.ok("{\"issuer\": \"https://login.example.org/\"}"));
+        fleet.program("curl", (_, _, _) -> Program.ok("{\"issuer\": \"https://login.example.org/\"}"));
         assertTrue(kha.verify(FULL).findings().toString().contains("so the apiserver rejects all its tokens"));
-        fleet.program("curl", (host, argv, input) -> Program.failed(60, "curl: (60) SSL certificate problem"));
+        fleet.program("curl", (_, _, _) -> Program.failed(60, "curl: (60) SSL certificate problem"));
         assertTrue(kha.verify(FULL).findings().toString().contains("OIDC authentication may fail there: curl: (60)"));
     }
 

@@ -246,7 +246,7 @@ class DefinitionReaderTest {
                   files: {/etc/a: {file: link}, /etc/b: {secret: {env: PATH}}, /etc/c: {secret: {secret: a}}}
                 """);
         assertEquals(List.of("system.files./etc/b.secret.env"), refused(reader));
-        assertThrows(InvalidClusterException.class, reader.variables(any -> null)::read);
+        assertThrows(InvalidClusterException.class, reader.variables(_ -> null)::read);
         var cluster = reader.variables(Map.of("PATH", "dummy-variable")::get).read();
         var fleet = SimulatedFleet.of(cluster);
         try (var kha = Built.kha(fleet)) {
@@ -261,7 +261,7 @@ class DefinitionReaderTest {
 
     @Test
     void validationAndInspectionNeedNoSecrets() {
-        var reader = READER.secrets(any -> null)
+        var reader = READER.secrets(_ -> null)
                 .text("more", "images: {login: {registry.example.org: {user: kha, password: {secret: a}}}}");
         assertEquals(List.of(), Diagnostics.errors(reader.validate()));
         assertTrue(reader.readForInspection().warnings().toString().contains("not available"));
@@ -271,7 +271,7 @@ class DefinitionReaderTest {
     @Test
     void secretsAreWrittenByTheirNames_untilTheyAreReplaced() {
         var text = BASE + "system: {files: {/etc/a: {secret: {secret: team/a}}, /etc/b: {secret: {secret: team/b}}}}";
-        var cluster = Definition.parse(text, name -> Secret.of("the same")).with(c -> c.kubernetes("1.37.0"));
+        var cluster = Definition.parse(text, _ -> Secret.of("the same")).with(c -> c.kubernetes("1.37.0"));
         assertEquals(
                 Definition.parse(text.replace("1.36.2", "1.37.0"), Secret::of),
                 Definition.parse(Definition.toYaml(cluster), Secret::of));

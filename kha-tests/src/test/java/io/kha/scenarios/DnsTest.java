@@ -46,7 +46,7 @@ class DnsTest {
     }
 
     private static Cluster with(Cluster cluster, Dns dns) {
-        return cluster.with(c -> c.dns(d -> dns));
+        return cluster.with(c -> c.dns(_ -> dns));
     }
 
     private void given(SimulatedFleet hosts) {

@@ -249,7 +249,7 @@ class DownloadsTest {
         site.build = "";
         try (var kha = kha("third")) {
             var cancellation = Cancellation.create();
-            assertInstanceOf(Outcome.Cancelled.class, kha.apply(saved, event -> cancellation.cancel(), cancellation));
+            assertInstanceOf(Outcome.Cancelled.class, kha.apply(saved, _ -> cancellation.cancel(), cancellation));
             kha.apply(saved).orThrow();
         }
     }

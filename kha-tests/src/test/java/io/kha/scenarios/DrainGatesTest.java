@@ -72,7 +72,7 @@ class DrainGatesTest {
         fleet.forget();
         fleet.program(
                 "synced",
-                (host, argv, input) ->
+                (host, _, _) ->
                         host.name().equals(rebuilding) ? Program.failed(3, "2 volumes are degraded") : Program.ok(""));
     }
 
@@ -253,9 +253,9 @@ class DrainGatesTest {
     @Test
     void aCancellationEndsAGate() {
         var token = Cancellation.create();
-        var wanted = updated(
-                m -> m.afterReturn(Gate.code("cancel", node -> token.cancel()), Gate.pause(Duration.ofDays(1))));
-        has(kha.apply(kha.plan(wanted), event -> {}, token), "cancelled after");
+        var wanted =
+                updated(m -> m.afterReturn(Gate.code("cancel", _ -> token.cancel()), Gate.pause(Duration.ofDays(1))));
+        has(kha.apply(kha.plan(wanted), _ -> {}, token), "cancelled after");
         drained("m1");
     }
 
@@ -271,7 +271,7 @@ class DrainGatesTest {
         };
         var wanted = updated(m -> m.afterReturn(Gate.job(JOB.formatted("disk: none"))));
         try (var own = Kha.over(slow)) {
-            has(own.apply(own.plan(wanted), event -> {}, token), "cancelled after");
+            has(own.apply(own.plan(wanted), _ -> {}, token), "cancelled after");
         }
         has(fleet.log(), "/jobs");
         assertFalse(fleet.ask("GET", "/apis/batch/v1/jobs", "", "").body().contains("storage"));
@@ -305,7 +305,7 @@ class DrainGatesTest {
         var saved = Plan.read(wanted, kha.plan(wanted).toJson());
         has(saved.destroys(), "bare");
         try (var own = Kha.over(blocked)) {
-            has(own.apply(saved, event -> {}, token), "cancelled after");
+            has(own.apply(saved, _ -> {}, token), "cancelled after");
             drained("m1", "w1", "w2");
             kha.apply(saved).orThrow();
         }
@@ -316,7 +316,7 @@ class DrainGatesTest {
     private Outcome within(Cluster wanted, int from, int until) {
         var now = LocalTime.ofInstant(fleet.clock().instant(), ZoneOffset.UTC);
         var window = new MaintenanceWindow(now.plusMinutes(from), now.plusMinutes(until), ZoneOffset.UTC);
-        return kha.apply(Plan.read(wanted, kha.plan(wanted).toJson()), event -> {}, Cancellation.outside(window));
+        return kha.apply(Plan.read(wanted, kha.plan(wanted).toJson()), _ -> {}, Cancellation.outside(window));
     }
 
     @Test
@@ -342,7 +342,7 @@ class DrainGatesTest {
     void aWrittenDefinitionHasItsGatesButNoCode() {
         var wanted =
                 updated(m -> m.beforeDrain(SYNCED, Gate.job(JOB.formatted("")).timeout(BRIEF))
-                        .afterReturn(Gate.pause(BRIEF), Gate.code("alerts", node -> {})));
+                        .afterReturn(Gate.pause(BRIEF), Gate.code("alerts", _ -> {})));
         var read = Definition.parse(Definition.toYaml(wanted));
         assertEquals(wanted, read);
         has(kha.plan(read).errors(), "is a gate in Java");

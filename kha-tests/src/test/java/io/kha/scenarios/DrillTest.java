@@ -84,7 +84,7 @@ class DrillTest {
         var token = Cancellation.create();
         var drill = kha.drill(cluster, d -> d.parts(Drill.APISERVER));
         var began = fleet.clock().instant();
-        var report = kha.run(drill, line -> token.cancel(), token);
+        var report = kha.run(drill, _ -> token.cancel(), token);
         assertTrue(fleet.clock().instant().isBefore(began.plusSeconds(2)));
         assertFalse(report.passed());
         assertTrue(report.toString().contains("cancelled"), report::toString);
@@ -102,7 +102,7 @@ class DrillTest {
         var drill = kha.drill(cluster, d -> d.parts(Drill.ETCD));
         var report = kha.run(
                 drill,
-                line -> fleet.ask("POST", "/api/v1/namespaces/default/pods", "application/json", pod),
+                _ -> fleet.ask("POST", "/api/v1/namespaces/default/pods", "application/json", pod),
                 Cancellation.create());
         assertTrue(report.passed(), report::toString);
         var refusal = assertThrows(KhaException.class, () -> kha.drill(cluster));
@@ -179,7 +179,7 @@ class DrillTest {
     @Test
     void aDeadlineAndAFailedOperationHaveTheirCodes() {
         var drill = kha.drill(cluster, d -> d.parts(Drill.SCHEDULER));
-        var late = kha.run(drill, line -> {}, Cancellation.after(Duration.ZERO));
+        var late = kha.run(drill, _ -> {}, Cancellation.after(Duration.ZERO));
         assertEquals(
                 ErrorCode.DEADLINE_EXCEEDED,
                 assertThrows(KhaException.class, late::orThrow).code());

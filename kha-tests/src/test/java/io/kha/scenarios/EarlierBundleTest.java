@@ -20,10 +20,10 @@ class EarlierBundleTest {
     @ValueSource(strings = {"6edc1b59", "80b5873d", "bd489b69", "a34943b50"})
     void aClusterIsBuiltFromItsProgramsImagesChartAndManifest(String release, @TempDir Path cache) {
         var cluster = Definition.read(
-                Path.of("src/test/resources/released", release, "bundled.yaml"), name -> Secret.of("swordfish"));
+                Path.of("src/test/resources/released", release, "bundled.yaml"), _ -> Secret.of("swordfish"));
         var fleet = SimulatedFleet.of(cluster);
         fleet.realDownloads();
-        fleet.registry(image -> false);
+        fleet.registry(_ -> false);
         try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run).downloadCache(cache))) {
             Converged.to(kha, cluster);
         }

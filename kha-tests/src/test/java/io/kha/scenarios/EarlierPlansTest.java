@@ -67,27 +67,27 @@ class EarlierPlansTest extends WithSeededHosts {
 
     @Test
     void anApply() {
-        running(c -> {});
+        running(_ -> {});
         isReplaced("apply", planWith(c -> c.workers(w1, m2)));
     }
 
     @Test
     void aResetOfHosts() {
-        running(c -> {});
+        running(_ -> {});
         isReplaced("reset-hosts", kha.resetHosts(cluster, "w1"));
         assertEquals(List.of(true, false), List.of(isNode("m1"), isNode("w1")));
     }
 
     @Test
     void aResetOfTheCluster() {
-        running(c -> {});
+        running(_ -> {});
         isReplaced("reset-cluster", kha.resetCluster(cluster));
         assertEquals(List.of(false, false), List.of(isNode("m1"), isNode("w1")));
     }
 
     @Test
     void theStagesOfARotation() {
-        running(c -> {});
+        running(_ -> {});
         var authority = "/etc/kubernetes/pki/ca.crt";
         var before = fleet.host("w1").text(authority);
         isReplaced("trust-both", kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA));
@@ -98,7 +98,7 @@ class EarlierPlansTest extends WithSeededHosts {
 
     @Test
     void aRestoreFromAFile_andItsUndoing() {
-        running(c -> {});
+        running(_ -> {});
         var backup = backup();
         createLaterObject();
         needsItsOwnBackup("restore", kha.restore(cluster, backup));
@@ -110,7 +110,7 @@ class EarlierPlansTest extends WithSeededHosts {
 
     @Test
     void aRestoreFromAKeptSnapshot() {
-        running(c -> {});
+        running(_ -> {});
         kha.apply(restore()).orThrow(); // which keeps a snapshot first
         createLaterObject();
         needsItsOwnBackup(
@@ -120,7 +120,7 @@ class EarlierPlansTest extends WithSeededHosts {
 
     @Test
     void aRestoreThatIsGivenUp() {
-        running(c -> {});
+        running(_ -> {});
         var restore = restore();
         createLaterObject();
         interrupt(restore, "script restore-swap");
@@ -131,7 +131,7 @@ class EarlierPlansTest extends WithSeededHosts {
 
     @Test
     void anOrdinaryPlanThatFinishesARestore() {
-        running(c -> {});
+        running(_ -> {});
         var restore = restore();
         createLaterObject();
         interrupt(restore, "restart-no-wait kha-etcd.service");

@@ -149,7 +149,7 @@ class EditsImportedTest {
                 .flatMap(field -> Lists.stream(container.path(field)))
                 .map(JsonNode::asString)
                 .filter(word -> word.startsWith(flag))
-                .reduce("", (earlier, last) -> last);
+                .reduce("", (_, last) -> last);
     }
 
     /** The last address in the command, where kubeadm too looks for it. */
@@ -158,7 +158,7 @@ class EditsImportedTest {
                 .map(word -> word.asString().split("=", 2))
                 .filter(flag -> flag[0].equals("--bind-address"))
                 .map(flag -> flag[1])
-                .reduce("", (earlier, last) -> last);
+                .reduce("", (_, last) -> last);
     }
 
     private void hasTheEdits(SimulatedHost master) {

@@ -114,7 +114,7 @@ class ErrorCodesTest extends WithSeededHosts {
         var code = ErrorCode.of(id);
         assertEquals(id, code.id());
         var plan = kha.plan(cluster);
-        try (var other = failing(host -> kind)) {
+        try (var other = failing(_ -> kind)) {
             var refused = other.plan(cluster);
             assertEquals(retryable, thrown(code, () -> other.apply(refused)).retryable());
             thrown(retryable ? ErrorCode.STALE_PLAN : code, () -> other.apply(Plan.read(cluster, refused.toJson())));
@@ -182,7 +182,7 @@ class ErrorCodesTest extends WithSeededHosts {
 
     @Test
     void aClusterThatLostAllItsDataIsNotCalledUnbuilt() {
-        running(c -> {});
+        running(_ -> {});
         for (var member : cluster.etcdMembers()) {
             fleet.host(member.name()).stop(EtcdUnit.NAME);
             fleet.host(member.name()).delete("/var/lib/etcd");
@@ -192,7 +192,7 @@ class ErrorCodesTest extends WithSeededHosts {
 
     @Test
     void refusedPlans() {
-        running(c -> {});
+        running(_ -> {});
         thrown(ErrorCode.VERSION_SKEW, planWith(c -> c.kubernetes("1.37.0"))::orThrow);
         thrown(ErrorCode.UNSUPPORTED, planWith(c -> c.dnsDomain("other.local"))::orThrow);
         var namesake = Definition.parse(Definition.toYaml(cluster).replaceFirst("prod", "test"));
@@ -209,26 +209,26 @@ class ErrorCodesTest extends WithSeededHosts {
 
     @Test
     void theRestOfAFailedApplyEndsForItsOwnReason() {
-        running(c -> {});
+        running(_ -> {});
         fleet.failAt(point -> point.op() instanceof Op.Sysctl, Fault.exit(1, "no"));
         var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(sysctl("262144")));
         assertFalse(thrown(ErrorCode.OPERATION_FAILED, failed::orThrow).retryable());
         var cancellation = Cancellation.create();
         cancellation.cancel();
-        thrown(ErrorCode.CANCELLED, kha.apply(failed.remaining(), event -> {}, cancellation)::orThrow);
+        thrown(ErrorCode.CANCELLED, kha.apply(failed.remaining(), _ -> {}, cancellation)::orThrow);
     }
 
     @ParameterizedTest
     @CsvSource({"503, api-unavailable", "403, api-rejected"})
     void anOverloadedApiIsRetried(int status, String id) {
-        running(c -> {});
+        running(_ -> {});
         fleet.failAt(point -> point.op() instanceof Op.Api, Fault.exit(1, "HTTP " + status + ": no"));
         thrown(ErrorCode.of(id), () -> kha.joinCommand(cluster, Duration.ofHours(1)));
     }
 
     @Test
     void aRunThatIsTakenOverIsNotRetried() {
-        running(c -> {});
+        running(_ -> {});
         var taken = new AtomicBoolean();
         var outcome = kha.apply(planWith(c -> c.kubernetes("1.36.2")), event -> {
             if (event instanceof Event.Proven && !taken.getAndSet(true)) {
@@ -249,19 +249,19 @@ class ErrorCodesTest extends WithSeededHosts {
 
     @Test
     void theResetOfOneEtcdMemberIsUnsafe() {
-        running(c -> {});
+        running(_ -> {});
         var plan = kha.resetHosts(cluster, cluster.etcdMembers().get(0).name());
         assertEquals(ErrorCode.UNSAFE_CHANGE, Diagnostics.code(plan.diagnostics()));
     }
 
     @Test
     void aDrainIsHeldByTheWindowAGateOrAPdb() {
-        running(c -> {});
+        running(_ -> {});
         var upgrade = planWith(c -> c.kubernetes("1.36.2"));
         var now = LocalTime.ofInstant(fleet.clock().instant(), ZoneOffset.UTC);
         var closed = Cancellation.outside(new MaintenanceWindow(now.plusHours(2), now.plusHours(3), ZoneOffset.UTC));
-        thrown(ErrorCode.WINDOW_CLOSED, kha.apply(upgrade, event -> {}, closed)::orThrow);
-        var gate = Gate.code("never", node -> {
+        thrown(ErrorCode.WINDOW_CLOSED, kha.apply(upgrade, _ -> {}, closed)::orThrow);
+        var gate = Gate.code("never", _ -> {
                     throw new IllegalStateException("not yet");
                 })
                 .timeout(Duration.ofSeconds(5));
@@ -324,7 +324,7 @@ class ErrorCodesTest extends WithSeededHosts {
 
     @Test
     void unreachableMastersAreNotTakenForBareOnes() {
-        try (var other = failing(host -> TransportException.Kind.UNREACHABLE)) {
+        try (var other = failing(_ -> TransportException.Kind.UNREACHABLE)) {
             for (var call : List.<Executable>of(
                     () -> other.access(cluster),
                     () -> other.access(cluster, "ann", Duration.ofHours(1)),

@@ -90,7 +90,7 @@ class ExistingEtcdTest {
     }
 
     private static Cluster with(UnaryOperator<ExistingEtcd> change) {
-        return CLUSTER.with(c -> c.etcd(Etcd.existing(any -> change.apply(ETCD))));
+        return CLUSTER.with(c -> c.etcd(Etcd.existing(_ -> change.apply(ETCD))));
     }
 
     private static void says(Object said, String... words) {
@@ -311,7 +311,7 @@ class ExistingEtcdTest {
     void aDefinitionIsCheckedAndWritten(@TempDir Path folder) throws IOException {
         var given = ETCD.credentials().orElseThrow();
         var key = Files.write(folder.resolve("key"), given.key().reveal());
-        var yaml = Definition.toYaml(CLUSTER, where -> Map.of("file", key.toString()));
+        var yaml = Definition.toYaml(CLUSTER, _ -> Map.of("file", key.toString()));
         assertEquals(CLUSTER, Definition.parse(yaml));
         says(
                 assertThrows(

@@ -139,7 +139,7 @@ class HalfWrittenFilesTest extends WithSeededHosts {
 
     @Test
     void inARotation() {
-        running(c -> {});
+        running(_ -> {});
         kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA))
                 .orThrow();
         interrupt(kha.rotate(cluster, Rotation.ISSUE_NEW), "script rotate-control-plane");
@@ -150,7 +150,7 @@ class HalfWrittenFilesTest extends WithSeededHosts {
 
     @Test
     void aRotationDoesNotBeginWithTheCopyOfOtherWork() {
-        running(c -> {});
+        running(_ -> {});
         fleet.host("m1").write("/var/lib/kha/before-kubeadm" + VIP, "# removed since\n");
         kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA))
                 .orThrow();
@@ -160,7 +160,7 @@ class HalfWrittenFilesTest extends WithSeededHosts {
 
     @Test
     void theKubeletsOwnFiles() {
-        running(c -> {});
+        running(_ -> {});
         var host = fleet.host("w1");
         host.write("/var/lib/kubelet/pki/kubelet.key", "a key\n");
         Stream.of("cpu_manager_state", "pki/kubelet.crt", "pki/kubelet-client-current.pem")
@@ -171,7 +171,7 @@ class HalfWrittenFilesTest extends WithSeededHosts {
 
     @Test
     void thePlanNamesTheFiles() {
-        running(c -> {});
+        running(_ -> {});
         fleet.host("w1").write("/var/lib/kubelet/cpu_manager_state", "");
         fleet.host("w1").write("/var/lib/cni/results/kha-1f-eth0", "");
         var reasons = kha.plan(cluster).steps().stream()

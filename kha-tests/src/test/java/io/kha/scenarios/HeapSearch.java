@@ -49,7 +49,7 @@ final class HeapSearch {
         for (var line : Files.readAllLines(keys)) {
             for (var needle : needles(line, ++number)) {
                 var first = ByteBuffer.wrap(needle.bytes()).getLong();
-                needles.computeIfAbsent(first, f -> new ArrayList<>()).add(needle);
+                needles.computeIfAbsent(first, _ -> new ArrayList<>()).add(needle);
             }
         }
         return in(needles);

@@ -247,7 +247,7 @@ class HiddenDriftTest {
         var corrected = CLUSTER.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of("v", "3"))));
         try (var kha = Built.kha(fleet)) {
             says(kha.verify(CLUSTER), "DOWN");
-            Converged.stumblingEverywhere(kha, fleet, kha.plan(corrected), op -> true);
+            Converged.stumblingEverywhere(kha, fleet, kha.plan(corrected), _ -> true);
             Converged.check(kha, corrected);
         }
     }

@@ -65,7 +65,7 @@ class HistoryTest extends WithSeededHosts {
 
     @Test
     void aPlanWarnsIfANewerKhaAppliedLast() throws IOException {
-        running(c -> {});
+        running(_ -> {});
         assertEquals(Kha.version(), kha.history(m1).get(0).khaBuild());
         assertFalse(kha.plan(cluster).problems().toString().contains("newer than this kha"));
         var json = """
@@ -84,7 +84,7 @@ class HistoryTest extends WithSeededHosts {
 
     @Test
     void anOldPlanDoesNotUndoANewerApply() throws IOException {
-        running(c -> {});
+        running(_ -> {});
         var reset = Plan.read(cluster, kha.resetCluster(cluster).toJson());
         var inMemory = kha.plan(with(100_000));
         var old = saved(with(100_000));
@@ -105,7 +105,7 @@ class HistoryTest extends WithSeededHosts {
 
     @Test
     void anOldPlanIsRefusedWithTodaysDefinitionToo() {
-        running(c -> {});
+        running(_ -> {});
         var neverRun = kha.plan(with(50_000)).toJson();
         var first = kha.plan(with(100_000)).toJson();
         kha.apply(Plan.read(with(100_000), first)).orThrow();
@@ -120,7 +120,7 @@ class HistoryTest extends WithSeededHosts {
 
     @Test
     void anOldPlanDoesNotClaimToHoldOnceASecretMayHaveChanged() {
-        running(c -> {});
+        running(_ -> {});
         Function<String, Cluster> with = password ->
                 cluster.with(c -> c.system(s -> s.file("/etc/own/password", ConfigFile.secret(Secret.of(password)))));
         var old = kha.plan(with.apply("first")).toJson();
@@ -132,7 +132,7 @@ class HistoryTest extends WithSeededHosts {
 
     @Test
     void anApprovedPlanOutlastsAppliesWithoutChanges() {
-        running(c -> {});
+        running(_ -> {});
         Built.withoutHistory(fleet);
         var approved = saved(with(100_000));
         apply(cluster);
@@ -144,7 +144,7 @@ class HistoryTest extends WithSeededHosts {
 
     @Test
     void aPlanFinishesItsOwnRunUnlessAnotherHasBegun() {
-        running(c -> {});
+        running(_ -> {});
         var first = saved(with(100_000));
         interrupt(first, SETTING);
         kha.apply(first).orThrow();
@@ -172,7 +172,7 @@ class HistoryTest extends WithSeededHosts {
 
     @Test
     void aDamagedHistoryBlocksNothing_andAnEmptyPlanBeginsANewOne() {
-        running(c -> {});
+        running(_ -> {});
         fleet.host("m1").write(HistoryWrites.FILE, "damaged");
         var plan = kha.plan(cluster);
         assertTrue(plan.isUpToDate() && plan.updatesHistory());
@@ -194,7 +194,7 @@ class HistoryTest extends WithSeededHosts {
     /** Another run may have found all done meanwhile, and so have locked nothing. */
     @Test
     void aLostWriteIsRepeatedOnlyIfItDidNotArrive() {
-        running(c -> {});
+        running(_ -> {});
         for (var lost : List.of(Fault.lostBefore(), Fault.lostAfter())) {
             fleet.host("m1").write(HistoryWrites.FILE, "damaged");
             fleet.forget();
@@ -235,7 +235,7 @@ class HistoryTest extends WithSeededHosts {
 
     @Test
     void theHistoryGoesWithAReset_andComesBackFromABackup() {
-        running(c -> {});
+        running(_ -> {});
         var backup = backup();
         assertEquals(kha.history(cluster), Kha.history(backup));
         kha.apply(kha.resetCluster(cluster)).orThrow();
@@ -251,7 +251,7 @@ class HistoryTest extends WithSeededHosts {
 
     @Test
     void anUndoneRestoreIsListedAsSuch() {
-        running(c -> {});
+        running(_ -> {});
         interrupt(restore(), "restore-swap");
         kha.apply(kha.undoRestore(cluster)).orThrow();
         assertEquals(List.of("3 undo-restore", "2 restore?", "1 build"), told(kha.history(cluster)));
@@ -259,7 +259,7 @@ class HistoryTest extends WithSeededHosts {
 
     @Test
     void aLostDefinitionComesBackAsItWasWritten() {
-        running(c -> {});
+        running(_ -> {});
         write("map.yaml", "{apiVersion: v1, kind: ConfigMap, metadata: {name: map}}");
         write("motd", "hello\n");
         write("token", "opensesame");
@@ -301,7 +301,7 @@ class HistoryTest extends WithSeededHosts {
 
     @Test
     void adoptionReadsTheFilesOfAHistory_butNoSecret_andAConfinedReaderNeither() {
-        running(c -> {});
+        running(_ -> {});
         var text = Definition.toYaml(cluster) + "system: {files: {/etc/motd: %s}}";
         var file = "{file: " + write("motd", "hello\n") + "}";
         var plain = Definition.parse(text.formatted(file));

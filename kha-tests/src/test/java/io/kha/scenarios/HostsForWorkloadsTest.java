@@ -154,7 +154,7 @@ class HostsForWorkloadsTest {
         Converged.to(kha, stored);
 
         var moved = cluster.with(c -> c.pools(STORAGE.hosts(List.of(SECOND, SPARE))));
-        Converged.stumblingEverywhere(kha, fleet, kha.plan(moved), op -> true);
+        Converged.stumblingEverywhere(kha, fleet, kha.plan(moved), _ -> true);
         Converged.check(kha, moved);
         storesData(SECOND);
         assertEquals("70000", on(FIRST).sysctl(MAPS));
@@ -196,7 +196,7 @@ class HostsForWorkloadsTest {
                         "/etc/systemd/system/tune.service",
                         "[Service]\nType=oneshot\nExecStart=/usr/bin/tune\n[Install]\nWantedBy=multi-user.target\n");
         var runs = new AtomicInteger();
-        fleet.program("tune", (host, argv, input) -> Program.ok("run " + runs.incrementAndGet()));
+        fleet.program("tune", (_, _, _) -> Program.ok("run " + runs.incrementAndGet()));
         var tuned = cluster.with(c -> c.pools(POOL.system(s -> s.services("tune"))));
         Converged.to(kha, tuned);
         assertEquals(1, runs.get());
@@ -216,7 +216,7 @@ class HostsForWorkloadsTest {
                 .forEach(name -> on(FIRST).write("/usr/bin/" + name, "0755", "root:root", new byte[0]));
         RedHatPrograms.register(fleet);
         var trusted = new StringBuilder();
-        fleet.program("firewalld", (host, argv, input) -> {
+        fleet.program("firewalld", (host, _, _) -> {
             trusted.append(host.text("/etc/firewalld/zones/trusted.xml"));
             return Program.ok("");
         });
@@ -308,7 +308,7 @@ class HostsForWorkloadsTest {
     @Test
     void anApplyTakesASettingWhoseModuleItHasJustLoaded() {
         given(Layout.STACKED);
-        var recipe = kha.recipe().after("system/modules", new AfterModules(), c -> List.of(FIRST));
+        var recipe = kha.recipe().after("system/modules", new AfterModules(), _ -> List.of(FIRST));
         try (var own = Kha.over(fleet, o -> o.executor(Runnable::run).recipe(recipe))) {
             own.apply(own.plan(cluster.with(c -> c.pools(POOL.system(s -> s.sysctl(Map.of(UDP, "45")))))))
                     .orThrow();
@@ -368,7 +368,7 @@ class HostsForWorkloadsTest {
     void aChangeOfAllNodesGoesOnAfterEachFailure(Layout layout) {
         given(layout);
         var pinned = cluster.with(c -> c.kubeadm(k -> k.kubelet(PINNED)));
-        Converged.stumblingEverywhere(kha, fleet, kha.plan(pinned), op -> true);
+        Converged.stumblingEverywhere(kha, fleet, kha.plan(pinned), _ -> true);
         Converged.check(kha, pinned);
         says(on(SECOND).text("/var/lib/kubelet/cpu_manager_state"), "static");
     }

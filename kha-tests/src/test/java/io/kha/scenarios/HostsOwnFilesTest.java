@@ -127,7 +127,7 @@ class HostsOwnFilesTest {
 
     private void stumbling(Plan plan) {
         var over = new AtomicBoolean();
-        Converged.stumblingEverywhere(kha, fleet, plan, op -> !over.get());
+        Converged.stumblingEverywhere(kha, fleet, plan, _ -> !over.get());
         over.set(true);
     }
 

@@ -230,7 +230,7 @@ class KeptSnapshotTest extends WithSnapshots {
         var full = new HashSet<>(List.of(host(0), host(1), host(2)));
         fleet.program(
                 "df",
-                (host, argv, input) -> Program.ok(
+                (host, _, _) -> Program.ok(
                         "Filesystem 1024-blocks Used Available Capacity Mounted on\n/dev/vda1 9000000 8000000 "
                                 + (full.contains(host) ? 409600 : 999999) + " 90% /\n"));
         says(

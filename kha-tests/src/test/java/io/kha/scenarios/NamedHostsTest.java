@@ -97,7 +97,7 @@ class NamedHostsTest {
         try (var kha = Built.kha(fleet)) {
             saved = kha.plan(cluster).toJson();
         }
-        try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run).resolver(name -> List.of("198.18.0.99")))) {
+        try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run).resolver(_ -> List.of("198.18.0.99")))) {
             kha.apply(Plan.read(cluster, saved)).orThrow();
         }
         says(fleet.host(WORKER).text("/etc/hosts"), fleet.host(MASTER).address() + " " + MASTER + "\n");

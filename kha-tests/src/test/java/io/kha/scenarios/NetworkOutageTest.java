@@ -63,7 +63,7 @@ class NetworkOutageTest {
         Link(SimulatedFleet fleet) {
             super(fleet);
             this.fleet = fleet;
-            fleet.program("synced", (host, argv, in) -> ++gateCalls % 2 == 0 ? Program.ok("") : Program.failed(1, ""));
+            fleet.program("synced", (_, _, _) -> ++gateCalls % 2 == 0 ? Program.ok("") : Program.failed(1, ""));
         }
 
         @Override
@@ -108,14 +108,13 @@ class NetworkOutageTest {
     private static Link outageAt(int index, Point point) {
         var link = new Link(Built.fleet(OLD));
         var first = point.op() == null ? Fault.lostBefore() : Fault.of(BREAKS.get(index / 2 % BREAKS.size()));
-        link.apply(
-                NEW, any -> link.points.size() > index, first, index % 2 == 0 ? Fault.lostBefore() : Fault.silence());
+        link.apply(NEW, _ -> link.points.size() > index, first, index % 2 == 0 ? Fault.lostBefore() : Fault.silence());
         return link;
     }
 
     private static List<Point> points() {
         var link = new Link(Built.fleet(OLD));
-        link.apply(NEW, point -> false, Fault.lostBefore(), Fault.lostBefore());
+        link.apply(NEW, _ -> false, Fault.lostBefore(), Fault.lostBefore());
         return link.points;
     }
 
@@ -167,19 +166,19 @@ class NetworkOutageTest {
                     return false;
                 },
                 Fault.lostBefore());
-        link.apply(OLD, point -> false, Fault.lostBefore(), Fault.lostBefore());
+        link.apply(OLD, _ -> false, Fault.lostBefore(), Fault.lostBefore());
         link.assertWaited();
     }
 
     @Test
     void thePlanOfAStageWaitsForHostsAndNames_andAnOrdinaryPlanDoesNot() {
         var link = new Link(Built.fleet(OLD));
-        link.fleet.failAlways(point -> link.isDown(), Fault.lostBefore());
+        link.fleet.failAlways(_ -> link.isDown(), Fault.lostBefore());
         var named = NEW.with(c -> c.workers(Host.of("w1", "w1.example.org")));
         try (var kha = Kha.over(
                 link,
                 o -> o.executor(Runnable::run)
-                        .resolver(name -> link.isDown() ? List.of() : List.of("10.0.0.11"))
+                        .resolver(_ -> link.isDown() ? List.of() : List.of("10.0.0.11"))
                         .listener(event -> link.events.add(event.event())))) {
             for (var stage : List.of(NEW, named)) {
                 link.goDown();

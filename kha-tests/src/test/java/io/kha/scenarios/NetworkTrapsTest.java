@@ -240,7 +240,7 @@ class NetworkTrapsTest extends WithSnapshots {
 
         fleet.program(
                 "kubectl",
-                (host, argv, input) -> argv.contains("--insecure-skip-tls-verify")
+                (_, argv, _) -> argv.contains("--insecure-skip-tls-verify")
                         ? Program.failed(1, "Error from server (Forbidden)")
                         : Program.ok("ok"));
         var status = kha.status(cluster);
@@ -263,7 +263,7 @@ class NetworkTrapsTest extends WithSnapshots {
         lacks(direct.with(c -> c.system(s -> s.proxy(PROXY.noProxy("example.com")))), "apiserverProxy");
         fleet.program(
                 "curl",
-                (host, argv, input) -> argv.contains("*")
+                (_, argv, _) -> argv.contains("*")
                         ? Program.failed(28, "curl: (28) Connection timed out\n")
                         : Program.ok("{\"issuer\": \"" + issuer + "\"}"));
         var proxied = direct.with(c -> c.kubeadm(k -> k.apiserverProxy(true)));
@@ -278,7 +278,7 @@ class NetworkTrapsTest extends WithSnapshots {
             Built.withoutHistory(fleet);
             assertTrue(kha.adopt(hosts.get(0)).kubeadm().hasApiserverProxy());
             says("the proxy's password would be visible in", refusal(() -> {
-                var unused = proxied.with(
+                var _ = proxied.with(
                         c -> c.system(s -> s.proxy(PROXY.user("kha").password(Secret.of("hunter2")))));
             }));
         }

@@ -108,7 +108,7 @@ final class OrderText {
                         placement.where().apply(cluster).stream()
                                 .map(Host::name)
                                 .collect(Collectors.joining(" ")),
-                        hosts -> new ArrayList<>())
+                        _ -> new ArrayList<>())
                 .add(name));
         if (byHosts.size() == 1) {
             var hosts = byHosts.keySet().iterator().next();

@@ -83,7 +83,7 @@ class OtherClustersTest {
         values.put(String.class, prod.masters().get(0).name());
         values.put(String[].class, new String[] {prod.workers().get(0).name()});
         values.put(Absent.class, Absent.hosts(prod.workers().get(0).name()));
-        values.put(Consumer.class, (Consumer<Object>) any -> {});
+        values.put(Consumer.class, (Consumer<Object>) _ -> {});
         values.put(Cancellation.class, Cancellation.create());
         values.put(Duration.class, Duration.ofHours(1));
         values.put(Path.class, folder.resolve("written"));

@@ -76,7 +76,7 @@ class OtherNetworksTest extends WithSeededHosts {
 
     @Test
     void aHostMayJoinWithTheFilesThatTheMastersHave() {
-        running(c -> {});
+        running(_ -> {});
         fleet.host("m2").write(CNI + "00-multus.conf", "{}");
         isRefused(planWith(c -> c.workers(w1, m2)), "00-multus.conf");
         fleet.host("m1").write(CNI + "00-multus.conf", "{}");
@@ -85,7 +85,7 @@ class OtherNetworksTest extends WithSeededHosts {
 
     @Test
     void afterCiliumAHostJoinsOnlyTheSameClusterUntilItHasBooted() {
-        running(c -> {});
+        running(_ -> {});
         var worker = fleet.host("w1");
         var gone = List.of(CILIUM_HOST, CNI + "10-canal.conflist", CNI + "10-kuberouter.conflist");
         gone.forEach(path -> worker.write(path, ""));
@@ -106,7 +106,7 @@ class OtherNetworksTest extends WithSeededHosts {
 
     @Test
     void aRunningNetworkIsNotReplaced() {
-        running(c -> {});
+        running(_ -> {});
         var master = fleet.host("m1");
         master.write(CNI + "10-flannel.conflist", "{}");
         isRefused(planWith(c -> c.network(CALICO)), "the cluster runs the network flannel");

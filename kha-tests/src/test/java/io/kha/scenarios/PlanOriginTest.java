@@ -44,7 +44,7 @@ class PlanOriginTest extends WithSeededHosts {
 
     @Test
     void anApprovedChangeIsRefusedWithTheDefinitionFromBeforeIt() {
-        running(c -> {});
+        running(_ -> {});
         for (var plan : List.of(
                 planWith(c -> c.kubernetes("1.36.2")),
                 planWith(c -> c.system(s -> s.sysctl(Map.of("vm.max_map_count", "262144")))),
@@ -71,7 +71,7 @@ class PlanOriginTest extends WithSeededHosts {
 
     @Test
     void theRefusalNamesTheEditsThatDiffer() {
-        running(c -> {});
+        running(_ -> {});
         var plan = planWith(c -> c.kubernetes("1.36.2"));
         cluster = cluster.with(c -> c.mastersRunPods(true));
         refused(
@@ -81,7 +81,7 @@ class PlanOriginTest extends WithSeededHosts {
 
     @Test
     void theRefusalOmitsSharedEditsOfAPlanWithoutActions() {
-        running(c -> {});
+        running(_ -> {});
         var plan = planWith(c -> c.kubernetes("1.36.2"));
         cluster = plan.cluster().with(c -> c.mastersRunPods(true));
         var earlier = plan.toJson().replace("\"action\" : \"change\",", "");
@@ -91,7 +91,7 @@ class PlanOriginTest extends WithSeededHosts {
 
     @Test
     void theSummaryNamesAChangedSecretBesideAnotherEdit() {
-        running(c -> {});
+        running(_ -> {});
         given(c -> c.system(s -> s.file("/etc/password", ConfigFile.secret(Secret.of("first")))));
         var plan = planWith(c ->
                 c.mastersRunPods(true).system(s -> s.file("/etc/password", ConfigFile.secret(Secret.of("second")))));
@@ -100,14 +100,14 @@ class PlanOriginTest extends WithSeededHosts {
 
     @Test
     void aNewSecretIsNotInTheDigest_butItsPlanDoesNotSucceedWithTheOldOne() {
-        running(c -> {});
+        running(_ -> {});
         given(c -> c.system(s -> s.file("/etc/password", ConfigFile.secret(Secret.of("first")))));
         fleet.host("w1").delete("/etc/sysctl.d/90-kha.conf"); // other work must not hide it
         var plan = planWith(c -> c.system(s -> s.file("/etc/password", ConfigFile.secret(Secret.of("second")))));
         assertEquals(digest(cluster), origin(plan).definition());
         refused(plan.toJson(), "other secrets or files");
 
-        given(c -> {});
+        given(_ -> {});
         fleet.host("w1").sysctl("net.ipv4.ip_forward", "0");
         var repair = Plan.read(cluster, kha.plan(cluster).toJson());
         fleet.host("w1").sysctl("net.ipv4.ip_forward", "1");
@@ -121,7 +121,7 @@ class PlanOriginTest extends WithSeededHosts {
                 ---
                 {apiVersion: v1, kind: Secret, metadata: {name: key}, stringData: {a: %s}}
                 """;
-        running(c -> {});
+        running(_ -> {});
         given(c -> c.addons(Addons.of(Manifests.of("web", text.formatted("old", "swordfish")))));
         var plan = planWith(c -> c.addons(Addons.of(Manifests.of("web", text.formatted("new", "opensesame")))));
         cluster = cluster.with(c -> c.addons(Addons.of(Manifests.of("web", text.formatted("new", "swordfish")))));
@@ -175,7 +175,7 @@ class PlanOriginTest extends WithSeededHosts {
         var first = readIn("ada", "map");
         assertEquals(digest(first), digest(readIn("ci", "map")));
         var stored = Definition.toJson(first, key -> Map.of("secret", key));
-        assertEquals(digest(first), digest(Definition.parse(stored, key -> Secret.of("opensesame"))));
+        assertEquals(digest(first), digest(Definition.parse(stored, _ -> Secret.of("opensesame"))));
         assertNotEquals(digest(first), digest(readIn("ada", "other")));
     }
 
@@ -189,7 +189,7 @@ class PlanOriginTest extends WithSeededHosts {
 
     @Test
     void eachJobIsNamed_andIsKnownByItsStepsWithoutTheName() {
-        running(c -> {});
+        running(_ -> {});
         applyUnnamed(restore(), "restore [0-9a-f-]+ swaps with-backup");
         applyUnnamed(kha.undoRestore(cluster), "restore [0-9-]+ swaps without-backup");
         applyUnnamed(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA), "rotate TRUST_BOTH CLUSTER_CA");

@@ -63,7 +63,7 @@ final class PlanText {
         for (var wait : waits) {
             var line = wait.step().id() + ": " + shortened(general(wait.operation(), plan, wait.step())) + " -> "
                     + String.join(" ", wait.programs()) + (wait.stoppable() ? " | stoppable" : "");
-            hosts.computeIfAbsent(line, same -> new LinkedHashSet<>())
+            hosts.computeIfAbsent(line, _ -> new LinkedHashSet<>())
                     .add(wait.step().host());
         }
         return hosts.entrySet().stream()

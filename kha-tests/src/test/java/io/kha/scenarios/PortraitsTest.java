@@ -91,7 +91,7 @@ class PortraitsTest {
     private void disk(String mount, int gib, int freeMib) {
         fleet.program(
                 "df",
-                (host, argv, input) -> Program.ok(argv.stream()
+                (_, argv, _) -> Program.ok(argv.stream()
                         .skip(2)
                         .map(folder -> folder.startsWith(mount)
                                 ? "/dev/vdb " + (gib << 20) + " 1 " + (freeMib << 10) + " 90% " + mount + "\n"

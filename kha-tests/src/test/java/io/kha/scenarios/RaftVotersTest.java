@@ -16,7 +16,7 @@ class RaftVotersTest extends WithSnapshots {
     private String findings(int exit, String voters) {
         try (var altered = AlteredAnswers.kha(
                 fleet,
-                (host, read, answer) ->
+                (_, read, answer) ->
                         read instanceof Read.Command command && command.argv().contains("etcd-voters")
                                 ? new CommandAnswer(exit, voters, "")
                                 : answer)) {

@@ -37,7 +37,7 @@ class RecordedAddonPlansTest extends WithRecordedPlans {
 
     @Test
     void chartsAndManifests() {
-        running(c -> {});
+        running(_ -> {});
         var shop = chart("shop", "{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data}}\n---\n" + MAP)
                 .namespace("shop");
         change(
@@ -71,9 +71,9 @@ class RecordedAddonPlansTest extends WithRecordedPlans {
                 "{spec: {template: {spec: {containers: [{name: web, image: other}]}}}}");
         patch("/api/v1/namespaces/shop/configmaps/map?fieldManager=kubectl-edit", "{data: {a: c}}");
         delete("/api/v1/namespaces/shop/persistentvolumeclaims/data");
-        change("changed by hand", c -> {});
+        change("changed by hand", _ -> {});
         patch("/api/v1/namespaces/shop/secrets/sh.helm.release.v1.shop.v1", "{metadata: {labels: {status: failed}}}");
-        change("after a failure", c -> {});
+        change("after a failure", _ -> {});
     }
 
     @Test

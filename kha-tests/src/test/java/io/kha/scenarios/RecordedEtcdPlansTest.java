@@ -22,7 +22,7 @@ class RecordedEtcdPlansTest extends WithRecordedPlans {
 
     @Test
     void etcdsDatabase() {
-        running(c -> {});
+        running(_ -> {});
         Internals.fillEtcd(fleet, 400 * MIB, 100 * MIB, false);
         record("fragmented", kha.plan(cluster));
         Internals.fillEtcd(fleet, 2048 * MIB, 1024 * MIB, true);
@@ -31,7 +31,7 @@ class RecordedEtcdPlansTest extends WithRecordedPlans {
 
     @Test
     void etcdsProgramAndData() {
-        running(c -> {});
+        running(_ -> {});
         Stream.of("etcd", "etcdctl", "etcdutl").forEach(name -> write("etcd/" + name, "#!/bin/sh\n# " + name + "\n"));
         record("another program", planWith(c -> c.etcd(Etcd.external().programs(folder.resolve("etcd")))));
         refusal("stacked/kind", planWith(c -> c.etcd(Etcd.stacked())));
@@ -50,7 +50,7 @@ class RecordedEtcdPlansTest extends WithRecordedPlans {
         running(c -> c.masters(m1, m2, m3));
         problems("two masters are not defined", planWith(c -> c.masters(m1)));
         problems("a reset that leaves two masters out", kha.resetCluster(cluster.with(c -> c.masters(m1))));
-        refusal("etcd/undivided", AlteredAnswers.plan(fleet, cluster, (read, text) -> withOwnClusterId(text)));
+        refusal("etcd/undivided", AlteredAnswers.plan(fleet, cluster, (_, text) -> withOwnClusterId(text)));
         List.of("m2", "m3").forEach(name -> fleet.host(name).stop(UNIT));
         record(
                 "new flags while two members are stopped",
@@ -104,12 +104,12 @@ class RecordedEtcdPlansTest extends WithRecordedPlans {
 
     @Test
     void restoreOnOtherHosts() {
-        running(c -> {});
+        running(_ -> {});
         var backup = backup();
         problems("a worker is not defined", kha.restore(cluster.with(c -> c.workers(List.of())), backup));
         interrupt(kha.restore(cluster, backup), "script restore-swap");
         refusal("etcd/whole", kha.plan(cluster));
-        running(c -> {});
+        running(_ -> {});
         List.of("m1", "w1").forEach(name -> fleet.host(name).write("/var/lib/kha/identity", "f".repeat(32) + "\n"));
         refusal("restore/allowed", kha.restore(cluster, backup));
         use(bareHosts());
@@ -118,7 +118,7 @@ class RecordedEtcdPlansTest extends WithRecordedPlans {
 
     @Test
     void restoreThatRebuildsHosts() {
-        running(c -> {});
+        running(_ -> {});
         var backup = backup();
         kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.CLUSTER_CA))
                 .orThrow();

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Recorded plans for what hosts have and need: their system, runtime and programs. */
 class RecordedHostPlansTest extends WithRecordedPlans {
     private static void firewalld(SimulatedHost host) {
-        host.fleet().daemon("firewalld", (any, launch) -> Daemon.State.ACTIVE);
+        host.fleet().daemon("firewalld", (_, _) -> Daemon.State.ACTIVE);
         host.write("/usr/sbin/firewalld", "0755", "root:root", new byte[0]);
         host.write("/etc/systemd/system/firewalld.service", "[Service]\nExecStart=/usr/sbin/firewalld\n");
         host.start("firewalld.service");
@@ -85,7 +85,7 @@ class RecordedHostPlansTest extends WithRecordedPlans {
         refusal("kubernetes/present", planWith(c -> c.programs(Programs.present())));
         refusal(
                 "host/address",
-                AlteredAnswers.plan(fleet, cluster, (read, text) -> text.replace("10.0.0.11/", "10.0.0.12/")));
+                AlteredAnswers.plan(fleet, cluster, (_, text) -> text.replace("10.0.0.11/", "10.0.0.12/")));
         refusal("network/fit", planWith(c -> c.network(Cni.bridge(PODS).mtu(9000))));
         fleet.host("w1").write("/etc/machine-id", fleet.host("m1").text("/etc/machine-id"));
         refusal("host/facts", kha.plan(cluster));
@@ -103,7 +103,7 @@ class RecordedHostPlansTest extends WithRecordedPlans {
                 planWith(c -> c.kubeadm(k -> k.extraArgs(
                         Kubeadm.Component.APISERVER, Map.of("token-auth-file", "/etc/kubernetes/pki/tokens.csv")))));
         fleet.host("w1").write("/etc/containerd/config.toml", "version = 2\n[plugins.\"io.containerd.grpc.v1.cri\"]\n");
-        fleet.program("bash", (host, argv, input) -> Program.ok(host.name().equals("m3") ? "" : "10.0.0.3 2379\n"));
+        fleet.program("bash", (host, _, _) -> Program.ok(host.name().equals("m3") ? "" : "10.0.0.3 2379\n"));
         problems(
                 "several at once",
                 planWith(c -> c.masters(m1, m2, m3)
@@ -116,7 +116,7 @@ class RecordedHostPlansTest extends WithRecordedPlans {
 
     @Test
     void sentPrograms() {
-        running(c -> {});
+        running(_ -> {});
         fleet.host("m2").write("/etc/os-release", "ID=debian\nVERSION_ID=\"11\"\n");
         fleet.host("w1").write("/usr/bin/containerd", "containerd 1.5.13");
         record("containerd for a new host", planWith(c -> c.workers(w1, m2).downloads(d -> d)));
@@ -129,7 +129,7 @@ class RecordedHostPlansTest extends WithRecordedPlans {
 
     @Test
     void filesAndFirewall() {
-        running(c -> {});
+        running(_ -> {});
         var plain = cluster;
         change("a file", c -> c.system(s -> s.file("/etc/motd.d/cluster", ConfigFile.text("prod\n"))));
         cluster = plain;
@@ -141,7 +141,7 @@ class RecordedHostPlansTest extends WithRecordedPlans {
 
     @Test
     void hostsForWorkloads() {
-        running(c -> {});
+        running(_ -> {});
         var plain = cluster;
         var pool = Pool.named("storage").hosts("w1");
         record(
@@ -192,7 +192,7 @@ class RecordedHostPlansTest extends WithRecordedPlans {
         write("1.7.0/flanneld", "#!/bin/sh\n");
         for (var name :
                 "kube-apiserver kube-controller-manager kube-scheduler kubelet kube-proxy flanneld".split(" ")) {
-            fleet.program(name, (host, argv, input) -> Program.failed(2, "unknown flag: --v"));
+            fleet.program(name, (_, _, _) -> Program.failed(2, "unknown flag: --v"));
             fleet.host("m1").delete("/etc/systemd/system/" + name + ".service");
         }
         refusal(
@@ -203,7 +203,7 @@ class RecordedHostPlansTest extends WithRecordedPlans {
 
     @Test
     void settingsOfContainerd() {
-        running(c -> {});
+        running(_ -> {});
         change("a further runtime", c -> c.system(s -> s.containerd(d -> d.runtimes(Map.of("crun", "/usr/bin/crun")))));
         refusal("runtime/settings", planWith(c -> c.system(s -> s.containerd(d -> d.root("/data/containerd")))));
     }

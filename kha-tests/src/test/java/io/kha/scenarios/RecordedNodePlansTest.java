@@ -34,7 +34,7 @@ class RecordedNodePlansTest extends WithRecordedPlans {
 
     @Test
     void poolsAndLostNodes() {
-        running(c -> {});
+        running(_ -> {});
         record(
                 "a pool",
                 planWith(c -> c.workers(List.of())
@@ -47,7 +47,7 @@ class RecordedNodePlansTest extends WithRecordedPlans {
         problems("a node with a label is reset", kha.resetHosts(cluster, "w1"));
         delete(NODES + "m1");
         record("the master's node was deleted", kha.plan(cluster));
-        running(c -> {});
+        running(_ -> {});
         delete(NODES + "w1");
         // After a kubelet's restart a plan cannot know the nodes, and does not show the wait for them.
         use(kha.recipe().without("kubelet/registered"));
@@ -59,14 +59,14 @@ class RecordedNodePlansTest extends WithRecordedPlans {
 
     @Test
     void movedWorker() {
-        running(c -> {});
+        running(_ -> {});
         fleet.host("w1").moveTo("10.0.0.12");
         record("another address", planWith(c -> c.workers(Host.of("w1", "10.0.0.12"))));
     }
 
     @Test
     void notedSettings() {
-        running(c -> {});
+        running(_ -> {});
         given(c -> c.kubeadm(k -> k.encryptionKeys(KEY).kubelet(Map.of("maxPods", 50))));
         record(
                 "a second key and a new worker",
@@ -89,7 +89,7 @@ class RecordedNodePlansTest extends WithRecordedPlans {
 
     @Test
     void servingCertificates() {
-        running(c -> {});
+        running(_ -> {});
         fleet.cut(fleet.host("w1"));
         refusal("settings/kubelets-known", planWith(c -> c.pki(p -> p.kubeletServingCertificates(true)), "w1"));
         fleet.heal(fleet.host("w1"));
@@ -164,7 +164,7 @@ class RecordedNodePlansTest extends WithRecordedPlans {
         cluster = kha.adopt(m1);
         assertEquals(Endpoint.existing("127.0.0.1", 6443), cluster.endpoint());
         problems("adoption", kha.plan(cluster));
-        given(c -> {});
+        given(_ -> {});
         problems("upgrade", planWith(c -> c.kubernetes("1.36.3").programs(programs)));
         problems("settings of kubelets", planWith(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 60)))));
         fleet.host("m2").install("curl", "1.0-1");
@@ -175,7 +175,7 @@ class RecordedNodePlansTest extends WithRecordedPlans {
 
     @Test
     void importedEdits() {
-        running(c -> {});
+        running(_ -> {});
         var scheduler = HandEdit.manifest("kube-scheduler");
         cluster.masters().stream()
                 .map(master -> fleet.host(master.name()))
@@ -191,7 +191,7 @@ class RecordedNodePlansTest extends WithRecordedPlans {
 
     @Test
     void timerAndRotation() {
-        running(c -> {});
+        running(_ -> {});
         change("a timer", c -> c.maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(1)))));
         refusal(
                 "trust-both/allowed",
@@ -215,7 +215,7 @@ class RecordedNodePlansTest extends WithRecordedPlans {
 
     @Test
     void joinDuringRotation() {
-        running(c -> {});
+        running(_ -> {});
         kha.apply(rotation(Rotation.TRUST_BOTH)).orThrow();
         record("two more masters", planWith(c -> c.masters(m1, m2, m3)));
     }

@@ -160,7 +160,7 @@ class RecordedOrderTest {
             Recipe rest;
             try {
                 rest = recipe.without(id);
-            } catch (IllegalArgumentException e) {
+            } catch (IllegalArgumentException _) {
                 assertThrows(IllegalArgumentException.class, () -> Recipe.of(others), id);
                 result.add(id + ": refused");
                 continue;

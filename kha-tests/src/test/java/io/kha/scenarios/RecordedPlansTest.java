@@ -154,7 +154,7 @@ class RecordedPlansTest extends WithRecordedPlans {
 
     @Test
     void settings() {
-        given(c -> {});
+        given(_ -> {});
         change(
                 "control plane",
                 c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.SCHEDULER, Map.of("v", "2"))
@@ -248,7 +248,7 @@ class RecordedPlansTest extends WithRecordedPlans {
 
     @Test
     void restoreAndUndo() {
-        given(c -> {});
+        given(_ -> {});
         apply("restore", restore());
         apply("undo", kha.undoRestore(cluster));
         given(c -> c.kubeadm(k -> k.encryptionKeys(KEY)));

@@ -230,14 +230,14 @@ class RepairFirstTest {
 
         var now = LocalTime.ofInstant(fleet.clock().instant(), ZoneOffset.UTC);
         var later = new MaintenanceWindow(now.plusHours(5), now.plusHours(6), ZoneOffset.UTC);
-        says(kha.apply(kha.plan(grown(NEW)), event -> {}, Cancellation.outside(later)), "is not open");
+        says(kha.apply(kha.plan(grown(NEW)), _ -> {}, Cancellation.outside(later)), "is not open");
         says(node("w3"), "v1.37.2");
         assertEquals(List.of(), ran("script drain|kubeadm upgrade"));
     }
 
     @Test
     void noNodeIsDrainedPastTheOpenGateOfAPostponedStep() {
-        fleet.program("synced", (host, argv, input) -> Program.failed(1, "degraded"));
+        fleet.program("synced", (_, _, _) -> Program.failed(1, "degraded"));
         var gated = OLD.with(c -> c.maintenance(
                 m -> m.hostUpdate("next").afterReturn(Gate.command("synced").timeout(Duration.ofSeconds(10)))));
         says(kha.apply(kha.plan(gated)), "degraded");
@@ -313,7 +313,7 @@ class RepairFirstTest {
     void aPolicyThatOnlyANewWorkerHasCanBeTakenBack() {
         var now = LocalTime.ofInstant(fleet.clock().instant(), ZoneOffset.UTC);
         var later = new MaintenanceWindow(now.plusHours(5), now.plusHours(6), ZoneOffset.UTC);
-        says(kha.apply(kha.plan(grown(PINNED)), event -> {}, Cancellation.outside(later)), "is not open");
+        says(kha.apply(kha.plan(grown(PINNED)), _ -> {}, Cancellation.outside(later)), "is not open");
         assertEquals(List.of("w3"), pinned());
         Converged.to(kha, grown(OLD));
         assertEquals(List.of(), pinned());

@@ -229,7 +229,7 @@ class RepairTest {
     void theGatesOfARepairedNodeRunWhenItTakesPodsAgain() {
         var broken = new AtomicBoolean(true);
         var passed = new ArrayList<String>();
-        fleet.program("synced", (host, argv, input) -> {
+        fleet.program("synced", (host, _, _) -> {
             if (host.name().equals("w1") && (isCordoned("w1") || broken.get())) {
                 return Program.failed(1, "degraded");
             }
@@ -301,7 +301,7 @@ class RepairTest {
         assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(out)));
         Converged.to(kha, SMALL);
         blocked.set(false);
-        Converged.stumblingEverywhere(kha, fleet, kha.plan(out), op -> true);
+        Converged.stumblingEverywhere(kha, fleet, kha.plan(out), _ -> true);
         assertTrue(kha.plan(out).isUpToDate());
     }
 

@@ -186,7 +186,7 @@ class RootCauseTest extends WithSnapshots {
                 return connected;
             }
             var log = line.replace("NAME", host.name()).replace(" ID", " " + "%064x".formatted(hosts.indexOf(host)));
-            return changing(Connection.class, connection, (result, unused) -> {
+            return changing(Connection.class, connection, (result, _) -> {
                 if (!(result instanceof Reply reply)) {
                     return result;
                 }
@@ -206,6 +206,6 @@ class RootCauseTest extends WithSnapshots {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(),
                 new Class<?>[] {type},
-                (proxy, method, arguments) -> change.apply(method.invoke(real, arguments), arguments)));
+                (_, method, arguments) -> change.apply(method.invoke(real, arguments), arguments)));
     }
 }

@@ -354,7 +354,7 @@ class RotatedObjectsTest {
             return (Transport) Proxy.newProxyInstance(
                     getClass().getClassLoader(),
                     new Class<?>[] {Transport.class},
-                    (proxy, method, arguments) -> method.getName().equals("cluster")
+                    (_, method, arguments) -> method.getName().equals("cluster")
                             ? Optional.of(controlled(open.call()))
                             : method.invoke(fleet, arguments));
         }
@@ -363,7 +363,7 @@ class RotatedObjectsTest {
             return (Connection) Proxy.newProxyInstance(
                     getClass().getClassLoader(),
                     new Class<?>[] {Connection.class},
-                    (proxy, method, arguments) -> method.getName().equals("execute")
+                    (_, method, arguments) -> method.getName().equals("execute")
                             ? connection.execute((Batch) arguments[0], controller((Batch) arguments[0]))
                             : method.invoke(connection, arguments));
         }

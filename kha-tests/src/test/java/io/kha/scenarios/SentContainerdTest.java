@@ -166,8 +166,7 @@ class SentContainerdTest extends WithSnapshots {
 
     static void asUbuntu2004(SimulatedFleet fleet, String name) {
         fleet.host(name).write("/etc/os-release", "ID=ubuntu\nID_LIKE=debian\nVERSION_ID=\"20.04\"\n");
-        fleet.program(
-                "uname", (host, argv, input) -> Program.ok(argv.contains("-r") ? "5.4.0-216-generic\n" : "x86_64\n"));
+        fleet.program("uname", (_, argv, _) -> Program.ok(argv.contains("-r") ? "5.4.0-216-generic\n" : "x86_64\n"));
     }
 
     private Cluster withRunc(String version) {

@@ -130,7 +130,7 @@ class SingleHostsTest {
     @Test
     void theAdviceForABadDnsRecordIsNotCutAtAColon() throws IOException {
         var named = forTheCommand(CLUSTER.with(c -> c.addWorkers("w3")));
-        try (var other = Kha.over(fleet, o -> o.resolver(name -> List.of("127.0.1.1")))) {
+        try (var other = Kha.over(fleet, o -> o.resolver(_ -> List.of("127.0.1.1")))) {
             var text = assertThrows(InvalidClusterException.class, () -> other.plan(named))
                     .getMessage();
             assertTrue(text.contains("or give the host's address: {name: w3, address: ..}"), text);

@@ -138,7 +138,7 @@ class SnapshotTimerTest extends WithSnapshots {
         assertEquals(List.of(), host(0).below("/var/lib/kha/backups/timer"));
 
         Cluster timed = cluster;
-        cluster = cluster.with(c -> c.maintenance(m -> Maintenance.defaults()));
+        cluster = cluster.with(c -> c.maintenance(_ -> Maintenance.defaults()));
         var dropped = kha.plan(cluster);
         assertEquals(
                 List.of(Loss.SNAPSHOTS),

@@ -245,7 +245,7 @@ class SupportPageTest {
                 new Request(notKhas, c -> on(c).restore(c.with(b -> b.masters(HOSTS.get(1))), backup));
             case "undo a restore" ->
                 new Request(notKhas, c -> {
-                    var unused = on(c).undoRestore(c);
+                    var _ = on(c).undoRestore(c);
                 });
             case "recover from the last etcd member" ->
                 new Request(notKhas, c -> on(c).backup(c, backup, HOSTS.get(0).name()));
@@ -330,7 +330,7 @@ class SupportPageTest {
 
     private static Request defining(String refusal, Consumer<Cluster.Builder> change) {
         return new Request(refusal, cluster -> {
-            var unused = cluster.with(change);
+            var _ = cluster.with(change);
         });
     }
 
@@ -382,7 +382,7 @@ class SupportPageTest {
     private Kha on(Cluster cluster) {
         return running.computeIfAbsent(cluster, wanted -> {
             var fleet = SimulatedFleet.of(HOSTS);
-            wanted.etcd().existing().ifPresent(etcd -> OutsideEtcd.start(fleet, HOSTS.subList(1, 2)));
+            wanted.etcd().existing().ifPresent(_ -> OutsideEtcd.start(fleet, HOSTS.subList(1, 2)));
             var kha = Built.kha(fleet);
             kha.apply(kha.plan(wanted)).orThrow();
             Built.withoutHistory(fleet); // from which any cluster is adopted

@@ -233,7 +233,7 @@ class UndoRestoreTest {
         try (var dying = Kha.over(controller[0], o -> o.executor(Runnable::run))) {
             dying.apply(call.apply(dying)).orThrow();
             return false;
-        } catch (Effects.Died e) {
+        } catch (Effects.Died _) {
             fleet.crash(host(effects % 3));
             fleet.boot(host(effects % 3));
             return true;

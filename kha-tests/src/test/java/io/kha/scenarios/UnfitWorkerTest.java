@@ -77,7 +77,7 @@ class UnfitWorkerTest {
             default ->
                 fleet.program(
                         "uname",
-                        (host, argv, input) ->
+                        (host, _, _) ->
                                 host == worker ? Program.failed(1, "Input/output error") : Program.ok("x86_64\n"));
         }
         says(

@@ -265,7 +265,7 @@ class UpgradeStagesTest {
             var now = LocalTime.ofInstant(fleet.clock().instant(), ZoneOffset.UTC);
             var window = new MaintenanceWindow(now.minusMinutes(1), now.plusMinutes(8), ZoneOffset.UTC);
             for (var stage : kha.stages(out)) {
-                var outcome = kha.apply(kha.plan(stage), event -> {}, Cancellation.outside(window));
+                var outcome = kha.apply(kha.plan(stage), _ -> {}, Cancellation.outside(window));
                 assertFalse(outcome instanceof Outcome.Failed, outcome::toString);
                 applied.add(outcome instanceof Outcome.Applied);
             }

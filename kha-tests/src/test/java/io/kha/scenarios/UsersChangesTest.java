@@ -216,7 +216,7 @@ class UsersChangesTest {
         kha = Built.kha(fleet);
         fleet.programWhenInstalled(
                 "kube-scheduler",
-                (host, argv, input) -> argv.contains("--feature-gates=Gone=true")
+                (_, argv, _) -> argv.contains("--feature-gates=Gone=true")
                         ? Program.failed(1, "unrecognized feature gate: Gone")
                         : Program.ok("Kubernetes v1.34.3\n"));
         says(kha.apply(kha.plan(cluster)), "does not accept its feature gates: unrecognized feature gate: Gone");

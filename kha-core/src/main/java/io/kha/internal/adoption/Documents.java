@@ -25,7 +25,7 @@ public final class Documents {
 
     /** The fields of a text's first document. */
     public static Map<String, Object> fields(String text) {
-        return without(first(text), (path, value) -> false);
+        return without(first(text), (_, _) -> false);
     }
 
     public static JsonNode first(String text) {
@@ -44,7 +44,7 @@ public final class Documents {
         }
         try {
             return answer.found() ? JSON.readTree(answer.body()) : JSON.missingNode();
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             throw new UnknownRead(Fleet.API, read, UnknownRead.Why.UNANSWERED, "the answer is not JSON");
         }
     }
@@ -88,7 +88,7 @@ public final class Documents {
                     .map(Documents::plain)
                     .toList();
         }
-        return value.isObject() ? without(value, (path, field) -> false) : JSON.convertValue(value, Object.class);
+        return value.isObject() ? without(value, (_, _) -> false) : JSON.convertValue(value, Object.class);
     }
 
     /** The paths at which two documents differ. */

@@ -58,7 +58,7 @@ public record ExtraArgs(Seen seen) {
         if (parts.length == 2 && new NodeFiles(seen).takesKhasPrograms()) {
             var before = command.flags(parts[0]);
             kubeadms.forEach((flag, value) ->
-                    before.computeIfPresent(flag, (any, own) -> both(own, value).equals(value) ? null : own));
+                    before.computeIfPresent(flag, (_, own) -> both(own, value).equals(value) ? null : own));
             command.flags(parts[1]).forEach((flag, value) -> before.merge(flag, value, ExtraArgs::both));
             flags = before;
         }

@@ -98,7 +98,7 @@ public final class FoundAddons {
                                     "to change one of these add-ons, define it under the same name and remove it from keep (an add-on that is only removed from keep is uninstalled)"));
         }
         return cluster.with(c ->
-                c.addons(cluster.addons().keep(names.toArray(String[]::new))).dns(d -> dns(api)));
+                c.addons(cluster.addons().keep(names.toArray(String[]::new))).dns(_ -> dns(api)));
     }
 
     /** The present values of the settings that kha has made. */

@@ -74,7 +74,7 @@ public final class FoundNodes {
     public static Optional<Cluster> ifValid(Cluster cluster, Consumer<Cluster.Builder> change) {
         try {
             return Optional.of(cluster.with(change));
-        } catch (InvalidClusterException notImported) {
+        } catch (InvalidClusterException _) {
             return Optional.empty();
         }
     }

@@ -56,7 +56,7 @@ public final class FoundPools {
     public static Cluster added(Cluster plain, FoundCluster found, List<NodeFiles> nodes, Consumer<Diagnostic> warn) {
         var open = found.nodes().stream().filter(FoundCluster::isMaster).noneMatch(NodeRoles::isTaintedMaster);
         var objects = found.nodes().stream()
-                .collect(Collectors.toMap(node -> asText(node.at("/metadata/name")), node -> node, (a, b) -> a));
+                .collect(Collectors.toMap(node -> asText(node.at("/metadata/name")), node -> node, (a, _) -> a));
         var files = nodes.stream().collect(Collectors.toMap(node -> node.seen().host(), node -> node));
         var pools = new ArrayList<Pool>();
         for (var masters : List.of(true, false)) {
@@ -65,7 +65,7 @@ public final class FoundPools {
             for (var host : masters ? plain.masters() : plain.workers()) {
                 var pool = marks(objects.getOrDefault(host.name(), Documents.first("")), masters && !open);
                 var own = files.get(host);
-                same.computeIfAbsent(own == null ? pool : kubelet(pool, own, found, plain), any -> new ArrayList<>())
+                same.computeIfAbsent(own == null ? pool : kubelet(pool, own, found, plain), _ -> new ArrayList<>())
                         .add(host);
             }
             var all = masters && same.size() == 1;

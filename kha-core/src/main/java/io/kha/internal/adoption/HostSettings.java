@@ -59,7 +59,7 @@ public record HostSettings(Seen seen) {
         if (folder.equals(REGISTRIES.path()) && seen.get(REGISTRIES).exists()) {
             KEY_LINE.matcher(seen.get(REGISTRY_KEYS).out())
                     .results()
-                    .forEach(line -> all.computeIfAbsent(line.group(1), any -> new ArrayList<>())
+                    .forEach(line -> all.computeIfAbsent(line.group(1), _ -> new ArrayList<>())
                             .add(line.group(2)));
         }
         return all;

@@ -95,7 +95,7 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
     public static List<String> names(Seen master) {
         try {
             return LeafCheck.names(master.get(CERTIFICATE));
-        } catch (BadPemException reportedThere) {
+        } catch (BadPemException _) {
             return List.of();
         }
     }

@@ -69,7 +69,7 @@ public record KubeletCommand(Seen seen, String unit) {
     String line() {
         return Matches.of(COMMAND, unit)
                 .map(line -> line.strip().replaceAll("\\s+", " "))
-                .reduce("", (earlier, last) -> last);
+                .reduce("", (_, last) -> last);
     }
 
     /** The flags that somebody has added beside kubeadm's file, once a plan's earlier steps have written the unit. */
@@ -118,7 +118,7 @@ public record KubeletCommand(Seen seen, String unit) {
                         .map(KubeletCommand::unquoted)
                         .filter(word -> word.startsWith(name + "="))
                         .map(word -> unquoted(word.substring(name.length() + 1)).replace("%%", "%"))
-                        .reduce((earlier, last) -> last));
+                        .reduce((_, last) -> last));
     }
 
     Optional<String> inFiles(String name) {
@@ -127,7 +127,7 @@ public record KubeletCommand(Seen seen, String unit) {
                 .filter(KubeletCommand::isRead)
                 .flatMap(path -> Matches.of(assignment, joined(seen.text(path))))
                 .map(value -> unquoted(value.strip()))
-                .reduce((earlier, last) -> last);
+                .reduce((_, last) -> last);
     }
 
     private static String unquoted(String text) {

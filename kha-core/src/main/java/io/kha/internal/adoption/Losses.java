@@ -91,8 +91,8 @@ public final class Losses {
             new HostSettings(node.seen())
                     .unsaid(cluster, host)
                     .keySet()
-                    .forEach(name -> owners.computeIfAbsent(name, any -> new ArrayList<>())
-                            .add(host.name()));
+                    .forEach(name ->
+                            owners.computeIfAbsent(name, _ -> new ArrayList<>()).add(host.name()));
         }
         owners.keySet().removeAll(told);
         Lists.grouped(owners.keySet(), name -> owners.getOrDefault(name, List.of()))
@@ -207,7 +207,7 @@ public final class Losses {
         var own = node.kubeletFlags();
         own.remove("node-ip", IpFamily.nodeIp(cluster, node.seen().host()));
         own.entrySet().removeAll(CloudFlags.of(cluster, node.seen().host()).entrySet());
-        node.poolFile().ifPresent(file -> own.remove(PoolKubelet.DROP_INS));
+        node.poolFile().ifPresent(_ -> own.remove(PoolKubelet.DROP_INS));
         var extra = new ExtraArgs(node.seen()).flags();
         var flags = Documents.differences(own, settings.kubeletArgs());
         warn(

@@ -141,7 +141,7 @@ public record NodeFiles(Seen seen) {
     Map<String, Object> poolFields() {
         return poolFile()
                 .map(file -> Documents.without(
-                        Documents.first(seen.text(file.path())), (path, value) -> path.matches("apiVersion|kind")))
+                        Documents.first(seen.text(file.path())), (path, _) -> path.matches("apiVersion|kind")))
                 .orElse(Map.of());
     }
 

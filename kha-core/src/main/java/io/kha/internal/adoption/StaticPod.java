@@ -192,7 +192,7 @@ public record StaticPod(String program, JsonNode spec) {
     /** The lists hold for the releases that give their pods this priority. */
     private Set<String> lacking(Set<String> names) {
         return KubeadmsOwn.always(program)
-                .filter(flag -> asText(spec.path("priorityClassName")).equals("system-node-critical"))
+                .filter(_ -> asText(spec.path("priorityClassName")).equals("system-node-critical"))
                 .filter(flag -> !flag.equals("authorization-mode") || !names.contains("--authorization-config"))
                 .map("--"::concat)
                 .filter(flag -> !names.contains(flag))

@@ -45,12 +45,12 @@ final class Groups {
 
     Group group(String name) {
         limits.groups.add(groups.containsKey(name) ? 0 : 1);
-        return groups.computeIfAbsent(name, any -> new Group());
+        return groups.computeIfAbsent(name, _ -> new Group());
     }
 
     Variables host(String name) {
         limits.hosts.add(hosts.containsKey(name) ? 0 : 1);
-        return hosts.computeIfAbsent(name, any -> new Variables());
+        return hosts.computeIfAbsent(name, _ -> new Variables());
     }
 
     /** Leaves just those hosts in {@code ungrouped} that no other group has, wherever they were written. */

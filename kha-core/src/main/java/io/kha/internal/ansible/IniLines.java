@@ -38,7 +38,7 @@ final class IniLines {
         }
         try {
             return COLLECTION.matcher(text).lookingAt() ? Nodes.parse(text, limits) : Nodes.scalar(text);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Nodes.scalar(text);
         }
     }

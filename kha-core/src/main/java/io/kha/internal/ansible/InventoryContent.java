@@ -66,7 +66,7 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
         var unreadable = new TreeMap<String, Set<String>>();
         hosts().forEach(each -> each.unreadable()
                 .forEach(name -> unreadable
-                        .computeIfAbsent(name, any -> new TreeSet<>())
+                        .computeIfAbsent(name, _ -> new TreeSet<>())
                         .add(each.host().name())));
         unreadable.forEach((name, names) -> problems.add(Statement.of(name + " is not imported")
                 .detail(". ", "Its value is a template, is encrypted, or has an unexpected format for " + shown(names))

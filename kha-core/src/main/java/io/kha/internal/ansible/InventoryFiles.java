@@ -191,7 +191,7 @@ final class InventoryFiles {
             error(where, "the group is not a mapping", "write hosts, children or vars below it");
         }
         Nodes.fields(node, limits).forEach((key, value) -> {
-            var single = Nodes.text(value).filter(any -> !Nodes.isEmpty(value) && !key.equals("vars"));
+            var single = Nodes.text(value).filter(_ -> !Nodes.isEmpty(value) && !key.equals("vars"));
             var entries = single.map(one -> Map.of(one, Nodes.scalar(""))).orElseGet(() -> Nodes.fields(value, limits));
             if (!KEYS.contains(key) || !(isMapping(value) || single.isPresent())) {
                 error(

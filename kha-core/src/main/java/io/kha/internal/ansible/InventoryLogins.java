@@ -21,8 +21,8 @@ public final class InventoryLogins {
         for (var each : hosts) {
             var login = with(
                     each.loginAddress().map(SshLogin.defaults()::address).orElse(SshLogin.defaults()),
-                    each.user().filter(any -> user.isEmpty()),
-                    each.keyFile().filter(any -> key.isEmpty()));
+                    each.user().filter(_ -> user.isEmpty()),
+                    each.keyFile().filter(_ -> key.isEmpty()));
             if (!login.isEmpty()) {
                 own.put(each.host().name(), login);
             }
@@ -35,7 +35,7 @@ public final class InventoryLogins {
     private static Optional<String> bastion(InventoryContent content) {
         return content.hosts().stream()
                 .filter(each -> each.host().name().equals("bastion"))
-                .filter(any -> List.of("k8s_cluster", "k8s-cluster").stream().anyMatch(content.groups()::containsKey))
+                .filter(_ -> List.of("k8s_cluster", "k8s-cluster").stream().anyMatch(content.groups()::containsKey))
                 .findFirst()
                 .map(each -> each.user().map(user -> user + "@").orElse("")
                         + Ip.bracketed(each.loginAddress().orElse(each.host().address()))

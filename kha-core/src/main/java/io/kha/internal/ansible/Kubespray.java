@@ -134,7 +134,7 @@ public final class Kubespray {
         var rest = new HashMap<>(taken);
         rest.remove(name);
         try {
-            var unused = with.apply(rest);
+            var _ = with.apply(rest);
             return new Attempt(name, List.of());
         } catch (InvalidClusterException e) {
             return new Attempt(name, e.problems());

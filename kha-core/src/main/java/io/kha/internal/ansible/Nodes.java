@@ -34,7 +34,7 @@ final class Nodes {
     /** @throws IllegalArgumentException with the line alone, because an inventory may have passwords */
     static Node parse(String text, Limits limits) {
         var options = YamlText.unlimited();
-        options.setTagInspector(tag -> true); // nothing is constructed
+        options.setTagInspector(_ -> true); // nothing is constructed
         options.setNestingDepthLimit(DEEPEST);
         try {
             var parser = new ParserImpl(new YamlText(Tabs.readable(text)), options) {

@@ -161,7 +161,7 @@ public final class BundleFile implements AutoCloseable {
                 throw foreign(path);
             }
             return Index.of(root);
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             throw foreign(path);
         } catch (ZipException | EOFException | IllegalArgumentException e) {
             throw damaged(

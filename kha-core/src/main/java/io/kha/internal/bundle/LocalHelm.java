@@ -66,7 +66,7 @@ record LocalHelm(LocalProgram helm) {
         }
         var said = helm.run(arguments, network.environment());
         try (var files = Files.list(folder)) {
-            return files.filter(file -> said.ok())
+            return files.filter(_ -> said.ok())
                     .findFirst()
                     .orElseThrow(() -> Failed.lasting(
                                     "cannot download the chart " + Entry.name(chart),

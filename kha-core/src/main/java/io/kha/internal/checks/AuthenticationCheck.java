@@ -235,7 +235,7 @@ final class AuthenticationCheck implements Check {
                     && !uri.getRawAuthority().contains("@")
                     && uri.getRawQuery() == null
                     && uri.getRawFragment() == null;
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             return false;
         }
     }
@@ -254,7 +254,7 @@ final class AuthenticationCheck implements Check {
             return !CertificateFactory.getInstance("X.509")
                     .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.UTF_8)))
                     .isEmpty();
-        } catch (CertificateException e) {
+        } catch (CertificateException _) {
             return false;
         }
     }

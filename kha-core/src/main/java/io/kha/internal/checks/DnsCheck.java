@@ -114,7 +114,7 @@ final class DnsCheck implements Check {
                     "CoreDNS accepts " + MOST_SERVERS + " servers at most, not " + servers.size(),
                     "remove some");
         }
-        var own = Ip.network(draft.serviceSubnet()).map(subnet -> draft.clusterDns());
+        var own = Ip.network(draft.serviceSubnet()).map(_ -> draft.clusterDns());
         for (var server : servers) {
             var address = address(server);
             if (address.isEmpty()) {

@@ -83,7 +83,7 @@ final class DualStackCheck implements Check {
         dual.addresses().forEach((host, address) -> {
             var where = ADDRESSES + "." + Shown.plain(host);
             Ip.trouble(address)
-                    .or(() -> Ip.address(address).filter(IPAddress::isLoopback).map(own -> "is a loopback address"))
+                    .or(() -> Ip.address(address).filter(IPAddress::isLoopback).map(_ -> "is a loopback address"))
                     .ifPresentOrElse(
                             trouble -> findings.error(
                                     where,

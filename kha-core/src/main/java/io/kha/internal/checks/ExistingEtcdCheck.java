@@ -123,7 +123,7 @@ record ExistingEtcdCheck(Instant now) implements Check {
 
     private static void others(ExistingEtcd etcd, Draft draft, Findings findings) {
         var own = findings.syntax(Remedy.NOT_EXISTING);
-        if (!draft.etcd().equals(Etcd.existing(any -> etcd))) {
+        if (!draft.etcd().equals(Etcd.existing(_ -> etcd))) {
             findings.error(
                     "etcd",
                     "kha does not manage an existing etcd (set in `etcd.existing`), so the other etcd settings have no effect",

@@ -141,7 +141,7 @@ final class FilesCheck implements Check {
                 .forEach((flag, value) -> Stream.of(value.split("[,:]"))
                         .filter(path -> ControlPlaneFiles.PROGRAMS.stream()
                                 .anyMatch(other -> path.startsWith(ControlPlaneFiles.seenAt(other) + "/")))
-                        .filter(path -> !files.isEmpty()
+                        .filter(_ -> !files.isEmpty()
                                 || draft.kubeadm().extraVolumes(program).isEmpty()) // as adopted
                         .filter(path ->
                                 files.keySet().stream().noneMatch(name -> path.equals(Kubeadm.path(program, name))))

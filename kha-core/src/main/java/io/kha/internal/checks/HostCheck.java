@@ -72,7 +72,7 @@ final class HostCheck implements Check {
 
     private static void single(Named named, Findings findings) {
         Host host = named.host();
-        var trouble = Ip.trouble(host.address()).filter(t -> !Ip.isDnsName(host.address()));
+        var trouble = Ip.trouble(host.address()).filter(_ -> !Ip.isDnsName(host.address()));
         trouble.ifPresent(t -> findings.error(
                 named.where(), Shown.quoted(host.address()) + " " + t, Corrections.host(host.address(), findings)));
         boolean derived = host.name().equals(Host.of(host.address()).name());
@@ -103,7 +103,7 @@ final class HostCheck implements Check {
             Ip.address(named.host().address()).filter(IPAddress::isIPv4).ifPresent(address -> {
                 addresses.put(named, address);
                 Stream.concat(given.filter(n -> n.contains(address)).stream(), Stream.of(address.toPrefixBlock(24)))
-                        .forEach(network -> members.computeIfAbsent(network, n -> new ArrayList<>())
+                        .forEach(network -> members.computeIfAbsent(network, _ -> new ArrayList<>())
                                 .add(named));
             });
         }

@@ -35,7 +35,7 @@ final class NetworkChartCheck implements Check {
         }
         for (var chart : Lists.only(Chart.class, network.addons())) {
             NetworkChart.of(chart)
-                    .filter(any -> chart.trouble().isEmpty())
+                    .filter(_ -> chart.trouble().isEmpty())
                     .map(project -> new Checked(project, chart, network, endpoint.get(), draft, findings))
                     .ifPresent(Checked::check);
         }

@@ -45,7 +45,7 @@ final class NetworkCheck implements Check {
         } else {
             pods = network("network", cni.podSubnet(), "10.244.0.0/16", findings);
             pods.ifPresent(p -> shares("network", cni.nodePrefix(), p, draft, findings));
-            pods.filter(p -> cni.kind() != Cni.Kind.BRIDGE && draft.binaries() == null)
+            pods.filter(_ -> cni.kind() != Cni.Kind.BRIDGE && draft.binaries() == null)
                     .ifPresent(p -> defaultShares(p, draft, findings));
             settings(cni, findings);
             cni.mtu().ifPresent(mtu -> mtu(mtu, cni, draft, findings));

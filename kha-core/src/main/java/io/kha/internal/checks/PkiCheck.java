@@ -156,7 +156,7 @@ final class PkiCheck implements Check {
         try {
             return (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
-        } catch (CertificateException e) {
+        } catch (CertificateException _) {
             throw new BadPemException("the certificate cannot be read");
         }
     }

@@ -82,7 +82,7 @@ final class PodSecurityCheck {
             ManifestSecrets.eachObject(
                     given.text(),
                     object -> PodSecurity.ofNamespace(object)
-                            .filter(level -> asText(object.at("/metadata/name")).equals(namespace))
+                            .filter(_ -> asText(object.at("/metadata/name")).equals(namespace))
                             .ifPresent(levels::add));
         }
         return levels;

@@ -39,7 +39,7 @@ final class PortCheck implements Check {
                 if (listeners.size() > 1) {
                     var clash = new Clash(
                             port, listeners.stream().map(Listener::program).collect(Collectors.joining(" and ")));
-                    clashes.computeIfAbsent(clash, c -> new ArrayList<>()).add(Shown.plain(host.name()));
+                    clashes.computeIfAbsent(clash, _ -> new ArrayList<>()).add(Shown.plain(host.name()));
                     listeners.stream()
                             .map(Listener::setting)
                             .filter(s -> !s.isEmpty())
@@ -93,6 +93,6 @@ final class PortCheck implements Check {
 
     private static void listen(
             Map<Integer, List<Listener>> at, int port, String program, int standard, String setting) {
-        at.computeIfAbsent(port, p -> new ArrayList<>()).add(new Listener(program, port == standard ? "" : setting));
+        at.computeIfAbsent(port, _ -> new ArrayList<>()).add(new Listener(program, port == standard ? "" : setting));
     }
 }

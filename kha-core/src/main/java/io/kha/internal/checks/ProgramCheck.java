@@ -134,7 +134,7 @@ final class ProgramCheck implements Check {
         } else {
             apt.key()
                     .filter(k -> !armoured(k))
-                    .ifPresent(k -> findings.error(
+                    .ifPresent(_ -> findings.error(
                             "programs.key",
                             "the key is not an OpenPGP public key",
                             "give the repository's Release.key, or the text from BEGIN to END PGP PUBLIC KEY BLOCK"));

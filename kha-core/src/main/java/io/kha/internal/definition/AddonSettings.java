@@ -19,7 +19,7 @@ final class AddonSettings {
     private static final Codec<Secret> SECRET = new ContentCodec<>(
             true,
             bytes -> Secret.of(GivenText.verbatim(bytes).replaceFirst("^(.*)\\R\\z", "$1")),
-            secret -> "",
+            _ -> "",
             ContentCodec.Flaw::ofText);
 
     /** The keys that say where a chart is come first, because their values replace the chart. */
@@ -105,17 +105,14 @@ final class AddonSettings {
 
     /** Only read: such a chart is written with its repository. */
     private static final KindsCodec.Kind<Chart> FROM_ADDRESS =
-            new KindsCodec.Kind<>(Chart.class, OCI, chart -> false, "oci://");
+            new KindsCodec.Kind<>(Chart.class, OCI, _ -> false, "oci://");
 
-    private static final KindsCodec.Kind<Chart> FROM_PATH = new KindsCodec.Kind<>(Chart.class, LOCAL, chart -> true);
+    private static final KindsCodec.Kind<Chart> FROM_PATH = new KindsCodec.Kind<>(Chart.class, LOCAL, _ -> true);
 
     static final Codec<Chart> CHART = new KindsCodec<>(List.of(FROM_REPOSITORY, FROM_ADDRESS, FROM_PATH));
 
     static final Codec<Addon> ADDON = new KindsCodec<>(List.of(
-            new KindsCodec.Kind<>(Manifests.class, MANIFESTS, addon -> true),
-            FROM_REPOSITORY,
-            FROM_ADDRESS,
-            FROM_PATH));
+            new KindsCodec.Kind<>(Manifests.class, MANIFESTS, _ -> true), FROM_REPOSITORY, FROM_ADDRESS, FROM_PATH));
 
     static final Section<Addons, Addons> ADDONS = Section.of(Addons::none)
             .optional(

@@ -18,7 +18,7 @@ final class CloudSettings {
                     cloud -> Optional.of(cloud)
                             .filter(c -> c.controller().isPresent()
                                     || c.controllerChart().isPresent()),
-                    (none, given) -> given)
+                    (_, given) -> given)
             .key(
                     "providerId",
                     "{worker-1: \"hcloud://4711\"}",
@@ -28,7 +28,7 @@ final class CloudSettings {
                     CloudSettings::withIds);
 
     static final ChoiceCodec<CloudProvider> CLOUD_PROVIDER = ChoiceCodec.<CloudProvider>correcting(
-                    text -> Optional.of("external"))
+                    _ -> Optional.of("external"))
             .or(
                     Section.by(
                             CloudProvider.external(),

@@ -28,7 +28,7 @@ public final class Confinement extends Copyable<Confinement> {
     public Optional<AllowedFolder> folder = Optional.empty();
     public Optional<Function<String, @Nullable String>> variables = Optional.empty();
     public Optional<Function<URI, @Nullable String>> manifests = Optional.empty();
-    public Predicate<String> addresses = any -> false;
+    public Predicate<String> addresses = _ -> false;
     public List<String> allowed = List.of();
     public List<String> ignored = List.of();
 

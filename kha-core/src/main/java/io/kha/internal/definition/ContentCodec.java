@@ -40,7 +40,7 @@ record ContentCodec<T>(
 
     /** For content that the model's checks parse, which may be binary. */
     ContentCodec(boolean secret, Function<byte[], T> decoder, Function<T, String> encoder) {
-        this(secret, decoder, encoder, bytes -> Optional.empty());
+        this(secret, decoder, encoder, _ -> Optional.empty());
     }
 
     private static final Map<String, String> KINDS = kinds();
@@ -53,14 +53,11 @@ record ContentCodec<T>(
     static final Codec<String> CA = new ContentCodec<>(false, b -> GivenText.verbatim(DerText.pem(b)), text -> text);
 
     /** A private key, in the same forms. */
-    static final Codec<Secret> KEY = new ContentCodec<>(true, b -> Secret.of(DerText.pem(b)), key -> "");
+    static final Codec<Secret> KEY = new ContentCodec<>(true, b -> Secret.of(DerText.pem(b)), _ -> "");
 
     /** A password. The line ends and blank lines that editors and `echo` leave in a file are no part of it. */
     static final Codec<Secret> PASSWORD = new ContentCodec<>(
-            true,
-            b -> Secret.of(password(b)),
-            password -> "",
-            b -> Flaw.ofText(b).or(() -> severalLines(password(b))));
+            true, b -> Secret.of(password(b)), _ -> "", b -> Flaw.ofText(b).or(() -> severalLines(password(b))));
 
     /** The public key of an apt repository. */
     static final Codec<String> APT_KEY = new ContentCodec<>(false, bytes -> ArmouredKey.of(bytes), text -> text);
@@ -103,7 +100,7 @@ record ContentCodec<T>(
             if (KINDS.containsKey(kind)) {
                 return Scalars.FLAG
                         .read(name, kind + ": ...", context)
-                        .filter(text -> kind.equals("file") || context.offers(kind, name))
+                        .filter(_ -> kind.equals("file") || context.offers(kind, name))
                         .flatMap(text -> mayLack(value, context) && isMissing(kind, text, name, context)
                                 ? Optional.of(standIn(value, name, context))
                                 : bytes(kind, text, name, context))

@@ -58,7 +58,7 @@ final class EditedTrees implements SecretReferences {
     }
 
     private Hidden hide(String where, Object secret) {
-        return hidden.computeIfAbsent(secret, any -> {
+        return hidden.computeIfAbsent(secret, _ -> {
             secrets.add(new Named(where, secret));
             return new Hidden(secrets.size() - 1);
         });
@@ -165,7 +165,7 @@ final class EditedTrees implements SecretReferences {
                 result = (leavesLink ? result.toRealPath() : result)
                         .resolve(name)
                         .normalize();
-            } catch (IOException e) { // the link leads nowhere
+            } catch (IOException _) { // the link leads nowhere
                 return absolute;
             }
         }

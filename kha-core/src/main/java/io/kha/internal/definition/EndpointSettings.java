@@ -79,7 +79,7 @@ final class EndpointSettings {
                     "The nginx load balancer behind the virtual IP.",
                     new SectionCodec<>(NGINX),
                     Vip::loadBalancer,
-                    (vip, nginx) -> vip.nginx(old -> nginx));
+                    (vip, nginx) -> vip.nginx(_ -> nginx));
 
     private static final Section<NodeProxy, NodeProxy> NODE_PROXY = Section.<NodeProxy, Integer>by(
                     Endpoint.nodeProxy().port(),
@@ -96,7 +96,7 @@ final class EndpointSettings {
                     "The nginx that serves as the local load balancer on every node.",
                     new SectionCodec<>(NGINX),
                     NodeProxy::loadBalancer,
-                    (proxy, nginx) -> proxy.nginx(old -> nginx));
+                    (proxy, nginx) -> proxy.nginx(_ -> nginx));
 
     private static final Section<Endpoint, Endpoint> EXISTING = Section.<Endpoint, String>by(
                     "",
@@ -141,6 +141,6 @@ final class EndpointSettings {
         var existing = "{existing: " + host + (port.isEmpty() ? ", port: ..." : port) + "}";
         return Ip.address(host).isPresent()
                 ? Optional.of("{vip: " + host + port + "} for a free address, or " + existing + " for a load balancer")
-                : Optional.of(existing).filter(it -> parts);
+                : Optional.of(existing).filter(_ -> parts);
     }
 }

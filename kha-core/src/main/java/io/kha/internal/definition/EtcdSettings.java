@@ -82,7 +82,7 @@ final class EtcdSettings {
                     "An external etcd cluster that you manage yourself. With this key, no other key under etcd applies.",
                     new SectionCodec<>(EXISTING),
                     Etcd::existing,
-                    (etcd, existing) -> Etcd.existing(any -> existing))
+                    (_, existing) -> Etcd.existing(_ -> existing))
             .key(
                     "stacked",
                     "true",

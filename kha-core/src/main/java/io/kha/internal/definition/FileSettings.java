@@ -32,23 +32,23 @@ final class FileSettings {
                     "webhook.yaml",
                     "A text file to copy from the machine that runs kha. Plans show its content.",
                     Scalars.PATH,
-                    file -> Path.of(""), // it is written as its text
-                    (none, path) -> ConfigFile.file(path));
+                    _ -> Path.of(""), // it is written as its text
+                    (_, path) -> ConfigFile.file(path));
 
     private static final Section<ConfigFile, ConfigFile> OF_SECRET = Section.by(
             Secret.of(""),
             "secret",
             "{file: webhook.conf}",
             "The source of secret content, such as {file: PATH}. kha never prints this content.",
-            new ContentCodec<Secret>(true, bytes -> Secret.of(LineEndings.scriptToLf(bytes)), secret -> ""),
+            new ContentCodec<Secret>(true, bytes -> Secret.of(LineEndings.scriptToLf(bytes)), _ -> ""),
             file -> ((Content.Hidden) file.content()).secret(),
             ConfigFile::secret);
 
     /** Files by their names or paths. */
     static final Codec<Map<String, ConfigFile>> FILES = new MapCodec<>(
-            ChoiceCodec.<ConfigFile>correcting(text -> Optional.of("{file: PATH}"))
+            ChoiceCodec.<ConfigFile>correcting(_ -> Optional.of("{file: PATH}"))
                     .or(withMode(OF_TEXT), file -> Optional.of(file).filter(it -> it.content() instanceof Content.Text))
-                    .or(withMode(OF_FILE), file -> Optional.empty())
+                    .or(withMode(OF_FILE), _ -> Optional.empty())
                     .or(withMode(OF_SECRET), Optional::of),
             name -> Shown.plain(name) + ": {file: PATH}");
 

@@ -70,8 +70,8 @@ final class FixEdits {
     private void take(Action action) {
         var path = action.id().equals("rename-host") ? "" : argument(action, "path");
         switch (action.id()) {
-            case "set" -> at(path, old -> value(action));
-            case "remove" -> at(path, old -> Null.NULL);
+            case "set" -> at(path, _ -> value(action));
+            case "remove" -> at(path, _ -> Null.NULL);
             case "add" -> at(path, old -> with(old, list(value(action))));
             case "merge" -> at(path, old -> merged(old, value(action)));
             case "add-hosts" ->

@@ -89,7 +89,7 @@ final class ForeignKeys {
                     advice(value.where()).filter(it -> !it.targets().isEmpty()).orElse(NONE));
             return;
         }
-        found.computeIfAbsent(advice, any -> new ArrayList<>()).add(value);
+        found.computeIfAbsent(advice, _ -> new ArrayList<>()).add(value);
         if (wholeFile && value instanceof Value.Items list) {
             list.items().stream()
                     .limit(MOST_KEYS)
@@ -138,7 +138,7 @@ final class ForeignKeys {
                 .findFirst()
                 .or(() -> KubeletFields.named(name)
                         .filter(field -> !field.matches("[a-z]+")) // a word such as port can mean anything
-                        .flatMap(field -> advice("kubelet")));
+                        .flatMap(_ -> advice("kubelet")));
     }
 
     /** Finds a key that kha has too, such as {@code etcd.dataDir} in {@code spec.etcd.dataDir}. */

@@ -22,7 +22,7 @@ final class HardeningSettings {
                     Hardening::exempt,
                     (hardening, namespaces) -> hardening.exempt(namespaces.toArray(String[]::new)));
 
-    static final ChoiceCodec<Hardening> HARDENING = ChoiceCodec.<Hardening>correcting(text -> Optional.empty())
+    static final ChoiceCodec<Hardening> HARDENING = ChoiceCodec.<Hardening>correcting(_ -> Optional.empty())
             .or(
                     Section.by(
                             Hardening.cis(),

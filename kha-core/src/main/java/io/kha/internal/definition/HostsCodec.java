@@ -31,7 +31,7 @@ record HostsCodec(ListCodec<Entry> list) implements Codec<List<Host>> {
             // An address alone may stand for a host that has its name in another list.
             var word = host.equals(Host.of(host.address())) ? host.address() : host.name();
             if (!entry.ssh().isEmpty()
-                    && !context.logins.computeIfAbsent(word, any -> entry.ssh()).equals(entry.ssh())) {
+                    && !context.logins.computeIfAbsent(word, _ -> entry.ssh()).equals(entry.ssh())) {
                 context.error(
                         value,
                         Shown.plain(word) + " is listed twice with different SSH settings",

@@ -123,7 +123,7 @@ final class KubeadmSettings {
                     "encryptionKeys",
                     "[{file: secrets.key}]",
                     "The sources of the keys that encrypt Secrets at rest in etcd. Each key is 32 bytes in base64. The first key encrypts new data, and all keys can decrypt.",
-                    new ListCodec<>(new ContentCodec<Secret>(true, Secret::of, key -> "")),
+                    new ListCodec<>(new ContentCodec<Secret>(true, Secret::of, _ -> "")),
                     Kubeadm::encryptionKeys,
                     (kubeadm, keys) -> kubeadm.encryptionKeys(keys.toArray(Secret[]::new)))
             .key(

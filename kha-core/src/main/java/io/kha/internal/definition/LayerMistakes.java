@@ -27,7 +27,7 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
         }
         int named = names.get(names.size() - 1);
         int hosted = masters.get(masters.size() - 1);
-        var other = names.stream().filter(i -> !name(i).equals(name(named))).reduce((first, last) -> last);
+        var other = names.stream().filter(i -> !name(i).equals(name(named))).reduce((_, last) -> last);
         int since = names.get(other.map(names::indexOf).orElse(-1) + 1);
         // The last document that belongs to another cluster.
         int last = other.map(it -> Math.max(it, masters.get(0) < since ? masters.get(0) : 0))

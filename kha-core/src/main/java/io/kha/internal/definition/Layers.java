@@ -111,7 +111,7 @@ final class Layers {
     private static Path real(Path file) {
         try {
             return file.toRealPath();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return file; // a pipe, or reading it will tell
         }
     }
@@ -128,7 +128,7 @@ final class Layers {
         if (!whole || documents.size() == 1) {
             return documents.stream()
                     .findFirst()
-                    .filter(only -> whole)
+                    .filter(_ -> whole)
                     .map(only -> only.fields().containsKey("leaving") ? Overlay.of(documents, context) : only);
         }
         var merged = Overlay.of(documents, context);

@@ -75,7 +75,7 @@ final class LeavingHosts {
             for (var host : hosts) {
                 Stream.of(name(host), address(host))
                         .distinct()
-                        .forEach(word -> byWord.computeIfAbsent(word, any -> new ArrayList<>())
+                        .forEach(word -> byWord.computeIfAbsent(word, _ -> new ArrayList<>())
                                 .add(new Listed(host, hosts.size() > 1, owner, key)));
             }
         }
@@ -83,7 +83,7 @@ final class LeavingHosts {
     }
 
     private List<Value> expanded(Value item) {
-        return expansions.computeIfAbsent(item, any -> {
+        return expansions.computeIfAbsent(item, _ -> {
             var hosts = HostsCodec.isTooMany(quiet) ? List.<Value>of() : HostsCodec.expanded(item, quiet);
             return hosts.isEmpty() ? List.of(item) : hosts;
         });
@@ -145,7 +145,7 @@ final class LeavingHosts {
         var listing = mentions.stream().filter(it -> it.list.equals("hosts")).map(Listed::owner);
         var ofMasters = items(merged, "pools").stream()
                 .filter(pool -> Overlay.text(pool, "name").equals("masters"))
-                .filter(pool -> mentions.stream().anyMatch(it -> it.list.equals("masters")));
+                .filter(_ -> mentions.stream().anyMatch(it -> it.list.equals("masters")));
         return Stream.concat(listing, ofMasters).findFirst();
     }
 

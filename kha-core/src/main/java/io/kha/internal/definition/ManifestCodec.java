@@ -123,7 +123,7 @@ record ManifestCodec<T>(
 
     private static Optional<String> secret(GivenManifest given) {
         return Optional.of(given.text())
-                .filter(text -> given.trouble().isEmpty())
+                .filter(_ -> given.trouble().isEmpty())
                 .flatMap(text -> ManifestSecrets.in(text).stream().findFirst())
                 .map(found -> "the manifest has the data of the Secret " + Shown.quoted(found.secret())
                         + ", which every reader of the definition can see");

@@ -25,7 +25,7 @@ final class NetworkSettings {
                             "The manifest of a CNI plugin, such as Calico or Cilium: a file on the machine that runs kha, an http or https URL, or inline YAML.",
                             ManifestCodec.NETWORK,
                             cni -> cni,
-                            (none, given) -> given)
+                            (_, given) -> given)
                     .required(
                             "podSubnet",
                             "10.244.0.0/16",
@@ -42,7 +42,7 @@ final class NetworkSettings {
                             "The Helm chart of a CNI plugin, with the same keys as a chart under addons.install.",
                             AddonSettings.CHART,
                             cni -> cni.chart().orElse(null),
-                            (none, chart) -> Cni.chart("", chart))
+                            (_, chart) -> Cni.chart("", chart))
                     .required(
                             "podSubnet",
                             "10.244.0.0/16",
@@ -59,7 +59,7 @@ final class NetworkSettings {
                             "Several charts and manifests that together install a CNI plugin, in installation order. Entries have the same keys as under addons.install.",
                             new ListCodec<>(AddonSettings.ADDON),
                             Cni::addons,
-                            (none, addons) -> Cni.install("", addons.toArray(Addon[]::new))));
+                            (_, addons) -> Cni.install("", addons.toArray(Addon[]::new))));
 
     static final ChoiceCodec<Cni> NETWORK = ChoiceCodec.<Cni>correcting(NetworkSettings::meant)
             .or(
@@ -143,7 +143,7 @@ final class NetworkSettings {
                     "addresses",
                     "{m1: \"fd00::11\"}",
                     "Each node's address in the second IP family, keyed by the host's name or primary address.",
-                    new MapCodec<>(TEXT, host -> "\"fd00::11\""),
+                    new MapCodec<>(TEXT, _ -> "\"fd00::11\""),
                     DualStack::addresses,
                     NetworkSettings::withAddresses);
 
@@ -187,7 +187,7 @@ final class NetworkSettings {
                                 + " or later. kha uses the official Helm chart, and derives the chart's values from the definition.",
                         TEXT,
                         version,
-                        (none, given) -> make.apply("", given));
+                        (_, given) -> make.apply("", given));
         return withPodSubnet(section)
                 .including(
                         AddonSettings.ofNetwork(project.chart("")),

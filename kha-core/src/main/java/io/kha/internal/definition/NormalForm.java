@@ -50,7 +50,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
     private static final String JOB = "maintenance.job.";
     /** The form of a cluster whose charts are in this inventory, without their hidden values. */
     public static NormalForm of(Cluster cluster, Inventory inventory) {
-        return withValues(cluster, inventory).keeping(text -> false);
+        return withValues(cluster, inventory).keeping(_ -> false);
     }
 
     /** The same with all inline values that do not look secret. Store only what {@link #keeping} leaves of it. */
@@ -86,7 +86,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
 
     /** Any definition as YAML, without the hidden values of charts. */
     public static String withoutValues(String yaml) {
-        return ValuesCodec.withheldIn(yaml, text -> false, new TreeMap<>());
+        return ValuesCodec.withheldIn(yaml, _ -> false, new TreeMap<>());
     }
 
     /** Whether both are of one definition. Earlier releases recorded no {@link #HIDDEN} digests. */
@@ -147,11 +147,11 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
         var all = new TreeMap<String, String>();
         for (var chart : Charts.of(cluster)) {
             Optional.ofNullable(inventory.programs().get(Charts.ARCHIVE + chart.name()))
-                    .filter(archive -> chart.path().isPresent())
+                    .filter(_ -> chart.path().isPresent())
                     .ifPresent(archive -> all.put("addons." + chart.name(), digest(archive)));
             if (!chart.values().isEmpty() || !chart.valuesSource().isEmpty()) {
                 Object values = masked
-                        ? ChartValues.masked(JSON.valueToTree(chart.values()), WITHHELD, text -> false)
+                        ? ChartValues.masked(JSON.valueToTree(chart.values()), WITHHELD, _ -> false)
                         : chart.values();
                 all.put("addons." + chart.name() + ".values", ofText.apply(ChartValues.json(values)));
             }

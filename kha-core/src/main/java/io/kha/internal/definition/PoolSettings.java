@@ -81,7 +81,7 @@ final class PoolSettings {
                     "SSH settings for the pool's hosts. They override the top-level ssh settings.",
                     SshSettings.OF_POOL,
                     Pool::ssh,
-                    (pool, ssh) -> pool.ssh(before -> ssh));
+                    (pool, ssh) -> pool.ssh(_ -> ssh));
 
     static final Codec<List<Pool>> POOLS = new ListCodec<>(new SectionCodec<>(POOL));
 

@@ -16,7 +16,7 @@ final class RepositoryCodec implements Codec<String> {
             new ContentCodec<>(false, GivenText::of, text -> text, ContentCodec.Flaw::ofText);
 
     /** The same for a text with a login. */
-    private static final Codec<String> SECRET = new ContentCodec<>(true, GivenText::of, text -> "");
+    private static final Codec<String> SECRET = new ContentCodec<>(true, GivenText::of, _ -> "");
 
     private RepositoryCodec() {}
 

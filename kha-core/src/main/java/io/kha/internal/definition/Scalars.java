@@ -23,15 +23,15 @@ final class Scalars {
     static final Codec<String> TEXT = new Scalar<>(
             "a string",
             Schema.of("type", List.of("string", "number")),
-            (s, r) -> s.plain() && s.text().matches("true|false") ? Optional.empty() : Optional.of(s.text()),
+            (s, _) -> s.plain() && s.text().matches("true|false") ? Optional.empty() : Optional.of(s.text()),
             t -> t,
-            text -> Optional.empty());
+            _ -> Optional.empty());
 
     /** The value of a kernel setting, where a switch is 1 or 0. */
     static final Codec<String> SYSCTL = new Scalar<>(
             "a number or a string",
             TEXT.schema(),
-            (s, r) -> Optional.of(s.text())
+            (s, _) -> Optional.of(s.text())
                     .filter(text -> !s.plain() || truth(text).isEmpty()),
             t -> t,
             text -> truth(text).map(on -> on ? "1" : "0"));
@@ -40,20 +40,20 @@ final class Scalars {
     static final Codec<String> FLAG = new Scalar<>(
             "a single value",
             Schema.of("type", List.of("string", "number", "boolean")),
-            (s, r) -> Optional.of(s.text()),
+            (s, _) -> Optional.of(s.text()),
             t -> t,
-            text -> Optional.empty());
+            _ -> Optional.empty());
 
     static final Codec<Integer> NUMBER = new Scalar<>(
             "a whole number",
             Schema.of("type", List.of("integer", "string"), "pattern", "^" + WHOLE + "$"),
-            (s, r) -> WHOLE.matcher(s.text()).matches() ? Optional.of(Integer.valueOf(s.text())) : Optional.empty(),
+            (s, _) -> WHOLE.matcher(s.text()).matches() ? Optional.of(Integer.valueOf(s.text())) : Optional.empty(),
             n -> n,
             Meant::number);
 
     /** {@code true} or {@code false}. */
     static final Codec<Boolean> SWITCH = new Scalar<>(
-            "true or false", Schema.of("type", "boolean"), (s, r) -> truth(s.text()), on -> on, Meant::truth);
+            "true or false", Schema.of("type", "boolean"), (s, _) -> truth(s.text()), on -> on, Meant::truth);
 
     /** A path on this machine, relative to the document's folder. Written as an absolute path, because the reader may use another folder. */
     static final Codec<Path> PATH = new Scalar<>(
@@ -61,12 +61,12 @@ final class Scalars {
             Schema.of("type", "string"),
             Scalars::path,
             path -> path.toAbsolutePath().toString(),
-            text -> Optional.empty());
+            _ -> Optional.empty());
 
     static final Codec<Duration> TIME_SPAN = new Scalar<>(
             "a duration in d, h, m or s",
             Schema.of("type", "string", "pattern", "^" + TIME + "$"),
-            (s, r) -> time(s.text()),
+            (s, _) -> time(s.text()),
             Shown::time,
             Meant::time);
 
@@ -82,7 +82,7 @@ final class Scalars {
         return new Scalar<>(
                 String.join(" or ", words.keySet()),
                 Schema.of("enum", List.copyOf(words.keySet())),
-                (s, r) -> Optional.ofNullable(words.get(s.text())),
+                (s, _) -> Optional.ofNullable(words.get(s.text())),
                 name::apply,
                 text -> Spelling.nearest(text, words.keySet()));
     }
@@ -96,7 +96,7 @@ final class Scalars {
         var text = scalar.text().strip();
         try {
             return text.isEmpty() ? Optional.empty() : context.path(scalar, text);
-        } catch (InvalidPathException e) {
+        } catch (InvalidPathException _) {
             return Optional.empty();
         }
     }
@@ -111,7 +111,7 @@ final class Scalars {
         try {
             return Optional.of(Duration.parse(
                     ("P" + text.substring(0, days) + (rest.isEmpty() ? "" : "T" + rest)).toUpperCase(Locale.ROOT)));
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             return Optional.empty(); // larger than a Duration
         }
     }

@@ -40,7 +40,7 @@ final class Section<R, W> {
 
     /** Returns a section whose keys all have defaults. */
     static <T> Section<T, T> of(Supplier<T> start) {
-        return new Section<>(start, value -> start.get());
+        return new Section<>(start, _ -> start.get());
     }
 
     /** Returns a section for a type whose factory takes the value of the first key. */
@@ -53,7 +53,7 @@ final class Section<R, W> {
             Function<T, M> getter,
             Function<M, T> make) {
         return new Section<T, T>(() -> make.apply(otherwise), value -> make.apply(getter.apply(value)))
-                .required(name, example, description, codec, getter, (none, main) -> make.apply(main));
+                .required(name, example, description, codec, getter, (_, main) -> make.apply(main));
     }
 
     /** Returns empty if the value is the default. */

@@ -53,13 +53,7 @@ final class Settings {
     /** The keys of the top level. */
     static final Section<Draft, Cluster.Builder> CLUSTER = new Section<Draft, Cluster.Builder>(
                     () -> Cluster.builder(""), draft -> Draft.named(draft.name()))
-            .required(
-                    "name",
-                    "prod",
-                    "The name of the cluster.",
-                    TEXT,
-                    Draft::name,
-                    (none, name) -> Cluster.builder(name))
+            .required("name", "prod", "The name of the cluster.", TEXT, Draft::name, (_, name) -> Cluster.builder(name))
             .required(
                     "kubernetes",
                     "1.36.2",
@@ -157,7 +151,7 @@ final class Settings {
                     "CoreDNS settings. kha leaves any setting that you omit as it is in the cluster.",
                     new SectionCodec<>(DnsSettings.DNS),
                     Draft::dns,
-                    (builder, dns) -> builder.dns(before -> dns))
+                    (builder, dns) -> builder.dns(_ -> dns))
             .key(
                     "serviceProxy",
                     "none",
@@ -199,7 +193,7 @@ final class Settings {
                     "How kha downloads binaries that have no other source in the definition. Requires Kubernetes 1.24 or later. Default: kha downloads from each project's site, or downloads nothing if programs is set.",
                     new SectionCodec<>(DownloadSettings.DOWNLOADS),
                     Draft::downloads,
-                    (builder, downloads) -> builder.downloads(before -> downloads))
+                    (builder, downloads) -> builder.downloads(_ -> downloads))
             .key(
                     "images",
                     "{repository: registry.example.org/k8s}",
@@ -241,7 +235,7 @@ final class Settings {
                     "How nodes are taken out of service for upgrades and updates.",
                     new SectionCodec<>(MaintenanceSettings.MAINTENANCE),
                     Draft::maintenance,
-                    (builder, maintenance) -> builder.maintenance(before -> maintenance))
+                    (builder, maintenance) -> builder.maintenance(_ -> maintenance))
             .key(
                     "binaries",
                     "{}",
@@ -255,7 +249,7 @@ final class Settings {
                     "How kha connects to the hosts over SSH. Changing these settings does not change any host or plan.",
                     SshSettings.OF_CLUSTER,
                     draft -> draft.ssh().hosts(Map.of()),
-                    (builder, ssh) -> builder.ssh(before -> ssh));
+                    (builder, ssh) -> builder.ssh(_ -> ssh));
 
     private Settings() {}
 

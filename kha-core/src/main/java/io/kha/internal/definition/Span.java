@@ -58,7 +58,7 @@ final class Span {
         var plain = Whitespace.breaking(text).replace("\\/", "//");
         try {
             return document(plain);
-        } catch (YAMLException e) { // tabs between values; each replacement keeps the indexes
+        } catch (YAMLException _) { // tabs between values; each replacement keeps the indexes
             return document(plain.replace('\t', ' ').replace("\\'", "''"));
         }
     }

@@ -44,7 +44,7 @@ final class TerraformOutput {
                             + text.substring((int) start.getCharOffset(), (int) end.getCharOffset()));
                 }
             }
-        } catch (JacksonException e) { // its message quotes the text
+        } catch (JacksonException _) { // its message quotes the text
             return refused(
                     "the Terraform outputs are cut off, or are not JSON",
                     "write the file again with `terraform output -json`",

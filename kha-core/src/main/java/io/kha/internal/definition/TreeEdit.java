@@ -169,7 +169,7 @@ record TreeEdit(Splices text, List<?> leaving) {
         Function<Object, Object> identity = shape.needsName() ? Overrides::name : item -> item;
         if (isHost(shape)) {
             var ranges = new RangedHosts(items(span.value()));
-            before = ranges.folded(ranges.withLeaving(old, old, any -> true));
+            before = ranges.folded(ranges.withLeaving(old, old, _ -> true));
             after = ranges.folded(ranges.withLeaving(old, wanted, this::leaves));
             identity = ranges::identity;
         }
@@ -224,7 +224,7 @@ record TreeEdit(Splices text, List<?> leaving) {
     private static TreeMap<Integer, Integer> common(List<Object> before, List<Object> after) {
         var places = new HashMap<Object, ArrayDeque<Integer>>();
         for (int j = 0; j < after.size(); j++) {
-            places.computeIfAbsent(after.get(j), any -> new ArrayDeque<>()).add(j);
+            places.computeIfAbsent(after.get(j), _ -> new ArrayDeque<>()).add(j);
         }
         var partner = new int[before.size()];
         var previous = new int[before.size()];

@@ -65,12 +65,12 @@ final class UnknownKeys {
         var remedies = new ArrayList<String>();
         near.ifPresent(key -> remedies.add("write " + key));
         Meant.noKubeProxy(value)
-                .filter(remedy -> name.equals("kubeProxy"))
+                .filter(_ -> name.equals("kubeProxy"))
                 .or(() -> Optional.of(
                                 "add repository for a remote chart; or remove version, because a local chart has its version in Chart.yaml")
-                        .filter(remedy -> name.equals("version") && known.contains("chart")))
+                        .filter(_ -> name.equals("version") && known.contains("chart")))
                 .or(() -> Optional.of("remove the key: mtu applies only to network.bridge")
-                        .filter(remedy -> name.equals("mtu") && given.where().equals("network")))
+                        .filter(_ -> name.equals("mtu") && given.where().equals("network")))
                 .or(() -> parent(name, given, known.contains("ssh"), context))
                 .or(() -> Spelling.nearest(name, known)
                         .filter(key -> near.isEmpty() && Spelling.distance(name, key) <= 1)

@@ -89,7 +89,7 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
         return new Values(
                 mapping(YamlTrees.read(text).get(0)),
                 values.files(),
-                values.text().map(plain -> text));
+                values.text().map(_ -> text));
     }
 
     private static Map<String, Object> mapping(JsonNode tree) {

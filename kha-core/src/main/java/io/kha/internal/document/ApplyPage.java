@@ -135,7 +135,7 @@ public final class ApplyPage {
     private List<Map<String, ?>> rows() {
         var bars = new HashMap<String, List<Map<String, ?>>>();
         all.values()
-                .forEach(work -> bars.computeIfAbsent(work.host(), host -> new ArrayList<>())
+                .forEach(work -> bars.computeIfAbsent(work.host(), _ -> new ArrayList<>())
                         .add(bar(work)));
         var drawn = new ArrayList<Map<String, ?>>();
         rows.forEach((host, number) -> drawn.add(Bar.row(host, number, bars.getOrDefault(host, List.of()))));

@@ -50,7 +50,7 @@ final class Form<T> {
     /** Leaves these keys out if their values are empty or false. */
     Form<T> optional(String... names) {
         for (var name : names) {
-            parts.add((it, json) -> EMPTY.forEach(empty -> json.remove(name, empty)));
+            parts.add((_, json) -> EMPTY.forEach(empty -> json.remove(name, empty)));
         }
         return this;
     }
@@ -58,7 +58,7 @@ final class Form<T> {
     /** Cuts these durations to milliseconds. */
     Form<T> inMillis(String... names) {
         for (var name : names) {
-            parts.add((it, json) -> json.computeIfPresent(name, (key, time) -> cut(time)));
+            parts.add((_, json) -> json.computeIfPresent(name, (_, time) -> cut(time)));
         }
         return this;
     }

@@ -79,7 +79,7 @@ public final class Forms {
                     .key("problems", Forms::reasons)
                     .optional("problems"),
             new Form<>(KhaException.class)
-                    .key("outcome", it -> "error")
+                    .key("outcome", _ -> "error")
                     .keys("code", "retryable")
                     .key("message", it -> String.valueOf(it.getMessage()).strip())
                     .keys("diagnostics"),
@@ -98,7 +98,7 @@ public final class Forms {
             new Form<>(Health.class).keys("state", "failuresTolerated", "reason", "differs"),
             new Form<>(Diagnosis.class).key("findings", it -> it.report().findings()),
             new Form<>(ClusterStatus.class)
-                    .key("format", it -> 1)
+                    .key("format", _ -> 1)
                     .keys("cluster", "at", "complete", "apiVersion", "health")
                     .key("leaders", Forms::leaders)
                     .keys("hosts", "otherNodes", "etcd", "certificates", "unfinished", "unknown", "diagnostics")
@@ -119,7 +119,7 @@ public final class Forms {
             new Form<>(Metrics.class).keys("samples"),
             new Form<>(Drill.class).key("cluster", it -> it.cluster().name()).keys("parts", "skipped"),
             new Form<>(DrillReport.class)
-                    .key("format", it -> 1)
+                    .key("format", _ -> 1)
                     .keys("cluster", "began", "ended", "passed", "requests", "failedRequests", "p99", "longestOutage")
                     .keys("writes", "lostWrites", "acts", "skipped", "health", "problems", "diagnostics")
                     .inMillis("p99", "longestOutage")

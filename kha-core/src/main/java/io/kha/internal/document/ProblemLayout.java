@@ -71,7 +71,7 @@ public final class ProblemLayout {
 
     /** The problems of each block that {@link #all} shows. */
     public static Collection<List<Diagnostic>> groups(List<Diagnostic> problems, List<Host> hosts) {
-        var addresses = hosts.stream().collect(Collectors.toMap(Host::name, Host::address, (a, b) -> a));
+        var addresses = hosts.stream().collect(Collectors.toMap(Host::name, Host::address, (a, _) -> a));
         return Lists.grouped(problems, it -> label(it) + RootCauses.general(words(it), it.where(), addresses))
                 .values();
     }
@@ -121,7 +121,7 @@ public final class ProblemLayout {
             var then = actions.size() > 1 ? ", then plan again" : "";
             return Optional.of(Fix.of(Remedy.REACH.in(Wording.COMMAND, Lists.few(hosts)) + then, List.of()));
         }
-        return wording.filter(any -> actions.stream().allMatch(Remedy.RETRY::is) && hosts.size() > 1)
+        return wording.filter(_ -> actions.stream().allMatch(Remedy.RETRY::is) && hosts.size() > 1)
                 .map(it -> Remedy.PLAN_WITHOUT.mention(hosts).text(it))
                 .map(option -> Fix.of("or plan without them: " + option, List.of()));
     }

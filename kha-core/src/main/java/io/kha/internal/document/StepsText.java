@@ -23,7 +23,7 @@ public final class StepsText {
     public static String of(List<PlannedStep> steps) {
         var groups = new LinkedHashMap<List<Object>, Group>();
         for (var step : steps) {
-            groups.computeIfAbsent(List.of(heading(step), step.diff()), key -> new Group(step, new ArrayList<>()))
+            groups.computeIfAbsent(List.of(heading(step), step.diff()), _ -> new Group(step, new ArrayList<>()))
                     .hosts()
                     .add(step.host());
         }

@@ -106,7 +106,7 @@ public record Stored(String document, String path, @Nullable Object value) {
     public Instant time() {
         try {
             return OffsetDateTime.parse(text()).toInstant();
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException _) {
             throw wrong("is not a time such as 2026-01-31T12:00:00Z");
         }
     }

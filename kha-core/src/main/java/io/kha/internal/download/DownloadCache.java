@@ -46,7 +46,7 @@ public final class DownloadCache {
         try {
             var known = wanted.pinned().isPresent() ? wanted.pinned() : Store.note(checksumNote(wanted));
             return known.isPresent() && Files.isRegularFile(file(wanted, known.get()));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false; // fetch says why
         }
     }
@@ -62,7 +62,7 @@ public final class DownloadCache {
                     ? known.get()
                     : listed(wanted);
             var file = file(wanted, sha256);
-            try (var lock = store.lock(sha256, wanted.name())) {
+            try (var _ = store.lock(sha256, wanted.name())) {
                 if (!store.isUntouched(file)) {
                     if (!Files.isRegularFile(file) || !Disk.sha256(file).equals(sha256)) {
                         Disk.delete(file);
@@ -96,7 +96,7 @@ public final class DownloadCache {
         try {
             Stop.check(watcher);
             if (!store.isUntouched(file)) {
-                try (var lock = store.lock(sha256, name)) {
+                try (var _ = store.lock(sha256, name)) {
                     if (!store.isUntouched(file)) {
                         watcher.unpacking(name, size);
                         if (!copied(origin, sha256, size, file)) {
@@ -135,7 +135,7 @@ public final class DownloadCache {
             if (store.isUntouched(into)) {
                 return into;
             }
-            try (var lock =
+            try (var _ =
                     store.lock(archive.sha256(), String.valueOf(archive.file().getFileName()))) {
                 if (!store.isUntouched(into)) {
                     var part = store.partial(archive.sha256() + ".unpacked");

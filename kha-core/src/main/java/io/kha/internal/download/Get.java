@@ -95,7 +95,7 @@ final class Get implements AutoCloseable {
         URI target;
         try {
             target = address.resolve(new URI(location.startsWith("?") ? address.getRawPath() + location : location));
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             throw noTarget();
         }
         if (location.isEmpty() || !Addresses.isValid(target)) {
@@ -131,7 +131,7 @@ final class Get implements AutoCloseable {
                 }
                 open = Sockets.secure(open, address, network.authorities());
             }
-            write(open, request(proxy.filter(p -> !Addresses.isTls(address)), range));
+            write(open, request(proxy.filter(_ -> !Addresses.isTls(address)), range));
             return new HttpAnswer(new BufferedInputStream(open.getInputStream(), 64 << 10));
         } catch (Failed e) {
             throw e;

@@ -169,7 +169,7 @@ public final class ImageCache {
         for (var each : images(name, top, architectures).entrySet()) {
             var pulled = pulled(name, name.digest().orElse(each.getValue().get(0)), each.getKey());
             var key = String.valueOf(pulled.file().getFileName());
-            try (var lock = store.lock(key, name.toString())) {
+            try (var _ = store.lock(key, name.toString())) {
                 if (!store.isUntouched(pulled.file())) {
                     var work = store.partial(key + ".image");
                     try {

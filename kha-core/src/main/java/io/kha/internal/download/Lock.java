@@ -94,7 +94,7 @@ public final class Lock implements AutoCloseable {
     private boolean isTaken() throws IOException {
         try {
             return channel.tryLock() != null;
-        } catch (OverlappingFileLockException e) {
+        } catch (OverlappingFileLockException _) {
             return false; // a copy of kha in another class loader has it
         }
     }

@@ -27,7 +27,7 @@ final class Manifest {
         this.bytes = bytes;
         try {
             json = JsonTrees.read(bytes);
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw Failed.lasting(
                     "the server's answer is not an image manifest", "check that the address belongs to a registry");
         }

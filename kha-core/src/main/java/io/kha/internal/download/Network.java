@@ -203,7 +203,7 @@ public record Network(
     static URI address(HttpProxy proxy) {
         try {
             return Addresses.require(new URI(proxy.url()));
-        } catch (URISyntaxException e) { // its message could show a password
+        } catch (URISyntaxException _) { // its message could show a password
             throw ErrorCode.INVALID_DEFINITION.exception(
                     Shown.quoted(proxy.url()) + " is not the address of a proxy",
                     "give one such as http://proxy.example.org:3128");

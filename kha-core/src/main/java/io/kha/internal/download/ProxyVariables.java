@@ -50,7 +50,7 @@ final class ProxyVariables {
         URI address;
         try {
             address = new URI(scheme + "://" + parts.group("server"));
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             return Optional.empty();
         }
         if (!Addresses.isValid(address)) {

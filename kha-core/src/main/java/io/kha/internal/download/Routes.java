@@ -35,7 +35,7 @@ public final class Routes {
         if (onlyDirect.contains(origin)) {
             try {
                 return withCas(network.bypassing(), request);
-            } catch (Failed e) {
+            } catch (Failed _) {
                 Stop.check(watcher);
                 onlyDirect.remove(origin);
             }
@@ -88,7 +88,7 @@ public final class Routes {
             return request.over(route);
         } catch (Failed e) {
             var environment =
-                    network.machine().filter(any -> e.is(Failed.Trait.TLS)).orElseThrow(() -> e);
+                    network.machine().filter(_ -> e.is(Failed.Trait.TLS)).orElseThrow(() -> e);
             try {
                 return request.over(route.trusting(SystemCas.pem(environment)));
             } catch (Failed again) {

@@ -48,7 +48,7 @@ final class Skopeo {
             var words = new ArrayList<>(List.of("inspect", option));
             words.addAll(access("--", work.folder()));
             words.add(source(path));
-            run(words, work.folder(), work.folder(), bytes -> {});
+            run(words, work.folder(), work.folder(), _ -> {});
             return Files.readAllBytes(work.folder().resolve("out"));
         }
     }
@@ -131,7 +131,7 @@ final class Skopeo {
         while (process.destroyForcibly().isAlive()) {
             try {
                 process.waitFor();
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 interrupted = true;
             }
         }
@@ -165,7 +165,7 @@ final class Skopeo {
                 sum += Files.isRegularFile(path) ? Files.size(path) : 0;
             }
             return sum;
-        } catch (NoSuchFileException | UncheckedIOException e) {
+        } catch (NoSuchFileException | UncheckedIOException _) {
             return before; // it has just renamed a blob
         }
     }

@@ -48,7 +48,7 @@ final class Sockets {
                         socket.connect(new InetSocketAddress(address, Addresses.port(server)), timeout);
                         return socket;
                     });
-                } catch (SocketTimeoutException e) {
+                } catch (SocketTimeoutException _) {
                     socket.close();
                 } catch (IOException e) {
                     socket.close();
@@ -135,7 +135,7 @@ final class Sockets {
                     while (true) {
                         try {
                             return in.read(into, from, most);
-                        } catch (SocketTimeoutException e) {
+                        } catch (SocketTimeoutException _) {
                             requireGoingOn(start, stall, watcher);
                         }
                     }

@@ -39,7 +39,7 @@ final class Store {
     boolean isUntouched(Path path) throws IOException {
         try {
             return note(stateNote(path)).equals(Optional.of(state(path)));
-        } catch (NoSuchFileException | UncheckedIOException e) {
+        } catch (NoSuchFileException | UncheckedIOException _) {
             return false; // another process is replacing it
         }
     }

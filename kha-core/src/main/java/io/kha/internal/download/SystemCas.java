@@ -86,7 +86,7 @@ final class SystemCas {
             return Stream.of(block(CertificateFactory.getInstance("X.509")
                     .generateCertificate(der)
                     .getEncoded()));
-        } catch (CertificateException | IllegalArgumentException e) {
+        } catch (CertificateException | IllegalArgumentException _) {
             return Stream.empty();
         }
     }

@@ -70,7 +70,7 @@ public final class TemporaryFolder implements AutoCloseable {
                     removeIfLeft(other);
                 }
             }
-        } catch (NoSuchFileException | AccessDeniedException e) {
+        } catch (NoSuchFileException | AccessDeniedException _) {
             return; // another process was faster, or the temporary folder cannot be listed
         }
     }
@@ -80,7 +80,7 @@ public final class TemporaryFolder implements AutoCloseable {
             if (lock.tryLock() != null) {
                 delete(other, lock);
             }
-        } catch (IOException | OverlappingFileLockException e) {
+        } catch (IOException | OverlappingFileLockException _) {
             return; // another process or thread was faster
         }
     }

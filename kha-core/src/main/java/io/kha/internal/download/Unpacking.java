@@ -110,7 +110,7 @@ final class Unpacking {
                 throw refused(otherwise);
             }
             return into.resolve(path).normalize();
-        } catch (InvalidPathException e) {
+        } catch (InvalidPathException _) {
             throw refused("a name that this machine cannot give to a file: " + Shown.plain(name));
         }
     }

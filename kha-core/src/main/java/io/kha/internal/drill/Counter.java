@@ -56,7 +56,7 @@ final class Counter {
             if (write(api, "PUT", PATH, next, version(answer.body()))) {
                 confirmed.set(next);
             }
-        } catch (TransportException e) {
+        } catch (TransportException _) {
             return; // the API is away, which is what the drill measures
         }
     }

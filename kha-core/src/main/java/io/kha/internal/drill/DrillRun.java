@@ -212,7 +212,7 @@ public final class DrillRun {
 
     private KhaException withoutLeader(String component) {
         var unknown = leaders.stream()
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .filter(last -> !last.leader(component).known())
                 .map(last -> String.join("; ", last.unknown()))
                 .orElse("");

@@ -83,9 +83,9 @@ final class Users {
             if (answer != null) {
                 counter.compare(answer, before);
             }
-        } catch (TransportException e) {
+        } catch (TransportException _) {
             answered = false;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return;
         } finally {
@@ -97,7 +97,7 @@ final class Users {
     private void write() {
         try {
             counter.up(writer);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -305,7 +305,7 @@ public final class Connections implements AutoCloseable {
             pause(time);
             return host;
         };
-        tasks.submit(new Task(host, true, ""), pause, (done, none) -> then.run());
+        tasks.submit(new Task(host, true, ""), pause, (_, _) -> then.run());
     }
 
     /** Whether there is a connection. */
@@ -316,7 +316,7 @@ public final class Connections implements AutoCloseable {
     /** A host whose lock has just broken, or the API if it has lost its tunnels. Thread-safe. */
     Optional<Host> broken() {
         var cutOff = Optional.ofNullable(api).filter(it -> it.isCutOff(connections));
-        return Leases.firstBroken(leases).or(() -> cutOff.map(it -> Fleet.API));
+        return Leases.firstBroken(leases).or(() -> cutOff.map(_ -> Fleet.API));
     }
 
     /** Returns the work of locking a host again after its lock was lost. Fails if another run has held the lock since. */
@@ -371,14 +371,14 @@ public final class Connections implements AutoCloseable {
                             giveBack(host);
                             return host;
                         },
-                        (done, trouble) -> {});
+                        (_, _) -> {});
             }
             tasks.drain();
-        } catch (CancelledException e) {
+        } catch (CancelledException _) {
             // the run has its outcome already
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-        } catch (RejectedExecutionException e) {
+        } catch (RejectedExecutionException _) {
             tasks.begin(); // nobody would do what waits
         } finally {
             if (tasks.isAborted()) {

@@ -123,7 +123,7 @@ public final class Engine implements AutoCloseable {
     public void endCall() {
         connections.heed(null);
         connections.cancelWhen(() -> false);
-        connections.tasks().whileWaiting(running -> {});
+        connections.tasks().whileWaiting(_ -> {});
     }
 
     public LocalWork local() {
@@ -146,7 +146,7 @@ public final class Engine implements AutoCloseable {
     }
 
     private Outages outages(Cluster cluster) {
-        return outages != null ? outages : outages(cluster, Duration.ZERO, event -> {}, host -> false);
+        return outages != null ? outages : outages(cluster, Duration.ZERO, _ -> {}, _ -> false);
     }
 
     /** For a call that cannot do without a host: throws if it has reached one of another cluster. */
@@ -219,7 +219,7 @@ public final class Engine implements AutoCloseable {
             plan = parts.plan();
             var stale = job.otherCluster(given, fleet)
                     .or(() -> overtaken.filter(
-                            why -> SavedPlanCheck.hasWork(fresh, planner) || !job.isInForce(given, fleet)))
+                            _ -> SavedPlanCheck.hasWork(fresh, planner) || !job.isInForce(given, fleet)))
                     .or(() -> SavedPlanCheck.stale(given, fresh, planner, () -> highlights(job, planner, facts, true)))
                     .or(() -> job.needless(given, fresh, fleet));
             if (stale.isPresent()) {
@@ -272,9 +272,9 @@ public final class Engine implements AutoCloseable {
             throw KhaException.listing(otherwise, Diagnostics.errors(plan.diagnostics()));
         }
         var before = outages;
-        outages = outages(cluster, SHORT_OUTAGE, event -> {}, host -> false);
+        outages = outages(cluster, SHORT_OUTAGE, _ -> {}, _ -> false);
         try {
-            apply(plan, job, "", event -> {}, Cancellation.create(), new SentChanges())
+            apply(plan, job, "", _ -> {}, Cancellation.create(), new SentChanges())
                     .orThrow();
         } finally {
             outages = before;

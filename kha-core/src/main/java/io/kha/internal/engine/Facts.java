@@ -90,7 +90,7 @@ final class Facts {
     }
 
     private OfHost of(Host host) {
-        return hosts.computeIfAbsent(host, h -> new OfHost());
+        return hosts.computeIfAbsent(host, _ -> new OfHost());
     }
 
     /** Keeps the answers of a host that was asked at the time {@code then}. */

@@ -42,7 +42,7 @@ final class FleetView implements PlannedFleet, FleetCache {
 
     private @Nullable FleetView advisory;
     private @Nullable Function<Read.Api, ApiAnswer> assumed;
-    private Predicate<String> postponed = step -> false;
+    private Predicate<String> postponed = _ -> false;
 
     FleetView(Cluster cluster, Facts facts, @Nullable Overlay overlay, Inventory inventory, Cells cells, Instant now) {
         this.cluster = cluster;

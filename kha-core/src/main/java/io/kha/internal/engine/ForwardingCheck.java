@@ -14,7 +14,7 @@ final class ForwardingCheck {
     static List<Problem> warnings(Connections connections, List<Host> masters, int port) throws InterruptedException {
         var refused = new TreeSet<String>();
         for (var master : masters) {
-            connections.tasks().submit(master, () -> tunnel(connections, master, port), (done, trouble) -> {
+            connections.tasks().submit(master, () -> tunnel(connections, master, port), (_, trouble) -> {
                 if (trouble != null && trouble.kind() == TransportException.Kind.REFUSED) {
                     refused.add(master.name());
                 }

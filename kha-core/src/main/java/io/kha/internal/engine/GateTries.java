@@ -130,7 +130,7 @@ record GateTries(
                                     .submit(
                                             host,
                                             connections.epochRetaken(host),
-                                            (epoch, refused) -> unlessHeld(host, refused)));
+                                            (_, refused) -> unlessHeld(host, refused)));
                     tried(new OpResult(-1, "", String.valueOf(trouble.getMessage())));
                 } else if (result != null) {
                     tried(result);
@@ -223,8 +223,7 @@ record GateTries(
         private void end(int exit, Runnable then) {
             listener.accept(new Event.Ended(
                     node.host().name(), node.step().id(), wait.describe(), exit, Duration.between(began, clock.get())));
-            job.ifPresentOrElse(
-                    it -> survey.outages().submit(Fleet.API, it.deletion(), (done, trouble) -> then.run()), then);
+            job.ifPresentOrElse(it -> survey.outages().submit(Fleet.API, it.deletion(), (_, _) -> then.run()), then);
         }
     }
 }

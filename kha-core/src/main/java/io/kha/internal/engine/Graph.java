@@ -151,9 +151,9 @@ final class Graph {
                     own.stream().flatMap(group -> group.hosts().stream()).toList()) {
                 var node = new Node(placement.step(), host, false);
                 nodes.add(node);
-                byHost.computeIfAbsent(host, h -> new ArrayList<>()).add(node);
+                byHost.computeIfAbsent(host, _ -> new ArrayList<>()).add(node);
                 for (var id : List.of(node.step().id(), node.place())) {
-                    byStep.computeIfAbsent(id, s -> new LinkedHashMap<>()).put(host, node);
+                    byStep.computeIfAbsent(id, _ -> new LinkedHashMap<>()).put(host, node);
                 }
             }
         }
@@ -163,7 +163,7 @@ final class Graph {
         Insertions.order(this, recipe.placements());
         if (!repeats.isEmpty()) {
             nodes = withGates(nodes);
-            byHost.replaceAll((host, own) -> withGates(own));
+            byHost.replaceAll((_, own) -> withGates(own));
         }
     }
 
@@ -228,8 +228,8 @@ final class Graph {
 
     /** Lets a step wait until another is done on every host. */
     void follow(String id, String earlier) {
-        after.computeIfAbsent(id, s -> new LinkedHashSet<>()).add(earlier);
-        before.computeIfAbsent(earlier, s -> new LinkedHashSet<>()).add(id);
+        after.computeIfAbsent(id, _ -> new LinkedHashSet<>()).add(earlier);
+        before.computeIfAbsent(earlier, _ -> new LinkedHashSet<>()).add(id);
     }
 
     /**
@@ -254,20 +254,20 @@ final class Graph {
 
     /** Repeats a gate on its own hosts before a node changes something; returns these repeats. */
     private List<Node> repeat(String gate, Node next) {
-        rollingSteps.computeIfAbsent(gate, g -> new HashSet<>()).add(next.step().id());
+        rollingSteps.computeIfAbsent(gate, _ -> new HashSet<>()).add(next.step().id());
         for (var own : at(gate)) {
             var again = new Node(own.step(), own.host(), true);
-            repeats.computeIfAbsent(own, n -> new ArrayList<>()).add(again);
-            remoteGates.computeIfAbsent(next, n -> new ArrayList<>()).add(again);
-            gated.computeIfAbsent(again, n -> new ArrayList<>()).add(next);
+            repeats.computeIfAbsent(own, _ -> new ArrayList<>()).add(again);
+            remoteGates.computeIfAbsent(next, _ -> new ArrayList<>()).add(again);
+            gated.computeIfAbsent(again, _ -> new ArrayList<>()).add(next);
         }
         return remoteGates(next);
     }
 
     /** Lets a node wait for one on another host. */
     void hold(Node node, Node gate) {
-        gates.computeIfAbsent(node, n -> new ArrayList<>()).add(gate);
-        gated.computeIfAbsent(gate, g -> new ArrayList<>()).add(node);
+        gates.computeIfAbsent(node, _ -> new ArrayList<>()).add(gate);
+        gated.computeIfAbsent(gate, _ -> new ArrayList<>()).add(node);
     }
 
     @Nullable

@@ -65,6 +65,6 @@ public final class Heartbeat {
     }
 
     private Optional<Running> operation(Task task) {
-        return Optional.ofNullable(operations.get(task.host.name())).filter(any -> task.awaited.isEmpty());
+        return Optional.ofNullable(operations.get(task.host.name())).filter(_ -> task.awaited.isEmpty());
     }
 }

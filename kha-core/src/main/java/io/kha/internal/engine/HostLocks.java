@@ -40,7 +40,7 @@ public record HostLocks(Connections connections, Cluster cluster) {
         var failures = new LinkedHashMap<Host, TransportException>();
         connections.tasks().begin();
         for (var host : hosts) {
-            connections.tasks().submit(host, how.apply(host), (epoch, trouble) -> {
+            connections.tasks().submit(host, how.apply(host), (_, trouble) -> {
                 if (trouble != null) {
                     failures.put(host, Redactor.of(cluster).masked(trouble));
                 }

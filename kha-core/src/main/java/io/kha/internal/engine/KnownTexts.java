@@ -20,9 +20,9 @@ final class KnownTexts {
 
     void add(String text) {
         if (text.length() >= SHORTEST) {
-            byStart.computeIfAbsent(text.substring(0, SHORTEST), k -> new HashSet<>())
+            byStart.computeIfAbsent(text.substring(0, SHORTEST), _ -> new HashSet<>())
                     .add(text);
-            byEnd.computeIfAbsent(text.substring(text.length() - SHORTEST), k -> new HashSet<>())
+            byEnd.computeIfAbsent(text.substring(text.length() - SHORTEST), _ -> new HashSet<>())
                     .add(text);
         } else if (!text.isEmpty()) { // not as a part of a path or name: the password admin is not meant by admin.conf
             words.put(text, Pattern.compile("(?<![\\w/-]|\\w\\.)" + Pattern.quote(text) + "(?![\\w/-]|\\.\\w)"));

@@ -113,7 +113,7 @@ final class Leases {
             List<Refusal> failures) {
         /** Waits for the command that a cancelled or killed run has left. */
         void take(Host host, int tries) {
-            outages.submit(host, connections.epoch(host), (epoch, trouble) -> {
+            outages.submit(host, connections.epoch(host), (_, trouble) -> {
                 if (trouble == null) {
                     return;
                 }

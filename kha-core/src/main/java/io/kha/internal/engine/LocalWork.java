@@ -64,7 +64,7 @@ public final class LocalWork {
     private static void join(Thread thread) {
         try {
             thread.join();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             join(thread);
             Thread.currentThread().interrupt();
         }

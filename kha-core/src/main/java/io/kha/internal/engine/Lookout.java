@@ -129,7 +129,7 @@ record Lookout(Cluster cluster, Job job, Connections connections, Supplier<Insta
         private boolean stop(String run) throws InterruptedException {
             try {
                 return logs(host).stop(run, epoch.run());
-            } catch (TransportException e) {
+            } catch (TransportException _) {
                 return false; // the failure says that the command goes on
             }
         }

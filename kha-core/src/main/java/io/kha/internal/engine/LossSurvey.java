@@ -51,10 +51,10 @@ record LossSurvey(Job job, Graph graph, Facts facts, Survey survey, Fleet fleet)
                     var losses = Lists.concat(
                             node.step() instanceof Destructive it ? it.losses(seen, fleet) : List.<Loss>of(),
                             job.overwritten(Objects.requireNonNull(planned.get(place(node))), seen, fleet));
-                    planned.computeIfPresent(place(node), (place, step) -> StepLosses.with(step, losses));
+                    planned.computeIfPresent(place(node), (_, step) -> StepLosses.with(step, losses));
                 } catch (UnknownRead u) {
                     if (u.why() == UnknownRead.Why.UNASKED) {
-                        missing.computeIfAbsent(u.host(), host -> new LinkedHashSet<>())
+                        missing.computeIfAbsent(u.host(), _ -> new LinkedHashSet<>())
                                 .addAll(u.reads());
                         continue;
                     }

@@ -76,11 +76,11 @@ final class NodeTurns {
 
     private void await(Turn turn, Host host) {
         boolean runs = waiting.containsKey(turn);
-        var hosts = waiting.computeIfAbsent(turn, it -> new HashSet<>());
+        var hosts = waiting.computeIfAbsent(turn, _ -> new HashSet<>());
         hosts.add(host);
         if (!runs) {
             tries.start(turn.node(), (Op.Await) turn.op(), () -> {
-                passed.computeIfAbsent(turn.node(), node -> new HashSet<>()).add(turn.op());
+                passed.computeIfAbsent(turn.node(), _ -> new HashSet<>()).add(turn.op());
                 inherited.remove(turn);
                 waiting.remove(turn);
                 hosts.forEach(schedule::wake);

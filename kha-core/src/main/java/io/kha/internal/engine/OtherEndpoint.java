@@ -31,7 +31,7 @@ record OtherEndpoint(Cluster cluster, String hostPort) {
                 .distinct()
                 .toList();
         return servers.stream()
-                .filter(it -> servers.size() == 1)
+                .filter(_ -> servers.size() == 1)
                 .filter(it -> !it.equalsIgnoreCase(cluster.endpoint().hostPort()))
                 .filter(it -> !it.matches(LOCAL + cluster.kubeadm().bindPort()))
                 .map(it -> new OtherEndpoint(cluster, it))

@@ -80,7 +80,7 @@ final class Outages {
     <T> void submit(Host host, Tasks.Work<T> work, Tasks.Done<T> done) {
         var attempts = new Attempts<>(host, work, done);
         if (host.equals(Fleet.API) && broken.containsKey(host)) {
-            reachMasters(wereLost -> attempts.attempt());
+            reachMasters(_ -> attempts.attempt());
         } else {
             attempts.attempt();
         }
@@ -132,7 +132,7 @@ final class Outages {
             return host;
         };
         var tasks = connections.tasks();
-        tasks.submit(new Task(host, true, "a connection"), sleep, (done, interrupted) -> tasks.unlessCancelled(retry));
+        tasks.submit(new Task(host, true, "a connection"), sleep, (_, _) -> tasks.unlessCancelled(retry));
     }
 
     private boolean isWorthRetrying(TransportException trouble) {
@@ -182,7 +182,7 @@ final class Outages {
                 listener.accept(event);
             }
             // The locks of idle hosts have expired too, and another run may have taken them.
-            reach(event == null && backoff == null ? List.of() : idleAndUnlocked(), lost -> done.accept(result, null));
+            reach(event == null && backoff == null ? List.of() : idleAndUnlocked(), _ -> done.accept(result, null));
         }
 
         private void failed(TransportException trouble) {
@@ -247,7 +247,7 @@ final class Outages {
             Tasks.Work<?> work = unlocked
                     ? connections.epochRetaken(host)
                     : () -> connections.execute(host, Batch.reading(List.of()), Watch.NONE);
-            connections.tasks().submit(host, work, (result, trouble) -> {
+            connections.tasks().submit(host, work, (_, trouble) -> {
                 if (wasLost || trouble != null) {
                     lost.add(host);
                 }

@@ -83,7 +83,7 @@ final class Overlay {
 
     /** Adds the effect of an operation. */
     void lay(Host host, Op op) {
-        var map = laid.computeIfAbsent(host, h -> new LinkedHashMap<>());
+        var map = laid.computeIfAbsent(host, _ -> new LinkedHashMap<>());
         switch (op) {
             case Op.WriteFile w -> file(map, w);
             case Op.MakeDirectory(var path, var mode, var owner) ->

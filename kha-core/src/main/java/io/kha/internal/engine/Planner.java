@@ -148,7 +148,7 @@ final class Planner {
     private Map<Host, Set<Read<?>>> missing() {
         var missing = new LinkedHashMap<Host, Set<Read<?>>>();
         asking.values()
-                .forEach(u -> missing.computeIfAbsent(u.host(), h -> new LinkedHashSet<>())
+                .forEach(u -> missing.computeIfAbsent(u.host(), _ -> new LinkedHashSet<>())
                         .addAll(u.reads()));
         return missing;
     }

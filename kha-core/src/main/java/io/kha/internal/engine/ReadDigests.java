@@ -65,7 +65,7 @@ final class ReadDigests {
 
     /** Notes that the decision depends on whether a host answers, and returns the reads that it has used there. */
     Set<Read<?>> asked(Host host) {
-        return used.computeIfAbsent(host, any -> new HashSet<>());
+        return used.computeIfAbsent(host, _ -> new HashSet<>());
     }
 
     /** Ends a decision for a change. Reads that the step itself changes on its host do not count: the plan's diff shows them. */
@@ -119,7 +119,7 @@ final class ReadDigests {
     }
 
     private String id(Read<?> read) {
-        return ids.computeIfAbsent(read, any -> TextDigest.of(read.toString()).substring(0, ID_LENGTH));
+        return ids.computeIfAbsent(read, _ -> TextDigest.of(read.toString()).substring(0, ID_LENGTH));
     }
 
     /** Empty before format 4, which did not name the reads. */
@@ -127,8 +127,7 @@ final class ReadDigests {
         return Stream.of(seen.split(" "))
                 .map(entry -> entry.split("=", 2))
                 .filter(entry -> entry.length == 2)
-                .collect(
-                        Collectors.toMap(entry -> entry[0], entry -> entry[1], (first, second) -> first, TreeMap::new));
+                .collect(Collectors.toMap(entry -> entry[0], entry -> entry[1], (first, _) -> first, TreeMap::new));
     }
 
     private static String written(Map<String, String> hosts) {
@@ -203,7 +202,7 @@ final class ReadDigests {
             var tree = JSON.readTree(body);
             strip(tree);
             return tree.toString();
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return body;
         }
     }

@@ -107,7 +107,7 @@ final class Recorder {
     private void write(Host master, List<Op.WriteFile> ops, boolean again) {
         told.add(master);
         var epoch = connections.epoch(master);
-        Consumer<String> failed = again ? why -> writeAgain(master, ops) : why -> warn(master.name(), why);
+        Consumer<String> failed = again ? _ -> writeAgain(master, ops) : why -> warn(master.name(), why);
         connections
                 .tasks()
                 .submit(master, new Tasks.Named<>(WRITE, () -> execute(master, ops, epoch.run())), onFailure(failed));

@@ -80,7 +80,7 @@ final class Recovery {
                 && !Leases.isHeld(trouble)
                 && trouble.kind() != TransportException.Kind.HOST_KEY
                 && facts.now()
-                        .isBefore(boots.computeIfAbsent(host, h -> facts.now().plus(BOOT)))) {
+                        .isBefore(boots.computeIfAbsent(host, _ -> facts.now().plus(BOOT)))) {
             // A host that goes down or comes up refuses logins too.
             outages.broke(host, step(batch), trouble);
             connections.afterPause(host, Duration.ofSeconds(5), () -> lockOnce(host, batch));
@@ -92,7 +92,7 @@ final class Recovery {
     }
 
     private void lockOnce(Host host, StepBatch batch) {
-        connections.tasks().submit(host, connections.epochRetaken(host), (epoch, refused) -> {
+        connections.tasks().submit(host, connections.epochRetaken(host), (_, refused) -> {
             if (refused == null) {
                 lookAgain(host, batch);
             } else {
@@ -110,8 +110,8 @@ final class Recovery {
         };
         batch.stoppedBy
                 .or(connections::broken)
-                .filter(lost -> op instanceof Op.AwaitCondition && failure.none())
-                .ifPresentOrElse(lost -> reconnect(lost, batch, broken(lost), last -> fail.run()), fail);
+                .filter(_ -> op instanceof Op.AwaitCondition && failure.none())
+                .ifPresentOrElse(lost -> reconnect(lost, batch, broken(lost), _ -> fail.run()), fail);
     }
 
     private static TransportException broken(Host host) {
@@ -127,7 +127,7 @@ final class Recovery {
         if (breaks.merge(position, 1, Integer::sum) <= RECONNECTS) {
             retake.run();
         } else {
-            var backoff = backoffs.computeIfAbsent(position, it -> outages.backoff());
+            var backoff = backoffs.computeIfAbsent(position, _ -> outages.backoff());
             outages.pause(lost, backoff, trouble, retake, () -> otherwise.accept(trouble));
         }
     }
@@ -139,7 +139,7 @@ final class Recovery {
             lookAgain(host, batch); // which locks the masters first
             return;
         }
-        outages.submit(lost, connections.epochRetaken(lost), (epoch, refused) -> {
+        outages.submit(lost, connections.epochRetaken(lost), (_, refused) -> {
             if (refused == null) {
                 lookAgain(host, batch);
             } else if (refused.kind() == TransportException.Kind.BUSY && tries < Leases.BUSY_TRIES && failure.none()) {

@@ -250,7 +250,7 @@ public final class Redactor {
         lines(text);
         try {
             lines(new String(Base64.getDecoder().decode(text), UTF_8));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return; // not in base64, as the data of a Secret is
         }
     }

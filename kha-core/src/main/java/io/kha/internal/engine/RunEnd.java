@@ -31,7 +31,7 @@ record RunEnd(
             steps.run();
             whole = finish(recorder);
             failed = failure.explained(plan.cluster(), survey);
-        } catch (CancelledException e) {
+        } catch (CancelledException _) {
             listener.abandon();
             sent.abandon(connections.tasks()::busy);
             failed = failure.first();

@@ -277,7 +277,7 @@ final class Runner {
             return failure.none() ? "the run was cancelled" : "the run has failed";
         }
         var broken = connections.broken();
-        broken.ifPresent(host -> batch.stoppedBy = broken);
+        broken.ifPresent(_ -> batch.stoppedBy = broken);
         return broken.map(host -> host.name() + " no longer answers").orElse("");
     }
 

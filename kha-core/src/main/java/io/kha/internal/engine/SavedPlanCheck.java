@@ -145,7 +145,7 @@ final class SavedPlanCheck {
                         + Shown.plain(host))
                 .or(() -> bounds.beyond(now.id(), now.host(), ops).map(what -> other + " (" + what + ")"))
                 .or(() -> Optional.of(other)
-                        .filter(any -> !changed.contains(now.host()) && !within(before.diff(), now.diff())));
+                        .filter(_ -> !changed.contains(now.host()) && !within(before.diff(), now.diff())));
     }
 
     /**

@@ -49,7 +49,7 @@ final class SecondCheck {
     private static boolean isSatisfied(Graph.Node node, Fleet fleet) {
         try {
             return node.decide(fleet) instanceof Decision.Satisfied;
-        } catch (UnknownRead u) {
+        } catch (UnknownRead _) {
             return false;
         }
     }

@@ -36,17 +36,17 @@ final class SkippedSteps {
         var planned = agenda.ordered(recipe).placements().stream()
                 .map(p -> ids.contains(p.gate()) ? p.rolling("") : p)
                 .map(p -> skipped.test(MastersPart.unwrapped(p.step()))
-                        ? Placement.on(cluster -> List.of(), p.step())
+                        ? Placement.on(_ -> List.of(), p.step())
                         : withoutLeftHosts(p, postponed, plan.cluster()))
                 .toList();
-        return Deadlock.eased(plan.cluster(), planned, (id, step) -> {});
+        return Deadlock.eased(plan.cluster(), planned, (_, _) -> {});
     }
 
     private static Placement withoutLeftHosts(Placement p, Set<String> postponed, Cluster cluster) {
         var hosts =
                 new ArrayList<Host>(postponed.isEmpty() ? List.of() : p.where().apply(cluster));
         return hosts.removeIf(host -> postponed.contains(Agenda.on(p.step().id(), host)))
-                ? new Placement(p.step(), any -> hosts, p.after(), p.rolling(), p.gate())
+                ? new Placement(p.step(), _ -> hosts, p.after(), p.rolling(), p.gate())
                 : p;
     }
 }

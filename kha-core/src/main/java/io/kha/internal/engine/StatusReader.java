@@ -50,7 +50,7 @@ final class StatusReader {
         addReads(wanted);
         if (usesApi()) {
             cluster.masters()
-                    .forEach(master -> wanted.computeIfAbsent(master, h -> new LinkedHashSet<>())
+                    .forEach(master -> wanted.computeIfAbsent(master, _ -> new LinkedHashSet<>())
                             .add(Survey.ADMIN));
         }
         wanted.keySet().removeAll(off);
@@ -76,7 +76,7 @@ final class StatusReader {
     private static Map<Host, List<Read<?>>> further(StatusPart part, Fleet fleet) {
         try {
             return part instanceof AsksFurther asking ? asking.furtherReads(fleet) : Map.of();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return Map.of(); // the part meets the same when it adds its values, and the status tells of it then
         }
     }
@@ -93,7 +93,7 @@ final class StatusReader {
                 for (var host : hosts) {
                     var reads = List.copyOf(part.reads(new Scope(host, cluster, inventory)));
                     reads.forEach(read -> PlacementCheck.require(host, read));
-                    wanted.computeIfAbsent(host, h -> new LinkedHashSet<>()).addAll(reads);
+                    wanted.computeIfAbsent(host, _ -> new LinkedHashSet<>()).addAll(reads);
                 }
                 placed.add(new Placed(part, hosts));
             } catch (RuntimeException e) {

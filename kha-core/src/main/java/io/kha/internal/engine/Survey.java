@@ -95,7 +95,7 @@ final class Survey {
         if (!facts.isOutOfReach(Fleet.API) && !facts.asked(Fleet.API).containsAll(reads)) {
             var unasked = cluster.masters().stream()
                     .filter(it -> facts.silence(it) == null && !facts.asked(it).contains(ADMIN));
-            read(new LinkedHashSet<>(unasked.toList()), master -> Lists.with(identity, ADMIN));
+            read(new LinkedHashSet<>(unasked.toList()), _ -> Lists.with(identity, ADMIN));
             read(Map.of(Fleet.API, reads));
         }
     }

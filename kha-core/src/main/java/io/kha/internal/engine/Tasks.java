@@ -60,7 +60,7 @@ final class Tasks {
     private final BlockingQueue<Completion> completions = new LinkedBlockingQueue<>();
     private final Deque<Waiting> waiting = new ArrayDeque<>();
     private final Map<Host, Task> inUse = new HashMap<>();
-    private Consumer<Collection<Task>> ticker = running -> {};
+    private Consumer<Collection<Task>> ticker = _ -> {};
     private long ticked = System.nanoTime();
     private BooleanSupplier cancelled = () -> false;
     private @Nullable Long graceEnd;

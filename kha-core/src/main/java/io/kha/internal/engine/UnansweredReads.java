@@ -20,7 +20,7 @@ final class UnansweredReads {
     private final Map<Read<?>, List<UnknownRead>> byRead = new LinkedHashMap<>();
 
     void add(UnknownRead u) {
-        byRead.computeIfAbsent(u.read(), r -> new ArrayList<>()).add(u);
+        byRead.computeIfAbsent(u.read(), _ -> new ArrayList<>()).add(u);
     }
 
     void clear() {
@@ -30,7 +30,7 @@ final class UnansweredReads {
     List<Problem> problems(UnfitWorkers unfit, Facts facts) {
         var reads = new LinkedHashMap<Set<Host>, List<UnknownRead>>();
         byRead.values()
-                .forEach(all -> reads.computeIfAbsent(hosts(all), h -> new ArrayList<>())
+                .forEach(all -> reads.computeIfAbsent(hosts(all), _ -> new ArrayList<>())
                         .add(all.get(0)));
         return reads.entrySet().stream()
                 .map(e -> {

@@ -75,7 +75,7 @@ final class UnfitWorkers {
 
     /** Notes a host that an error is about. */
     Problem about(Host host, Problem error) {
-        causes.computeIfAbsent(error, e -> new LinkedHashSet<>()).add(host);
+        causes.computeIfAbsent(error, _ -> new LinkedHashSet<>()).add(host);
         return error;
     }
 

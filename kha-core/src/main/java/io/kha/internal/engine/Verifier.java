@@ -58,14 +58,14 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var wanted = new LinkedHashMap<Host, Set<Read<?>>>();
         cluster.masters()
                 .forEach(m ->
-                        wanted.computeIfAbsent(m, h -> new LinkedHashSet<>()).add(Survey.ADMIN));
+                        wanted.computeIfAbsent(m, _ -> new LinkedHashSet<>()).add(Survey.ADMIN));
         cluster.outForRepair().forEach(host -> wanted.putIfAbsent(host, new LinkedHashSet<>()));
         var findings = new OneCause();
         var asked = new ArrayList<Check>();
         for (var check : checks) {
             try {
                 reads(check)
-                        .forEach((host, reads) -> wanted.computeIfAbsent(host, h -> new LinkedHashSet<>())
+                        .forEach((host, reads) -> wanted.computeIfAbsent(host, _ -> new LinkedHashSet<>())
                                 .addAll(reads));
                 asked.add(check);
             } catch (RuntimeException e) {

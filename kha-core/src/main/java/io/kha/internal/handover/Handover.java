@@ -116,7 +116,7 @@ public final class Handover {
         var names = new HashSet<String>();
         needs.forEach((digest, needing) -> {
             if (Set.copyOf(needing).size() > 1) {
-                files.computeIfAbsent(digest, d -> new File()).open.addAll(needing);
+                files.computeIfAbsent(digest, _ -> new File()).open.addAll(needing);
                 names.addAll(needing);
             }
         });
@@ -133,8 +133,7 @@ public final class Handover {
         for (var step : plan.steps()) {
             for (var op : step.ops()) {
                 if (isHandedOn(op)) {
-                    needs.computeIfAbsent(op.sha256(), digest -> new ArrayList<>())
-                            .add(step.host());
+                    needs.computeIfAbsent(op.sha256(), _ -> new ArrayList<>()).add(step.host());
                 }
             }
         }
@@ -212,7 +211,7 @@ public final class Handover {
     }
 
     private Peer peer(Host host) {
-        return peers.computeIfAbsent(host, h -> new Peer());
+        return peers.computeIfAbsent(host, _ -> new Peer());
     }
 
     private synchronized Way choose(Host host, File file, Room room, long deadline) throws InterruptedException {

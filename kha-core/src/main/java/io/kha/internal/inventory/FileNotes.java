@@ -60,7 +60,7 @@ final class FileNotes {
         try {
             var all = Files.isRegularFile(note) && Files.size(note) <= LARGEST_NOTE ? Files.readString(note) : "";
             return Optional.of(all.substring(all.indexOf('\n') + 1)).filter(text -> all.equals(withDigest(key, text)));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

@@ -37,7 +37,7 @@ record FileVersion(
         if (age >= 0 && age < tick) {
             try {
                 Thread.sleep(tick - age);
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             }
         }
@@ -47,7 +47,7 @@ record FileVersion(
     boolean isCurrent() {
         try {
             return equals(of(path));
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false; // the next plan that needs the file reports why
         }
     }

@@ -65,7 +65,7 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
         try (var in = Tar.open(path)) {
             var head = in.readNBytes(262);
             return head.length == 262 && new String(head, 257, 5, StandardCharsets.US_ASCII).equals("ustar");
-        } catch (IOException | KhaException e) {
+        } catch (IOException | KhaException _) {
             return false; // damaged, or compressed in a way that is not read: of a folder no archive
         }
     }
@@ -148,7 +148,7 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
             return config.length > 0 && config[0] == '{'
                     ? MACHINES.getOrDefault(asText(JSON.readTree(config).path("architecture")), "")
                     : "";
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return ""; // another file that begins with a brace
         }
     }

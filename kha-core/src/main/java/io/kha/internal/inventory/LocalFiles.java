@@ -84,9 +84,9 @@ public final class LocalFiles implements AutoCloseable {
                 throw new IOException(archive + " was changed while kha read it");
             }
             return folder;
-        } catch (KhaException e) { // the cache may be read-only; a bad archive fails again
+        } catch (KhaException _) { // the cache may be read-only; a bad archive fails again
             return archives.folder(archive, reader);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while unpacking " + archive);
         }

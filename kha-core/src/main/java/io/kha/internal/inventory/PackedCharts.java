@@ -83,7 +83,7 @@ final class PackedCharts implements AutoCloseable {
                 }
             }
             return Optional.empty();
-        } catch (IOException e) {
+        } catch (IOException _) {
             return Optional.empty();
         }
     }

@@ -21,7 +21,7 @@ final class PerFile<T> {
     }
 
     private synchronized Slot slot(FileVersion file) {
-        var slot = slots.computeIfAbsent(file, f -> new Slot());
+        var slot = slots.computeIfAbsent(file, _ -> new Slot());
         if (slots.size() > limit) {
             slots.remove(slots.keySet().iterator().next());
         }

@@ -81,7 +81,7 @@ public final class ReleaseSites implements ReleaseSource {
                 fetch(file);
             } catch (KhaException e) {
                 var address = DownloadCache.missing(e)
-                        .filter(any -> file.mirror().isPresent())
+                        .filter(_ -> file.mirror().isPresent())
                         .orElseThrow(() -> e);
                 boolean isChecksum = !address.equals(file.address());
                 missing.add(address + (isChecksum ? ", with the checksum of " + file.name() : ""));

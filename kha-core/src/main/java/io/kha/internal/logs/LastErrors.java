@@ -59,7 +59,7 @@ public final class LastErrors {
         answer.lines()
                 .map(line -> line.split(" ", 3))
                 .filter(words -> words.length == 3)
-                .forEach(words -> logs.computeIfAbsent(new Source(words[0], words[1]), source -> new ArrayList<>())
+                .forEach(words -> logs.computeIfAbsent(new Source(words[0], words[1]), _ -> new ArrayList<>())
                         .add(words[2]));
     }
 
@@ -135,7 +135,7 @@ public final class LastErrors {
     }
 
     private static Optional<String> last(List<String> lines) {
-        return lines.stream().reduce((earlier, later) -> later);
+        return lines.stream().reduce((_, later) -> later);
     }
 
     /** The line without its time, its wrapping, and passwords that the definition does not know. */

@@ -38,7 +38,7 @@ public final class Relapses {
     public String add(LastErrors errors, Instant now) {
         var lasting = new ArrayList<Breakdown>();
         for (var breakdown : errors.breakdowns()) {
-            var series = byKind.computeIfAbsent(breakdown.kind(), kind -> new Series(now, new HashSet<>()));
+            var series = byKind.computeIfAbsent(breakdown.kind(), _ -> new Series(now, new HashSet<>()));
             var anew = series.attempts().add(breakdown.attempt().isEmpty() ? now.toString() : breakdown.attempt());
             var often = series.attempts().size() >= TIMES
                     && !now.isBefore(series.first().plus(settled && !breakdown.started() ? PULLING : LASTING));

@@ -31,7 +31,7 @@ public record Balancer(Nginx nginx, List<Integer> ports, boolean inContainer) {
     /** Empty if the host runs none. */
     public static Optional<Balancer> on(Host host, Cluster cluster) {
         return of(cluster)
-                .filter(any -> cluster.masters().contains(host)
+                .filter(_ -> cluster.masters().contains(host)
                         || onEveryNode(cluster) && cluster.workers().contains(host));
     }
 

@@ -16,7 +16,7 @@ public record DownloadEnvironment(Map<String, String> variables, Consumer<? supe
     private static final String NAMES = "(?i)(https?|all|no)_proxy|ssl_cert_(file|dir)|curl_ca_bundle";
 
     public DownloadEnvironment(Map<String, String> variables) {
-        this(variables, text -> {});
+        this(variables, _ -> {});
     }
 
     public DownloadEnvironment {

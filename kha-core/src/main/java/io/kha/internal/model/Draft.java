@@ -143,7 +143,7 @@ public record Draft(
     public Draft withoutLogins() {
         var next = new MutableDraft(this);
         next.ssh = SshLogin.defaults();
-        next.pools = pools.stream().map(pool -> pool.ssh(own -> next.ssh)).toList();
+        next.pools = pools.stream().map(pool -> pool.ssh(_ -> next.ssh)).toList();
         return next.draft();
     }
 
@@ -172,7 +172,7 @@ public record Draft(
         }
         try {
             return Optional.of(Version.parse(kubernetes.strip()));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
     }

@@ -141,7 +141,7 @@ public final class HostMoves {
         login = own.key().or(shared::key).map(login::key).orElse(login);
         login = own.jump().or(shared::jump).map(login::jump).orElse(login);
         login = own.knownHosts().or(shared::knownHosts).map(login::knownHosts).orElse(login);
-        var port = shared.port().filter(any -> host.port() == 22);
+        var port = shared.port().filter(_ -> host.port() == 22);
         return own.port().or(() -> port).map(login::port).orElse(login);
     }
 

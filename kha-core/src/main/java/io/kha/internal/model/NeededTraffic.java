@@ -113,8 +113,7 @@ public final class NeededTraffic {
             Set<Host> from, Collection<Host> hosts, List<IpFamily> families, Function<Host, Stream<Need>> needs) {
         var to = new LinkedHashMap<Need, Set<Host>>();
         hosts.forEach(host -> needs.apply(host)
-                .forEach(
-                        need -> to.computeIfAbsent(need, any -> new HashSet<>()).add(host)));
+                .forEach(need -> to.computeIfAbsent(need, _ -> new HashSet<>()).add(host)));
         to.forEach((need, its) -> rules.add(new Rule(need, from, its, families)));
     }
 

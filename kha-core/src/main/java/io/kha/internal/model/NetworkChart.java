@@ -71,7 +71,7 @@ public enum NetworkChart {
 
     /** The same if this is its chart, to whose values kha adds. */
     public static Optional<NetworkChart> named(Cni network, Chart chart) {
-        return named(network).filter(any -> network.chart().equals(Optional.of(chart)));
+        return named(network).filter(_ -> network.chart().equals(Optional.of(chart)));
     }
 
     /** The texts of all manifests that a network has. */

@@ -155,11 +155,11 @@ public final class NetworkValues {
                     .filter(it -> it.toString().equals(version))
                     .findFirst();
             add("ipv" + version.charAt(3) + ".enabled", family.isPresent(), "podSubnet");
-            family.filter(any -> hasPool(given)).ifPresent(it -> {
+            family.filter(_ -> hasPool(given)).ifPresent(it -> {
                 add(POOL + version + "PodCIDRList", List.of(it.podSubnet()), "");
                 add(POOL + version + "MaskSize", it.nodePrefix(), "nodePrefix");
             });
-            family.filter(any -> asText(given.path("routingMode")).equals("native"))
+            family.filter(_ -> asText(given.path("routingMode")).equals("native"))
                     .ifPresent(it -> add("ipv" + version.charAt(3) + "NativeRoutingCIDR", it.podSubnet(), ""));
         }
         if (families.get(0).isV6()) {

@@ -42,7 +42,7 @@ public final class ObjectConditions {
 
     /** A line for each object that lacks the condition; empty for other conditions. Shows no content: the list may have Secrets. */
     public static Optional<List<String>> lacking(Op.AwaitCondition wait, String answer) {
-        return lacking(wait, answer, (kind, workload) -> false);
+        return lacking(wait, answer, (_, _) -> false);
     }
 
     /** The same without the rollouts of excused workloads, which are tested with their kind. */

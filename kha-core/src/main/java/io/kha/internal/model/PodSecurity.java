@@ -72,7 +72,7 @@ public final class PodSecurity {
     /** The standard that an object names, if it is a namespace. */
     public static Optional<String> ofNamespace(JsonNode object) {
         return Optional.ofNullable(object.at("/metadata/labels").get(LABEL))
-                .filter(label ->
+                .filter(_ ->
                         object.path("kind").asString("Namespace").equals("Namespace")) // items of a list have no kind
                 .map(JsonTrees::asText);
     }

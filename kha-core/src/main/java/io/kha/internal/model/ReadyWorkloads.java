@@ -94,7 +94,7 @@ public final class ReadyWorkloads {
     public static List<Op.AwaitCondition> waits(SortedMap<String, Integer> counts, Duration limit) {
         var byKind = new TreeMap<String, List<String>>();
         counts.entrySet()
-                .forEach(entry -> byKind.computeIfAbsent(part(entry.getKey(), 1), kind -> new ArrayList<>())
+                .forEach(entry -> byKind.computeIfAbsent(part(entry.getKey(), 1), _ -> new ArrayList<>())
                         .add(entry.toString()));
         return byKind.entrySet().stream()
                 .filter(kind -> LISTS.containsKey(kind.getKey()))
@@ -115,7 +115,7 @@ public final class ReadyWorkloads {
             return ReadyDaemons.lacking(wait, list);
         }
         var objects = Lists.stream(list.path("items"))
-                .collect(Collectors.toMap(ObjectConditions::name, object -> object, (a, b) -> a));
+                .collect(Collectors.toMap(ObjectConditions::name, object -> object, (a, _) -> a));
         var lines = new ArrayList<String>();
         counts(wait.names().stream()).forEach((workload, before) -> {
             var object = objects.get(part(workload, 0) + "/" + part(workload, 2));

@@ -37,7 +37,7 @@ public final class ReleaseWorkloads {
         return workloads
                 .filter(it -> new Doc(it).release().equals(release))
                 .filter(it -> !new RolloutStatus(kind, new Doc(it)).servesPaused())
-                .flatMap(it -> line(kind, it, Optional.empty()).filter(line -> !excused.test(kind, it)).stream())
+                .flatMap(it -> line(kind, it, Optional.empty()).filter(_ -> !excused.test(kind, it)).stream())
                 .toList();
     }
 
@@ -45,7 +45,7 @@ public final class ReleaseWorkloads {
     static Optional<String> line(String kind, JsonNode workload, Optional<String> first) {
         var it = new Doc(workload);
         return first.or(new RolloutStatus(kind, it)::lack)
-                .filter(lack -> !it.has("metadata", "deletionTimestamp"))
+                .filter(_ -> !it.has("metadata", "deletionTimestamp"))
                 .map(lack ->
                         it.namespace() + "/" + kind + "/" + it.name() + ": " + lack + ReadyWorkloads.refusal(workload));
     }

@@ -28,7 +28,7 @@ public final class InitializedNodes {
     public static List<String> lacking(List<String> names, JsonNode list) {
         var waiting = Lists.stream(list.path("items"))
                 .collect(Collectors.toMap(
-                        node -> asText(node.at("/metadata/name")), InitializedNodes::isWaiting, (a, b) -> a));
+                        node -> asText(node.at("/metadata/name")), InitializedNodes::isWaiting, (a, _) -> a));
         return names.stream()
                 .filter(name -> waiting.getOrDefault(name, true))
                 .map(

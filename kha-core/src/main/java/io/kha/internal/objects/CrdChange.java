@@ -81,7 +81,7 @@ public record CrdChange(JsonNode given, JsonNode live, Seen api) {
                 api,
                 List.of(CrdChange.class, question, name()),
                 List.of(live.path("metadata"), given),
-                any -> answer.getAsBoolean());
+                _ -> answer.getAsBoolean());
     }
 
     /** Only the API knows what it drops from a schema, and whether it takes it. Empty if the versions are plainly the same. */

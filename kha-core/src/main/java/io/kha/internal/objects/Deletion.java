@@ -201,7 +201,7 @@ public record Deletion(Seen api, String step) {
     public static Stream<JsonNode> claimsOf(JsonNode set, String defaultNamespace, LongPredicate ordinals, Seen api) {
         var namespace = ObjectName.of(set, defaultNamespace).namespace();
         return Lists.stream(set.at("/spec/volumeClaimTemplates"))
-                .filter(template -> isStatefulSet(set))
+                .filter(_ -> isStatefulSet(set))
                 .map(template -> name(template) + "-" + name(set) + "-")
                 .flatMap(prefix -> new LiveObjects(api)
                         .claims().stream()

@@ -41,7 +41,7 @@ public record Doc(JsonNode node) {
         return new Doc(LazySchemas.json(text, part -> {
             try {
                 return TEXT.readTree(part);
-            } catch (JacksonException e) {
+            } catch (JacksonException _) {
                 return NOTHING.node;
             }
         }));
@@ -81,7 +81,7 @@ public record Doc(JsonNode node) {
     public static Instant instant(String text) {
         try {
             return text.isEmpty() ? Instant.EPOCH : Instant.parse(text);
-        } catch (DateTimeException e) {
+        } catch (DateTimeException _) {
             return Instant.EPOCH;
         }
     }

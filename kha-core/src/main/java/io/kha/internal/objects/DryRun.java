@@ -68,7 +68,7 @@ public record DryRun(String target, String contentType, String body) {
 
     /** Why the API would not do this; empty if it would. */
     public Optional<String> failure(Seen api) {
-        var fields = refused(api, any -> true);
+        var fields = refused(api, _ -> true);
         return answer(api).found()
                 ? Optional.empty()
                 : Optional.of(

@@ -119,7 +119,7 @@ public final class Kinds {
         var version = object.text("apiVersion");
         return defined(version, kind)
                 .or(() -> Optional.of(new Resource(plural(kind), !CLUSTER_WIDE.contains(kind)))
-                        .filter(any -> isOwn(version)));
+                        .filter(_ -> isOwn(version)));
     }
 
     /** Where an object of a kind that nobody has defined yet is likely to be. */

@@ -69,7 +69,7 @@ public record LiveObjects(Seen api) {
     public Map<ObjectName, JsonNode> at(Map<ObjectName, Read.Api> paths) {
         var objects = answers(paths.values());
         var found = new LinkedHashMap<ObjectName, JsonNode>();
-        paths.forEach((name, path) -> found.compute(name, (key, none) -> objects.get(path)));
+        paths.forEach((name, path) -> found.compute(name, (_, _) -> objects.get(path)));
         return found;
     }
 

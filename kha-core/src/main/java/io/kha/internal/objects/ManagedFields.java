@@ -62,7 +62,7 @@ public final class ManagedFields {
                 patch.add("{\"op\":\"remove\"," + path + "\"}");
             }
         }
-        return Optional.of(patch.toString()).filter(text -> !patch.isEmpty());
+        return Optional.of(patch.toString()).filter(_ -> !patch.isEmpty());
     }
 
     /** The fields of some managers. Keys that were sent as a Secret's {@code stringData} count as its {@code data}. */

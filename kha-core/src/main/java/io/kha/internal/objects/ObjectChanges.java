@@ -65,7 +65,7 @@ public final class ObjectChanges {
         if (hasInstalledVersions()) {
             given.set("spec", shallow(wanted.path("spec")).without("versions"));
         }
-        var data = isSecret() ? encoded(given.deepCopy(), any -> true) : given;
+        var data = isSecret() ? encoded(given.deepCopy(), _ -> true) : given;
         this.patch = differing(data, live);
         this.surplusKeys = live.path("data").properties().stream()
                 .map(Map.Entry::getKey)
@@ -175,7 +175,7 @@ public final class ObjectChanges {
 
     /** For the version that is installed: the fields that somebody has changed or removed by hand. */
     public List<String> byHand(Seen api) {
-        return names(changed(api, patch.deepCopy()), (name, owners) -> areByHand(owners));
+        return names(changed(api, patch.deepCopy()), (_, owners) -> areByHand(owners));
     }
 
     /** The same for those of several objects that have any. */
@@ -225,7 +225,7 @@ public final class ObjectChanges {
      * @param known what {@link #byHand} gives for the installed version. Without it, a field that was removed looks like a new one
      */
     public List<String> overwritten(Collection<String> known, Seen api) {
-        return overwritten(known, !known.isEmpty(), (name, owners) -> known.contains(name), api);
+        return overwritten(known, !known.isEmpty(), (name, _) -> known.contains(name), api);
     }
 
     /** The same for a manifest, of whose installed version only the marks are known. */
@@ -255,7 +255,7 @@ public final class ObjectChanges {
         }
         return names(
                 changed(api, patch.deepCopy()),
-                known.or((name, owners) -> !owners.isEmpty() && owners.stream().allMatch(this::isEdit)));
+                known.or((_, owners) -> !owners.isEmpty() && owners.stream().allMatch(this::isEdit)));
     }
 
     /** Whether this is a person's tool that has written the object since its add-on last did. */

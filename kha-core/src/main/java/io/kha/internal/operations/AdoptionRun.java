@@ -174,7 +174,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
             return cluster;
         }
         var formed = Read.file(Notes.ETCD_FORMED);
-        var fleet = engine.read(entry, members, host -> List.of(formed, FoundOwn.UNIT));
+        var fleet = engine.read(entry, members, _ -> List.of(formed, FoundOwn.UNIT));
         var member = fleet.seen(fleet.answering(members).stream().findFirst().orElse(members.get(0)));
         return member.get(formed).exists()
                 ? FoundOwn.withEtcd(cluster, members, member.text(FoundOwn.UNIT.path()))
@@ -212,7 +212,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
     }
 
     private Seen ofMaster(List<Read<?>> reads) throws InterruptedException {
-        return engine.read(entry, List.of(master()), host -> reads).seen(master());
+        return engine.read(entry, List.of(master()), _ -> reads).seen(master());
     }
 
     private List<Host> withPort(List<Host> hosts) {

@@ -148,8 +148,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     /** The same into a file that exists, without checking it. */
     void copy(Host master, SnapshotName name, Path part) throws IOException, InterruptedException {
         var folder = new SnapshotFolder(name.path());
-        var asked =
-                engine.read(cluster, List.of(master), any -> List.of(folder.about(), History.FILE, Ownership.CLAIM));
+        var asked = engine.read(cluster, List.of(master), _ -> List.of(folder.about(), History.FILE, Ownership.CLAIM));
         if (Ownership.hasOtherName(master, asked)) { // a restore's plan would refuse only after the keys were copied
             throw new KhaException(
                     ErrorCode.OTHER_CLUSTER,
@@ -258,7 +257,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     }
 
     private Seen read(Host host, List<Read.File> files) throws InterruptedException {
-        return engine.read(cluster, List.of(host), any -> List.copyOf(files)).seen(host);
+        return engine.read(cluster, List.of(host), _ -> List.copyOf(files)).seen(host);
     }
 
     /** After a failure the pieces stay until the next backup or a reset. */
@@ -312,7 +311,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
     }
 
     private void carryOut(Host member, BackupSnapshot step) throws InterruptedException {
-        var recipe = Recipe.of(List.of(Placement.on(c -> List.of(member), step)));
+        var recipe = Recipe.of(List.of(Placement.on(_ -> List.of(member), step)));
         engine.carryOut(cluster, ClusterJob.apply(recipe, inventory, Set.of()), "no backup was made");
     }
 }

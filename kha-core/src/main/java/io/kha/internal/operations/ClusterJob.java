@@ -68,7 +68,7 @@ public record ClusterJob(
     private static final String RESTORE = "restore";
 
     private ClusterJob(String kind, List<?> arguments, Recipe recipe, Inventory inventory, Set<String> absent) {
-        this(name(kind, arguments), recipe, inventory, absent, fleet -> {});
+        this(name(kind, arguments), recipe, inventory, absent, _ -> {});
     }
 
     private static List<String> name(String kind, List<?> arguments) {
@@ -187,7 +187,7 @@ public record ClusterJob(
         // In an apply, the advice for a worker that does not answer has named the call already.
         boolean restores = name.get(0).equals(RESTORE);
         return Optional.of(new WorkerAdvice(restores ? Remedy.RESTORE_WITHOUT : Remedy.PLAN_WITHOUT, restores))
-                .filter(any -> Trait.JUDGES_HOSTS.isIn(recipe));
+                .filter(_ -> Trait.JUDGES_HOSTS.isIn(recipe));
     }
 
     private Optional<Problem> warning(Draft plan) {
@@ -197,8 +197,7 @@ public record ClusterJob(
             case RENEW -> MissedRenewal.of(plan, absent);
             case RESET_CLUSTER -> new Ownership(fleet).leftRunning();
             case RESET_HOSTS -> ResetRecipe.withoutApi(name.subList(1, name.size()), fleet);
-            case ROTATE ->
-                RotationAllowed.nothingToEnd(fleet).filter(any -> name.contains(Rotation.DISTRUST_OLD.name()));
+            case ROTATE -> RotationAllowed.nothingToEnd(fleet).filter(_ -> name.contains(Rotation.DISTRUST_OLD.name()));
             default -> Optional.empty();
         };
     }

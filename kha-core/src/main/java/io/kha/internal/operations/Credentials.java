@@ -129,7 +129,7 @@ public record Credentials(Engine engine, Cluster cluster) {
     /** Reads the masters, and fails unless they say which cluster is meant. */
     private Fleet masters(List<? extends Read<?>> wanted) throws InterruptedException {
         List<Read<?>> reads = Lists.concat(Ownership.READS, wanted);
-        var fleet = engine.read(cluster, cluster.masters(), master -> reads);
+        var fleet = engine.read(cluster, cluster.masters(), _ -> reads);
         Ownership.requireOneCluster(fleet);
         return fleet;
     }

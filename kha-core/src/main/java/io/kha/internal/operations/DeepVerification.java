@@ -228,7 +228,7 @@ public final class DeepVerification {
             var asked = new Asked(pod, next.pod().node().name(), master, pod.logs(master, cluster), probe);
             all.add(asked);
             // A host runs a few commands at a time. With the slow ones together, none waits beside quick ones.
-            var own = reads.computeIfAbsent(master, any -> new ArrayList<>());
+            var own = reads.computeIfAbsent(master, _ -> new ArrayList<>());
             own.add(own.size() / 2, probe);
             own.add(asked.logs());
         }

@@ -123,7 +123,7 @@ public record EditsRun(Engine engine, Cluster given, Cluster resolved) {
 
     /** A master that lacks the file counts only in an adoption, which has to do without the restart that follows it. */
     private List<FileState> states(String path, boolean adopts) throws InterruptedException {
-        var fleet = engine.read(resolved, resolved.masters(), master -> List.of(Read.secret(path)));
+        var fleet = engine.read(resolved, resolved.masters(), _ -> List.of(Read.secret(path)));
         return resolved.masters().stream()
                 .map(master -> fleet.seen(master).get(Read.secret(path)))
                 .filter(state -> adopts || state.exists())
@@ -138,7 +138,7 @@ public record EditsRun(Engine engine, Cluster given, Cluster resolved) {
         var alike = states.stream()
                 .allMatch(it -> it.sha256().equals(first.sha256()) && it.owner().equals(NeededOps.ROOT));
         var added = Optional.ofNullable(first.secret())
-                .filter(any -> alike)
+                .filter(_ -> alike)
                 .map(it -> file(it).mode(first.mode()).mastersOnly(true))
                 .flatMap(file -> FoundNodes.ifValid(cluster, c -> c.system(s -> s.file(path, file))));
         if (added.isEmpty()) {

@@ -101,7 +101,7 @@ public final class Histories {
 
     /** Without any answer the history is unknown, and not empty. */
     private static Fleet read(Engine engine, Cluster cluster) throws InterruptedException {
-        var fleet = engine.read(cluster, cluster.masters(), host -> History.READS);
+        var fleet = engine.read(cluster, cluster.masters(), _ -> History.READS);
         try {
             fleet.seen(fleet.answering(cluster.masters()).stream()
                             .findFirst()

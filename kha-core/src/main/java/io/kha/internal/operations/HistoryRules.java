@@ -208,7 +208,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
         }
         var history = history(fleet);
         if (!changes && current(history, fleet).isPresent()) { // a master has missed it
-            return Optional.of((now, ended) -> writes(history, now, true));
+            return Optional.of((now, _) -> writes(history, now, true));
         }
         boolean builds = history.newest()
                 .map(last -> last.operation().equals(BUILD) && !last.ended())

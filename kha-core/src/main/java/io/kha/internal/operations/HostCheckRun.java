@@ -167,10 +167,10 @@ public final class HostCheckRun {
             links = all.stream()
                     .filter(link -> !untried.contains(link.from()) && !untried.contains(link.to()))
                     .toList();
-            sent = ask(Lists.grouped(links, Link::from), (host, its) -> probe.send(its, mtus));
-            arrived = ask(incoming, (host, its) -> probe.collect());
+            sent = ask(Lists.grouped(links, Link::from), (_, its) -> probe.send(its, mtus));
+            arrived = ask(incoming, (_, _) -> probe.collect());
         } catch (InterruptedException e) {
-            ask(incoming, (host, its) -> probe.collect()); // ends the listeners
+            ask(incoming, (_, _) -> probe.collect()); // ends the listeners
             throw e;
         }
         var faults = new LinkFaults();
@@ -227,7 +227,7 @@ public final class HostCheckRun {
                                 .collect(Collectors.toMap(
                                         line -> line.replaceFirst(" \\S*$", ""),
                                         line -> line.replaceFirst(".* ", ""),
-                                        (a, b) -> a)))));
+                                        (a, _) -> a)))));
         return answers;
     }
 
@@ -241,7 +241,7 @@ public final class HostCheckRun {
             }
             var reason = answer.exit() == CommandAnswer.NO_TIME
                     ? "it took more than " + read.timeout().toSeconds() + " s"
-                    : answer.err().lines().reduce((first, last) -> last).orElse("the answer is incomplete");
+                    : answer.err().lines().reduce((_, last) -> last).orElse("the answer is incomplete");
             var disk = check.equals(DiskTimes.ID);
             if (disk || untried.add(host)) {
                 var what = disk ? "etcd's disk" : "the ports and the MTU of this host";

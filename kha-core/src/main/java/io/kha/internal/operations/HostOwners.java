@@ -42,9 +42,9 @@ public final class HostOwners implements Owners {
         var ownership = new Ownership(fleet);
         if (ours.isEmpty()) {
             var mixed = Known.orEmpty(ownership::mixedMasters);
-            mixed.filter(any -> !reports).ifPresent(why -> refuse(why.what() + ": " + why.remedy()));
+            mixed.filter(_ -> !reports).ifPresent(why -> refuse(why.what() + ": " + why.remedy()));
             ours = Known.orEmpty(ownership::likeliest);
-            mixed.filter(any -> ours.isEmpty())
+            mixed.filter(_ -> ours.isEmpty())
                     .ifPresent(why -> ownership
                             .masters()
                             .forEach(master ->

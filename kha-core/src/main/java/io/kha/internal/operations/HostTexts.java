@@ -53,7 +53,7 @@ record HostTexts(Engine engine, Cluster cluster, SecretFilter filter, Consumer<S
 
     /** Reads at most so many bytes from hosts, and teaches the filter the secrets of their settings. */
     List<Text> read(List<Host> hosts, Predicate<Host> matters, long bytes) throws InterruptedException {
-        var listed = engine.read(cluster, hosts, host -> HostItems.reads(cluster));
+        var listed = engine.read(cluster, hosts, _ -> HostItems.reads(cluster));
         long weights = hosts.stream()
                 .mapToLong(host -> matters.test(host) ? WEIGHT : 1)
                 .sum();

@@ -74,7 +74,7 @@ public final class Inventories implements AutoCloseable {
         if (programs.artifacts().isEmpty()) {
             return programs.named();
         }
-        var watcher = watcher(cluster, event -> {}, Cancellation.create());
+        var watcher = watcher(cluster, _ -> {}, Cancellation.create());
         if (bundle(cluster).isPresent()) {
             return bundled(cluster, programs, watcher);
         }
@@ -91,7 +91,7 @@ public final class Inventories implements AutoCloseable {
 
     /** Asks the hosts what they need, and downloads it. */
     public Inventory fetched(Cluster cluster) throws InterruptedException {
-        return fetched(cluster, event -> {}, Cancellation.create());
+        return fetched(cluster, _ -> {}, Cancellation.create());
     }
 
     /** The same, with a further listener. */

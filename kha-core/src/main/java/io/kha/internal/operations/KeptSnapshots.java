@@ -31,7 +31,7 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
             throws InterruptedException {
         var hosts = Lists.concat(Where.mastersAndEtcd(cluster), cluster.leaving());
         var fleet =
-                engine.read(cluster, hosts, host -> Lists.with(Ownership.READS, SnapshotName.LIST, TimerFiles.FOLDERS));
+                engine.read(cluster, hosts, _ -> Lists.with(Ownership.READS, SnapshotName.LIST, TimerFiles.FOLDERS));
         if (fleet.answering(cluster.masters()).isEmpty()) {
             throw ErrorCodes.lacking(
                     fleet,
@@ -52,7 +52,7 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
                 if (Ownership.isOurs(host, fleet)) {
                     SnapshotName.on(fleet.seen(host)).forEach(name -> all.add(as.apply(host, name)));
                     for (var folder : TimerFiles.folders(fleet.seen(host))) {
-                        var listed = engine.read(cluster, List.of(host), any -> List.of(SnapshotName.list(folder)));
+                        var listed = engine.read(cluster, List.of(host), _ -> List.of(SnapshotName.list(folder)));
                         SnapshotName.ofTimer(listed.seen(host), folder).forEach(name -> all.add(as.apply(host, name)));
                     }
                 }

@@ -69,7 +69,7 @@ public record ProbeObjects(Connection api, String run) {
     String warning(String pod) throws InterruptedException {
         return items(CORE + "events?fieldSelector=type%3DWarning,involvedObject.name%3D" + pod).stream()
                 .map(event -> asText(event.path("message")))
-                .reduce("", (earlier, later) -> later);
+                .reduce("", (_, later) -> later);
     }
 
     /** The paths of the objects of all runs. */

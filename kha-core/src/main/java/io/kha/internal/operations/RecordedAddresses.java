@@ -44,7 +44,7 @@ public final class RecordedAddresses {
     }
 
     private static List<Seen> witnesses(Engine engine, Cluster cluster, List<Host> hosts) throws InterruptedException {
-        var fleet = engine.read(cluster, hosts, host -> History.READS);
+        var fleet = engine.read(cluster, hosts, _ -> History.READS);
         return hosts.stream()
                 .filter(host -> Known.orElse(() -> Ownership.hasName(host, fleet), false))
                 .map(fleet::seen)

@@ -79,7 +79,7 @@ public final class Restores implements AutoCloseable {
     }
 
     private Fleet members(Cluster cluster) throws InterruptedException {
-        return engine.read(cluster, cluster.etcdMembers(), host -> Restore.reads(cluster));
+        return engine.read(cluster, cluster.etcdMembers(), _ -> Restore.reads(cluster));
     }
 
     private Plan plan(Restore restore, Fleet members, Job apply) throws InterruptedException {

@@ -29,8 +29,7 @@ public record RunningVersions(List<Version> masters, Map<Host, Version> workers,
     /** Executes once on each of these nodes. */
     public static RunningVersions of(Engine engine, Cluster cluster, List<Host> nodes) throws InterruptedException {
         var kubelet = VersionsCheck.kubeletRead(cluster);
-        var fleet =
-                engine.read(cluster, nodes, host -> Lists.with(Pending.versionReads(), kubelet, KubeletSkew.ADOPTED));
+        var fleet = engine.read(cluster, nodes, _ -> Lists.with(Pending.versionReads(), kubelet, KubeletSkew.ADOPTED));
         var masters = new ArrayList<Version>();
         var workers = new HashMap<Host, Version>();
         var joining = new ArrayList<Host>();

@@ -23,7 +23,7 @@ public final class TakeOver {
      * @return the hosts that were taken over
      */
     public static List<Host> of(Engine engine, Cluster cluster) throws InterruptedException {
-        var fleet = engine.read(cluster, Where.withLeaving(cluster), host -> Ownership.READS);
+        var fleet = engine.read(cluster, Where.withLeaving(cluster), _ -> Ownership.READS);
         var others = cluster.hosts().stream()
                 .flatMap(host -> Ownership.refusal(host, fleet).stream())
                 .distinct()

@@ -29,7 +29,7 @@ record UnnamedFile(Path path, Closeable removal) implements Closeable {
     private static boolean leadsTo(Path link, Path file) {
         try {
             return Files.readSymbolicLink(link).equals(file);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false; // closed meanwhile
         }
     }

@@ -21,7 +21,7 @@ public final class CertificateText {
         DATA.matcher(text).results().forEach(m -> {
             try {
                 blocks(new String(Base64.getDecoder().decode(m.group(1)), StandardCharsets.ISO_8859_1), found);
-            } catch (IllegalArgumentException e) {
+            } catch (IllegalArgumentException _) {
                 found.append("client-certificate-data is not base64\n");
             }
         });

@@ -21,7 +21,7 @@ public final class DerText {
             return ASN1Primitive.fromByteArray(given) instanceof ASN1Sequence s && s.size() > 1
                     ? Pem.write(type(s), given).getBytes(StandardCharsets.US_ASCII)
                     : given;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return given; // the caller's parser reports what is wrong
         }
     }

@@ -84,7 +84,7 @@ public final class LeafCheck {
             var leaf = Certificates.first(certificate);
             return leaf.getBasicConstraints() < 0
                     && Certificates.authorities(authorities).stream().anyMatch(ca -> signedBy(leaf, ca));
-        } catch (BadPemException e) {
+        } catch (BadPemException _) {
             return false;
         }
     }
@@ -155,7 +155,7 @@ public final class LeafCheck {
                         .map(san -> kind == IP_ADDRESS ? LeafRequest.canonical(san) : san)
                         .forEach(found::add);
             }
-        } catch (CertificateParsingException e) {
+        } catch (CertificateParsingException _) {
             return Set.of();
         }
         return found;
@@ -173,7 +173,7 @@ public final class LeafCheck {
         try {
             leaf.verify(ca.getPublicKey());
             return leaf.getIssuerX500Principal().equals(ca.getSubjectX500Principal());
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             return false;
         }
     }

@@ -81,7 +81,7 @@ final class Pem {
             if (!base64.isEmpty()) {
                 return Base64.getDecoder().decode(base64);
             }
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             throw bad(line, "a block that is not base64");
         }
         throw bad(line, "an empty block");

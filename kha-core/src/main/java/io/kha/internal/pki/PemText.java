@@ -38,7 +38,7 @@ public final class PemText {
     private static boolean isPlain(String text) {
         try {
             return Pem.read(text).size() == text.split("-----BEGIN ", -1).length - 1;
-        } catch (BadPemException e) {
+        } catch (BadPemException _) {
             return false;
         }
     }

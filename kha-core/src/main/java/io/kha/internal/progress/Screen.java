@@ -70,7 +70,7 @@ public final class Screen implements Consumer<Event> {
     private Thread atExit;
 
     public Screen(PrintStream out, Supplier<Duration> clock) {
-        this(out, clock, event -> {}, Integer.MAX_VALUE);
+        this(out, clock, _ -> {}, Integer.MAX_VALUE);
     }
 
     private Screen(PrintStream out, Supplier<Duration> clock, Consumer<Event> next, int columns) {
@@ -135,7 +135,7 @@ public final class Screen implements Consumer<Event> {
         var hook = new Thread(this::interrupted, "kha-screen");
         try {
             Runtime.getRuntime().addShutdownHook(hook);
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             return; // the program is ending
         }
         atExit = hook;
@@ -164,7 +164,7 @@ public final class Screen implements Consumer<Event> {
         }
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException _) {
             return; // the program is ending, and the hook does the rest
         }
         atExit = null;

@@ -37,11 +37,11 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
         return Lists.concat(
                 found(
                         Highlight.DRIFT,
-                        step -> lapsed(step, List.of()).or(() -> reason(step).filter(any -> plain && changes(step)))),
+                        step -> lapsed(step, List.of()).or(() -> reason(step).filter(_ -> plain && changes(step)))),
                 found(
                         Highlight.DUE,
                         step -> reason(step)
-                                .filter(any -> lapsed(step, List.of()).isEmpty() && !(plain && changes(step)))));
+                                .filter(_ -> lapsed(step, List.of()).isEmpty() && !(plain && changes(step)))));
     }
 
     /** Any file may differ because of an edit. What has lapsed although its files are right has drifted. */
@@ -64,7 +64,7 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
                                 .filter(secret::contains)
                                 .toList())
                         .filter(paths -> !paths.isEmpty() && hosts.runs(hosts.named(step.host())))
-                        .filter(any -> !Trait.RESETS_HOST.isOf(step.id())) // it gives the host's own files back
+                        .filter(_ -> !Trait.RESETS_HOST.isOf(step.id())) // it gives the host's own files back
                         .map(paths -> "the secret in " + Lists.few(paths) + " differs from the definition"));
     }
 
@@ -129,7 +129,7 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
                 .forEach(step -> words.apply(step)
                         .ifPresent(text -> alike.computeIfAbsent(
                                         Map.entry(absent.contains(step.host()) ? Highlight.DUE : kind, text),
-                                        any -> new ArrayList<>())
+                                        _ -> new ArrayList<>())
                                 .add(step)));
         return alike.entrySet().stream()
                 .map(same -> {

@@ -117,11 +117,11 @@ final class Effects {
                     .map(act -> undecided && act.verb().equals("apply") && !newWorkloads.contains(act.object())
                             ? new Act("compare", act.object())
                             : act)
-                    .forEach(act -> found.computeIfAbsent(act, any -> new LinkedHashSet<>())
+                    .forEach(act -> found.computeIfAbsent(act, _ -> new LinkedHashSet<>())
                             .addAll(affected(act, placement, host, ops)));
         }
         found.forEach((act, where) -> {
-            places.computeIfAbsent(act, any -> new LinkedHashSet<>()).addAll(where);
+            places.computeIfAbsent(act, _ -> new LinkedHashSet<>()).addAll(where);
             int most = act.verb().equals("defragment") ? 1 : atOnce(placement);
             atOnce.merge(act, Math.min(where.size(), most), Math::max);
         });
@@ -274,7 +274,7 @@ final class Effects {
                         .thenComparing(act ->
                                 !act.object().equals(APISERVER) && !act.object().equals("etcd")))
                 .forEach(act -> alike.computeIfAbsent(
-                                List.of(act.verb(), where(act), pace(act), remark(act)), any -> new ArrayList<>())
+                                List.of(act.verb(), where(act), pace(act), remark(act)), _ -> new ArrayList<>())
                         .add(act));
         for (var acts : alike.values()) {
             var first = acts.get(0);

@@ -46,8 +46,8 @@ record NodeEffects(Draft plan, PlanHosts hosts) {
             Optional.ofNullable(nodes.get(name))
                     .flatMap(node -> KubeletSkew.version(asText(node.at("/status/nodeInfo/kubeletVersion"))))
                     .filter(has -> has.compareTo(running) < 0 && has.compareTo(wanted) < 0)
-                    .ifPresent(has -> behind.computeIfAbsent(has, any -> new ArrayList<>())
-                            .add(name));
+                    .ifPresent(has ->
+                            behind.computeIfAbsent(has, _ -> new ArrayList<>()).add(name));
         }
         return behind.entrySet().stream()
                 .map(same -> Effects.effect(

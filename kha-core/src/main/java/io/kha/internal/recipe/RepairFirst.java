@@ -138,7 +138,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
                         .filter(host ->
                                 !drain.openGates(fleet.seen(host), fleet).isEmpty()))
                 .findFirst()
-                .filter(any -> plan.steps().stream()
+                .filter(_ -> plan.steps().stream()
                         .anyMatch(
                                 step -> !HostScript.subjects("drain", plan.ops().apply(step))
                                         .isEmpty()))

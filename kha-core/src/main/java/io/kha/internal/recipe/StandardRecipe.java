@@ -198,7 +198,7 @@ public final class StandardRecipe {
 
     private StandardRecipe(@Nullable ClusterApi api) {
         this.api = api;
-        this.theApi = cluster -> api == null ? List.of() : List.of(Fleet.API);
+        this.theApi = _ -> api == null ? List.of() : List.of(Fleet.API);
     }
 
     /** The given provider adds the steps on the API. */
@@ -251,7 +251,7 @@ public final class StandardRecipe {
         steps.on(theApi, Drains.allowed(Drains.ALL));
         steps.on(Where.when(AddonsSpared::applies, theApi), new AddonsSpared());
         var deadMasters = steps.on(theApi, new DeadMastersDeleted());
-        var settings = steps.on(SettingNotes.on(Where.when(cluster -> api != null, NODES)), new SettingsRecovered());
+        var settings = steps.on(SettingNotes.on(Where.when(_ -> api != null, NODES)), new SettingsRecovered());
         steps.on(Where.when(KubeletServing::isAdded, MASTERS), new KubeletsKnown());
         var facts = steps.on(HOSTS, new HostFacts());
         steps.on(HOSTS, new HostAddress());

@@ -76,7 +76,7 @@ public final class Benchmark {
     }
 
     private static final Demand SET = new Demand("be set", true, value -> !value.isEmpty());
-    private static final Demand UNSET = new Demand("not be set", false, value -> false);
+    private static final Demand UNSET = new Demand("not be set", false, _ -> false);
     private static final Demand LOOPBACK = new Demand("be 127.0.0.1", false, List.of("127.0.0.1", "::1")::contains);
 
     private static final List<Rule> RULES = List.of(

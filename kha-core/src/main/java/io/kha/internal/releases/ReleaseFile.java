@@ -24,7 +24,7 @@ public record ReleaseFile(Artifact artifact, String version, Architecture archit
     /** The files that earlier releases of kha took in its place; none if the definition sets the version. */
     public List<ReleaseFile> earlier() {
         return artifact.earlierVersions(version).stream()
-                .filter(any -> !downloads.versions().containsKey(artifact.toString()))
+                .filter(_ -> !downloads.versions().containsKey(artifact.toString()))
                 .map(older -> new ReleaseFile(artifact, older, architecture, downloads))
                 .toList();
     }

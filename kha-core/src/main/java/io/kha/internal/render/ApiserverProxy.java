@@ -18,7 +18,7 @@ public final class ApiserverProxy {
 
     /** The proxy, if the definition gives it to apiservers. */
     public static Optional<HttpProxy> of(Cluster cluster) {
-        return cluster.system().proxy().filter(any -> cluster.kubeadm().hasApiserverProxy());
+        return cluster.system().proxy().filter(_ -> cluster.kubeadm().hasApiserverProxy());
     }
 
     /** The names and domains that are asked directly. */
@@ -53,7 +53,7 @@ public final class ApiserverProxy {
     }
 
     static Optional<String> patch(Cluster cluster) {
-        return of(cluster).filter(any -> cluster.binaries().isEmpty()).map(proxy -> {
+        return of(cluster).filter(_ -> cluster.binaries().isEmpty()).map(proxy -> {
             var variables = List.of(
                     new Tree()
                             .set("name", "HTTPS_PROXY")

@@ -29,7 +29,7 @@ public final class AuditLog {
             return JSON.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .readTree(text)
                     .isObject();
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return false;
         }
     }
@@ -51,7 +51,7 @@ public final class AuditLog {
     /** The folder of the log; empty without a policy, and for a log on standard output. */
     static Optional<String> folder(Cluster cluster) {
         return policyPath(cluster)
-                .map(path ->
+                .map(_ ->
                         cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).getOrDefault(PATH, LOG))
                 .filter(log -> log.lastIndexOf('/') > 0)
                 .map(log -> log.substring(0, log.lastIndexOf('/')));

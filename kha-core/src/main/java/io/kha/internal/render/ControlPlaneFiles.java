@@ -78,7 +78,7 @@ public final class ControlPlaneFiles {
             texts.put("config", scheduler(cluster));
         }
         texts.values().removeIf(String::isEmpty);
-        texts.replaceAll((flag, text) -> withoutBraces(text));
+        texts.replaceAll((_, text) -> withoutBraces(text));
         return texts;
     }
 

@@ -42,7 +42,7 @@ public final class DockerSettings {
         try {
             var tree = text.isBlank() ? JSON.createObjectNode() : JSON.readTree(text);
             return tree instanceof ObjectNode fields ? Optional.of(new DockerSettings(fields)) : Optional.empty();
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return Optional.empty();
         }
     }

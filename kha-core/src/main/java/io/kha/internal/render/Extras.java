@@ -38,7 +38,7 @@ public final class Extras {
             }
         }
         flags.putAll(OwnUrls.common(cluster.kubeadm().extraArgs(component)));
-        flags.replaceAll((flag, value) -> ControlPlaneFiles.resolved(value, cluster, component));
+        flags.replaceAll((_, value) -> ControlPlaneFiles.resolved(value, cluster, component));
         return flags;
     }
 
@@ -73,7 +73,7 @@ public final class Extras {
         return Lists.concat(
                 cluster.kubeadm().extraVolumes(component),
                 folders.stream()
-                        .filter(folder -> component != Component.SCHEDULER)
+                        .filter(_ -> component != Component.SCHEDULER)
                         .map(folder -> new Volume(folder, folder, true))
                         .toList());
     }
@@ -87,7 +87,7 @@ public final class Extras {
                         && component != Component.SCHEDULER
                         && HostFileReaders.onHost(path, mounted).isEmpty())
                 .map(path -> path.substring(0, path.lastIndexOf('/')))
-                .filter(folder ->
+                .filter(_ ->
                         cluster.kubeadm().patches().values().stream().noneMatch(patch -> patch.contains("/etc/pki")))
                 .distinct()
                 .sorted()

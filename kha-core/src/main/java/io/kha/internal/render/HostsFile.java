@@ -85,7 +85,7 @@ public final class HostsFile {
     public static Map<String, String> byName(String text) {
         return entries(text)
                 .filter(words -> words.size() > 1)
-                .collect(Collectors.toMap(words -> words.get(1), words -> words.get(0), (first, later) -> first));
+                .collect(Collectors.toMap(words -> words.get(1), words -> words.get(0), (first, _) -> first));
     }
 
     private static Stream<List<String>> entries(String text) {

@@ -23,7 +23,7 @@ public final class KubeadmDocuments {
      * @param cgroupDriver the container runtime's driver, {@code systemd} or {@code cgroupfs}
      */
     public static String init(Cluster cluster, Host master, String cgroupDriver) {
-        return init(cluster, master, cgroupDriver, flag -> true);
+        return init(cluster, master, cgroupDriver, _ -> true);
     }
 
     /**
@@ -108,7 +108,7 @@ public final class KubeadmDocuments {
                 .set(
                         "taints",
                         Optional.of(List.of())
-                                .filter(none -> cluster.mastersRunPods()
+                                .filter(_ -> cluster.mastersRunPods()
                                         && cluster.masters().contains(host)))
                 .setFilled(
                         "ignorePreflightErrors",

@@ -23,7 +23,7 @@ public final class KubeadmTimeouts {
 
     /** The field {@code timeouts} of a document. */
     static Optional<Tree> all(Cluster cluster) {
-        return text(cluster).filter(any -> Release.of(cluster).listsTimeouts()).map(time -> {
+        return text(cluster).filter(_ -> Release.of(cluster).listsTimeouts()).map(time -> {
             var all = new Tree();
             Stream.of(
                             "controlPlaneComponentHealthCheck",
@@ -40,7 +40,7 @@ public final class KubeadmTimeouts {
 
     /** The value for the single fields that earlier documents have. */
     static Optional<String> single(Cluster cluster) {
-        return text(cluster).filter(any -> !Release.of(cluster).listsTimeouts());
+        return text(cluster).filter(_ -> !Release.of(cluster).listsTimeouts());
     }
 
     private static Optional<String> text(Cluster cluster) {

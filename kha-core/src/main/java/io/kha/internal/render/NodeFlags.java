@@ -90,7 +90,7 @@ public final class NodeFlags {
 
     /** Without a DNS in the cluster, pods use the host's. */
     private static Optional<String> dns(Cluster cluster) {
-        return cluster.binaries().filter(Binaries::hasDns).map(binaries -> cluster.clusterDns());
+        return cluster.binaries().filter(Binaries::hasDns).map(_ -> cluster.clusterDns());
     }
 
     static Map<String, String> proxy(Cluster cluster, Host host) {

@@ -55,7 +55,7 @@ public final class OwnUrls {
     /** Flags for kubeadm's configuration. */
     public static Map<String, String> common(Map<String, String> given) {
         var flags = new TreeMap<>(given);
-        flags.replaceAll((flag, value) -> common(value));
+        flags.replaceAll((_, value) -> common(value));
         return flags;
     }
 

@@ -31,7 +31,7 @@ public final class ScriptText {
 
     /** The text of a script or a library of the folder {@code scripts}. */
     public static String of(String name) {
-        return TEXTS.computeIfAbsent(name, any -> withoutComments(Templates.text("scripts/" + name + ".sh")));
+        return TEXTS.computeIfAbsent(name, _ -> withoutComments(Templates.text("scripts/" + name + ".sh")));
     }
 
     /** What users can feel of a script, from its line {@code # effect: VERB PROGRAM..}; empty without one, or if that says none. */

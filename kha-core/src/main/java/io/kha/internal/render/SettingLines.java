@@ -90,7 +90,7 @@ public final class SettingLines {
                 Stream.of(
                                 fields(KubeadmDefaults.KUBE_PROXY, at("KubeProxyConfiguration", "")),
                                 Stream.of(NO_KUBE_PROXY)
-                                        .filter(line -> documents.containsKey(CLUSTER)
+                                        .filter(_ -> documents.containsKey(CLUSTER)
                                                 && !documents.containsKey("KubeProxyConfiguration")),
                                 value(REPOSITORY),
                                 value("controlPlaneEndpoint"))

@@ -98,7 +98,7 @@ public final class UnitFiles {
         } else {
             flags.entrySet().forEach(flag -> arguments.add(SystemdText.argument("--" + flag)));
         }
-        var proxy = ApiserverProxy.of(cluster).filter(any -> program == UnitProgram.APISERVER);
+        var proxy = ApiserverProxy.of(cluster).filter(_ -> program == UnitProgram.APISERVER);
         var values = Map.of(
                 "name",
                 program.toString(),

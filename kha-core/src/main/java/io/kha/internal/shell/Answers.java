@@ -73,7 +73,7 @@ final class Answers {
             String path = item.word().substring(1, item.word().length() - 1);
             if (complaints.stream().noneMatch(c -> c.contains(path))) {
                 Section s = sections.get(i);
-                pieces.computeIfAbsent(item.read(), r -> new HashMap<>())
+                pieces.computeIfAbsent(item.read(), _ -> new HashMap<>())
                         .put(item.part(), new Piece(s.tag().equals("y") ? s.body() : null));
             }
         }

@@ -48,7 +48,7 @@ public final class CommandShell extends ProcessShell {
         try (var pipe = start("exec cat")) {
             var failure =
                     "the command that connects to the host does not pass its standard input on (docker exec needs -i; ssh must not have -n)";
-            await(pipe, MARK + "\n", limit, failure, said -> pipe.lost() ? Kind.UNREACHABLE : Kind.PROTOCOL);
+            await(pipe, MARK + "\n", limit, failure, _ -> pipe.lost() ? Kind.UNREACHABLE : Kind.PROTOCOL);
             return this;
         } catch (InterruptedException | RuntimeException e) {
             close();
@@ -70,7 +70,7 @@ public final class CommandShell extends ProcessShell {
         var bytes = script.call("tunnel", address, Integer.toString(port)).bytes();
         var pipe = start(Elevation.NONE.start(bytes.length).commandLine());
         var failure = "no connection from this host to " + address + " port " + port;
-        await(pipe, new String(bytes, StandardCharsets.UTF_8), TUNNEL, failure, said -> Kind.UNREACHABLE);
+        await(pipe, new String(bytes, StandardCharsets.UTF_8), TUNNEL, failure, _ -> Kind.UNREACHABLE);
         return new PipeTunnel(pipe, pipe.out(), pipe.in());
     }
 
@@ -123,7 +123,7 @@ public final class CommandShell extends ProcessShell {
         try {
             var errors = pipe.err().readNBytes(pipe.err().available());
             said.add(errors, 0, errors.length);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return "the connection is closed";
         }
         return said.text().isEmpty() ? silence : said.text();

@@ -135,7 +135,7 @@ final class Exchange implements AutoCloseable {
             while (System.nanoTime() - deadline < 0) {
                 next(100);
             }
-        } catch (TransportException e) {
+        } catch (TransportException _) {
             // the end
         }
     }
@@ -145,10 +145,10 @@ final class Exchange implements AutoCloseable {
         for (Future<?> thread : threads) {
             try {
                 thread.get(1, TimeUnit.SECONDS); // at the end of output the rest of error output is about to arrive
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 break;
-            } catch (ExecutionException | TimeoutException | CancellationException e) {
+            } catch (ExecutionException | TimeoutException | CancellationException _) {
                 // what it has said so far has to do
             }
         }
@@ -194,7 +194,7 @@ final class Exchange implements AutoCloseable {
             }
         } catch (IOException e) {
             cause = e;
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             return;
         } finally {
             ended = true;
@@ -204,7 +204,7 @@ final class Exchange implements AutoCloseable {
                 queue.put(new Sections(List.copyOf(kept)));
             }
             queue.put(new End(cause));
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -215,7 +215,7 @@ final class Exchange implements AutoCloseable {
             for (int n; (n = err.read(buffer)) >= 0; ) {
                 complaints.add(buffer, 0, n);
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             // the end of output tells what matters
         }
     }

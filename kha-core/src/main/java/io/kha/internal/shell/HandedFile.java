@@ -84,7 +84,7 @@ final class HandedFile implements Receiver {
     private String next() throws InterruptedIOException {
         try {
             return said.take();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             var last = said.poll(); // the batch may have ended right after the answer, for which other hosts wait
             if (last == null) {

@@ -227,7 +227,7 @@ final class OpScript {
     private static boolean isCompressed(Path archive) {
         try (var in = Files.newInputStream(archive)) {
             return in.read() == 0x1f && in.read() == 0x8b;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }

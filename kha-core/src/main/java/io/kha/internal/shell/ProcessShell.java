@@ -110,7 +110,7 @@ abstract class ProcessShell implements ShellHost {
         public boolean lost() {
             try { // 255 is the status of ssh's own errors, and the others above 128 are those of signals
                 return process.waitFor(1, TimeUnit.SECONDS) && process.exitValue() > 128;
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 return true;
             }

@@ -88,7 +88,7 @@ final class ScriptInput {
                 share, out, said, link -> stream(local, out, link.begin().andThen(counter(before))));
         try {
             share.obtain(op, file);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the batch has ended");
         }

@@ -28,7 +28,7 @@ record Section(String tag, String rest, byte[] body) {
     int number() {
         try {
             return Integer.parseInt(rest);
-        } catch (NumberFormatException e) {
+        } catch (NumberFormatException _) {
             return -1;
         }
     }

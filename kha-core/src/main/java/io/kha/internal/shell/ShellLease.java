@@ -116,9 +116,9 @@ final class ShellLease implements Lease {
             exchange.send('x');
             exchange.endInput();
             exchange.awaitEnd(END_MILLIS);
-        } catch (IOException e) {
+        } catch (IOException _) {
             interrupted = Thread.interrupted(); // the connection is gone and the lease with it
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             interrupted = true;
         }
         exchange.close();
@@ -132,7 +132,7 @@ final class ShellLease implements Lease {
             while (!closed.await(BEAT_MILLIS, TimeUnit.MILLISECONDS)) {
                 exchange.send('.');
             }
-        } catch (IOException | InterruptedException e) {
+        } catch (IOException | InterruptedException _) {
             closed.countDown();
         }
     }

@@ -85,7 +85,7 @@ final class SmallFiles {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString();
             return text.indexOf('\0') < 0 ? text : null;
-        } catch (CharacterCodingException e) {
+        } catch (CharacterCodingException _) {
             return null; // no text: it is sent as bytes
         }
     }

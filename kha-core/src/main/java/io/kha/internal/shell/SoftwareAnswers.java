@@ -97,7 +97,7 @@ final class SoftwareAnswers {
                         name.startsWith("/") ? name.substring(1) : name,
                         new ContainerState(true, v.get(1).asBoolean(false), labels));
             }
-        } catch (JacksonException e) {
+        } catch (JacksonException _) {
             return; // not a line of ours: the container stays unknown
         }
     }

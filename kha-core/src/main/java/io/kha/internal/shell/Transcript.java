@@ -21,7 +21,7 @@ final class Transcript {
      */
     void add(Section section) {
         String tag = section.tag().equals("y") || section.tag().equals("n") ? CONTENTS : section.tag();
-        byTag.computeIfAbsent(tag, t -> new ArrayList<>()).add(section);
+        byTag.computeIfAbsent(tag, _ -> new ArrayList<>()).add(section);
     }
 
     /** The sections of a tag, in order. */

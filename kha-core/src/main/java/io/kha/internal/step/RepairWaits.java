@@ -41,7 +41,7 @@ public final class RepairWaits {
     /** What {@link #answers} needs. Steps that change or await workloads name these, so that they are read again afterwards. */
     public static List<Read.Api> reads(Cluster cluster) {
         return Stream.of("/api/v1/pods", "/api/v1/nodes", "/api/v1/persistentvolumes")
-                .filter(path -> !cluster.outForRepair().isEmpty())
+                .filter(_ -> !cluster.outForRepair().isEmpty())
                 .map(Read.Api::new)
                 .toList();
     }

@@ -26,7 +26,7 @@ public final class StepSeries extends FixedReadsStep implements MaintenanceStep 
 
     /** Places a series. What the placement waits for, its members wait for. */
     public static Placement of(StepId id, String title, Function<Cluster, List<Placement>> members) {
-        return Placement.on(cluster -> List.of(), new StepSeries(id, title, members));
+        return Placement.on(_ -> List.of(), new StepSeries(id, title, members));
     }
 
     /** The series with other members in the place of its own. */

@@ -80,7 +80,7 @@ public record Symptom(Finding finding, Sign sign, String cause, Brief brief, Err
 
     /** Marks all findings of a check as {@link Sign#DIFFERS}. */
     public static List<Symptom> differences(List<Finding> findings) {
-        return differences(findings, any -> true);
+        return differences(findings, _ -> true);
     }
 
     /** Marks some of them. */

@@ -26,7 +26,7 @@ public record AllowedFolder(Path path) {
             var root = path.toRealPath();
             var real = existing.toRealPath();
             return isWithin(root, real) && (!existing.equals(named) || hasOnlyOwnFiles(root, real));
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException | UncheckedIOException _) {
             return false; // a dangling link gets the same answer as one that leads out
         }
     }

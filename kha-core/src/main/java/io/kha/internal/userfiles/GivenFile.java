@@ -36,9 +36,9 @@ public record GivenFile(byte[] bytes, String trouble) {
             return large || bytes.length > limit
                     ? new GivenFile(new byte[0], "file is larger than " + (limit >> 20) + " MiB: " + path)
                     : new GivenFile(bytes, "");
-        } catch (NoSuchFileException e) {
+        } catch (NoSuchFileException _) {
             return new GivenFile(new byte[0], "no such file: " + path);
-        } catch (AccessDeniedException e) {
+        } catch (AccessDeniedException _) {
             return new GivenFile(new byte[0], "this user may not read the file: " + path);
         } catch (IOException e) {
             if (Files.isDirectory(path)) {

@@ -132,7 +132,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
     private static long size(Path file) {
         try {
             return Files.size(file);
-        } catch (IOException e) {
+        } catch (IOException _) {
             return 0; // reading it tells the cause
         }
     }
@@ -148,7 +148,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
         try {
             ManifestObjects.of(text).forEach(limit);
             return "";
-        } catch (UnreadableYaml e) {
+        } catch (UnreadableYaml _) {
             return "with this file, the directory has more than " + YamlDocuments.MOST_VALUES + " keys and values, or "
                     + LIMIT + " characters";
         } catch (KhaException e) {
@@ -185,7 +185,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
 
     /** Downloads one by http or https, with the JVM's settings for proxies. */
     public static GivenManifest download(URI url) {
-        return download(url, Optional::empty, text -> {});
+        return download(url, Optional::empty, _ -> {});
     }
 
     /** The same, with other TLS settings to try if the JVM's fail, and a listener for delays. */
@@ -215,7 +215,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
                     : ErrorCode.DOWNLOAD_FAILED;
             return new GivenManifest(
                     source, "", "cannot download " + shown + " (" + Logins.masked(e.toString()) + ")", code);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return new GivenManifest(source, "", "the download was interrupted", ErrorCode.INTERRUPTED);
         }
@@ -240,7 +240,7 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
             return new GivenManifest(source, Tabs.readable(text), trouble);
         } catch (UnreadableYaml e) {
             return new GivenManifest(source, text, e.about("the manifest") + NoBreakSpaces.hint(text, e.line()));
-        } catch (YAMLException e) {
+        } catch (YAMLException _) {
             return new GivenManifest(source, text, ""); // its tabs are those of JSON
         }
     }
@@ -249,9 +249,9 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
     private static String spaceTrouble(String text) {
         var line = NoBreakSpaces.misplaced(text);
         try {
-            line.ifPresent(any -> ManifestObjects.of(text));
+            line.ifPresent(_ -> ManifestObjects.of(text));
             return "";
-        } catch (KhaException e) {
+        } catch (KhaException _) {
             return "the manifest's " + NoBreakSpaces.in(line.orElseThrow());
         }
     }

@@ -62,7 +62,7 @@ public final class KeyExpiry {
                 var data = block.group(1).lines().map(String::strip).filter(DATA.asMatchPredicate());
                 read(ByteBuffer.wrap(Base64.getDecoder().decode(data.collect(Collectors.joining()))), certificates);
             }
-        } catch (BufferUnderflowException | IllegalArgumentException e) {
+        } catch (BufferUnderflowException | IllegalArgumentException _) {
             return Optional.empty(); // the package manager says what is wrong with such a key
         }
         return certificates.stream()

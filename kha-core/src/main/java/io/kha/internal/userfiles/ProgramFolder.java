@@ -25,7 +25,7 @@ public final class ProgramFolder {
         if (!proxy.isKubeProxy()) {
             names.remove("kube-proxy");
         }
-        binaries.get().flanneld().ifPresent(version -> names.add("flanneld"));
+        binaries.get().flanneld().ifPresent(_ -> names.add("flanneld"));
         return names;
     }
 

@@ -43,8 +43,8 @@ public final class DaemonThreads {
     /** A short wait of a thread that is stopping already. An interrupt does not end it, and is kept. */
     public static void await(CountDownLatch latch, long deadline) {
         try {
-            boolean unused = latch.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
+            var _ = latch.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
             await(latch, deadline);
             Thread.currentThread().interrupt();
         }
@@ -55,7 +55,7 @@ public final class DaemonThreads {
         threads.shutdownNow();
         try {
             threads.awaitTermination(10, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -79,9 +79,9 @@ public final class DaemonThreads {
         while (!Thread.currentThread().isInterrupted() && !cancelled.getAsBoolean()) {
             try {
                 return task.get(100, TimeUnit.MILLISECONDS);
-            } catch (TimeoutException e) {
+            } catch (TimeoutException _) {
                 // ask again
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             } catch (ExecutionException e) {
                 switch (e.getCause()) {

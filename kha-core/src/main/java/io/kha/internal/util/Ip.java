@@ -83,7 +83,7 @@ public final class Ip {
         if (address.isPresent()) {
             return address.filter(
                             a -> a.isZero() || a.isMulticast() || isBroadcast(a) || (a.isIPv6() && a.isLinkLocal()))
-                    .map(a -> "cannot be the address of a host");
+                    .map(_ -> "cannot be the address of a host");
         }
         if (text.contains(":") && text.contains("%")) {
             return Optional.of("has an IPv6 zone");

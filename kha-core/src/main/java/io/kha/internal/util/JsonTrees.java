@@ -72,7 +72,7 @@ public final class JsonTrees {
     public static JsonNode orMissing(String text) {
         try {
             return JSON.readTree(text);
-        } catch (JacksonException e) { // its message would quote the text
+        } catch (JacksonException _) { // its message would quote the text
             return JSON.missingNode();
         }
     }

@@ -93,7 +93,7 @@ public final class NameForms {
                     && uri.getRawQuery() == null
                     && uri.getRawFragment() == null
                     && text.chars().allMatch(c -> c > ' ' && c < 0x7f);
-        } catch (URISyntaxException e) {
+        } catch (URISyntaxException _) {
             return false;
         }
     }

@@ -35,7 +35,7 @@ public final class NoBreakSpaces {
                 }
             }
             return OptionalInt.empty();
-        } catch (YAMLException e) {
+        } catch (YAMLException _) {
             return OptionalInt.empty(); // with ordinary spaces it is no YAML, so those were not meant
         }
     }

@@ -23,7 +23,7 @@ public final class RetryAfter {
         try {
             var wait = Duration.between(date(headers.apply("date")), date(after));
             return wait.isNegative() ? Duration.ZERO : wait;
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException _) {
             return Duration.ZERO;
         }
     }

@@ -120,7 +120,7 @@ public final class SecretRule {
 
     /** A copy of such a tree with {@link #MASK} for each secret, and for all data of a Secret. */
     public static JsonNode maskedTree(JsonNode tree) {
-        return walk("", tree, secret -> {});
+        return walk("", tree, _ -> {});
     }
 
     private static JsonNode walk(String key, JsonNode node, Consumer<String> found) {

@@ -31,8 +31,8 @@ public final class Tabs {
             return text;
         } catch (TooLarge e) {
             throw e;
-        } catch (YAMLException e) {
-            return blanked(text, blank -> blank.replace("\\'", "_'"), scalar -> true);
+        } catch (YAMLException _) {
+            return blanked(text, blank -> blank.replace("\\'", "_'"), _ -> true);
         }
     }
 

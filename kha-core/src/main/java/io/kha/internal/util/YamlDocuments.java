@@ -144,7 +144,7 @@ public final class YamlDocuments {
             }
             documents.addAll(read);
             return true;
-        } catch (JacksonException e) { // YAML in braces, or nothing that can be read
+        } catch (JacksonException _) { // YAML in braces, or nothing that can be read
             values = valuesBefore;
             characters = charactersBefore;
             return false;

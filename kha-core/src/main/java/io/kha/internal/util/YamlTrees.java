@@ -20,7 +20,7 @@ public final class YamlTrees {
     public static List<JsonNode> ifReadable(String text) {
         try {
             return read(text);
-        } catch (UnreadableYaml e) {
+        } catch (UnreadableYaml _) {
             return List.of();
         }
     }

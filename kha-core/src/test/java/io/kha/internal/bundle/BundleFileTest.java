@@ -189,8 +189,7 @@ class BundleFileTest {
             out.write(1);
             return false;
         }));
-        var full =
-                assertThrows(KhaException.class, () -> cache.take("shop.tar", IMAGE.sha256(), 1L << 60, out -> true));
+        var full = assertThrows(KhaException.class, () -> cache.take("shop.tar", IMAGE.sha256(), 1L << 60, _ -> true));
         assertTrue(full.getMessage().contains("No space left"), full::toString);
         try (var left = Files.walk(folder.resolve("cache"))) {
             assertEquals(

@@ -77,7 +77,7 @@ class NormalFormTest {
         var form = NormalForm.of(Definition.read(file), Inventory.EMPTY);
         var whole = DefinitionFiles.of(file).toYaml();
         assertEquals(whole, form.yaml().replace(NormalForm.WITHHELD, "Zq7vX2mK"));
-        assertEquals(form, new NormalForm(whole, form.contents(), Map.of()).keeping(text -> false));
+        assertEquals(form, new NormalForm(whole, form.contents(), Map.of()).keeping(_ -> false));
     }
 
     @Test
@@ -115,7 +115,7 @@ class NormalFormTest {
         var form = NormalForm.of(Definition.parse(BASE + setting), Inventory.EMPTY);
         assertFalse(form.toString().contains("Zq7v"), form::toString);
         assertEquals(1, form.needs().size());
-        assertEquals(form, form.keeping(text -> false));
+        assertEquals(form, form.keeping(_ -> false));
         var refusal = assertThrows(InvalidClusterException.class, () -> Definition.parse(form.yaml()));
         assertTrue(refusal.getMessage().contains("looks secret"), refusal::getMessage);
     }

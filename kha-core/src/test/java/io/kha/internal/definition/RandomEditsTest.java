@@ -162,7 +162,7 @@ class RandomEditsTest {
         supply(text);
         try {
             return Optional.of(Definition.read(Files.writeString(folder.resolve("other.yaml"), text)));
-        } catch (InvalidClusterException e) {
+        } catch (InvalidClusterException _) {
             return Optional.empty();
         }
     }
@@ -395,7 +395,7 @@ class RandomEditsTest {
         if (text.replace("\ufeff", "").startsWith("{")) {
             try {
                 JSON.readTree(edited.replace("\ufeff", ""));
-            } catch (JacksonException e) {
+            } catch (JacksonException _) {
                 return Optional.of("no JSON");
             }
         }

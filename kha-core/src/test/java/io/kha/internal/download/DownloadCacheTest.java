@@ -239,7 +239,7 @@ class DownloadCacheTest {
     void threadsWaitForAnotherProcess_andOneGoesOnWhereThatWasKilled() throws Exception {
         var waiting = new CountDownLatch(12);
         var watcher = mock(Watcher.class);
-        when(watcher.isCancelled()).then(call -> {
+        when(watcher.isCancelled()).then(_ -> {
             waiting.countDown();
             return false;
         });

@@ -191,7 +191,7 @@ final class Site implements AutoCloseable {
         var thread = new Thread(() -> {
             try {
                 work.run();
-            } catch (IOException | UncheckedIOException e) {
+            } catch (IOException | UncheckedIOException _) {
                 return; // the client or the test has ended the connection
             } catch (Exception e) {
                 throw new IllegalStateException(e);

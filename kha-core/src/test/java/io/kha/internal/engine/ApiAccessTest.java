@@ -72,11 +72,11 @@ class ApiAccessTest {
     void aKubeconfigThatIsThereNoMoreIsNotUsedAnyMore() {
         admin(bench.fleet, "old");
         try (var kha = kha(Placement.onApi(GivenApi.object("/a")))) {
-            var unused = kha.plan(bench.cluster);
-            var unused2 = kha.plan(bench.cluster);
+            var _ = kha.plan(bench.cluster);
+            var _ = kha.plan(bench.cluster);
             assertEquals(List.of("prod old"), api.dials, "the connection is kept");
             admin(bench.fleet, "new");
-            var unused3 = kha.plan(bench.cluster);
+            var _ = kha.plan(bench.cluster);
             assertEquals(List.of("prod old", "prod new"), api.dials);
         }
     }
@@ -85,8 +85,8 @@ class ApiAccessTest {
     void verifyDoesNotTrustAKeptConnection() {
         admin(bench.fleet, "same");
         try (var kha = kha(Placement.onApi(GivenApi.object("/a")))) {
-            var unused = kha.plan(bench.cluster);
-            api.check = config -> {
+            var _ = kha.plan(bench.cluster);
+            api.check = _ -> {
                 throw new TransportException(Kind.TIMEOUT, "kubernetes-api", "etcd is gone");
             };
             var findings = kha.verify(bench.cluster).findings().toString();
@@ -138,7 +138,7 @@ class ApiAccessTest {
         Transport hosts = host -> {
             var connection = bench.fleet.connect(host);
             return (Connection) Proxy.newProxyInstance(
-                    Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, args) -> {
+                    Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (_, method, args) -> {
                         if (method.getName().equals("lease")
                                 && host.name().equals("m1")
                                 && refusals.getAndDecrement() > 0) {
@@ -185,8 +185,7 @@ class ApiAccessTest {
             var plan = kha.plan(bench.cluster);
             api.answering = () -> {
                 if (bench.fleet.clock().instant().isBefore(back)) {
-                    bench.fleet.failAlways(
-                            point -> bench.fleet.clock().instant().isBefore(back), Fault.lostBefore());
+                    bench.fleet.failAlways(_ -> bench.fleet.clock().instant().isBefore(back), Fault.lostBefore());
                     throw new TransportException(Kind.UNREACHABLE, "kubernetes-api", "the tunnel broke");
                 }
             };

@@ -59,7 +59,7 @@ class ApplyTest {
         var copy = step(
                 "copy/it",
                 List.of(Read.text("/opt/from"), Read.text("/opt/to")),
-                (seen, fleet) -> written(seen, "/opt/to", seen.text("/opt/from")));
+                (seen, _) -> written(seen, "/opt/to", seen.text("/opt/from")));
         bench.fleet.host("m1").write("/opt/from", "approved");
         try (var kha = bench.kha(on("m1", copy))) {
             var plan = kha.plan(bench.cluster);
@@ -71,7 +71,7 @@ class ApplyTest {
 
     @Test
     void anotherOwnerWasNotShownEither() {
-        var owned = step("own/it", List.of(Read.text("/opt/who"), Read.file("/opt/a")), (seen, fleet) -> {
+        var owned = step("own/it", List.of(Read.text("/opt/who"), Read.file("/opt/a")), (seen, _) -> {
             var owner = seen.text("/opt/who");
             return seen.file("/opt/a").owner().equals(owner)
                     ? Decision.satisfied()
@@ -101,7 +101,7 @@ class ApplyTest {
         var vain = step(
                 "in/vain",
                 List.of(Read.file("/opt/never")),
-                (seen, fleet) -> seen.file("/opt/never").exists()
+                (seen, _) -> seen.file("/opt/never").exists()
                         ? Decision.satisfied()
                         : Decision.change("still absent", run(Map.of(), "true")));
         try (var kha = bench.kha(on("m1", vain), on("m1", file("/opt/next", "x")))) {
@@ -204,12 +204,11 @@ class ApplyTest {
     @Test
     void aFailureShowsNoSecretThatWasSent() {
         var key = "-----BEGIN KEY-----\nMIIEvQ\u0001IBADANBgkqhkiG9w0\n-----END KEY-----\n";
-        bench.fleet.program(
-                "use", (host, argv, input) -> Program.failed(3, "bad \033[31mkey MIIEvQ\u0001IBADANBgkqhkiG9w0"));
+        bench.fleet.program("use", (_, _, _) -> Program.failed(3, "bad \033[31mkey MIIEvQ\u0001IBADANBgkqhkiG9w0"));
         var step = step(
                 "use/key",
                 List.of(Read.file("/opt/key")),
-                (seen, fleet) -> Decision.change(
+                (_, _) -> Decision.change(
                         "absent",
                         new Op.WriteFile("/opt/key", "0600", "root:root", Content.of(Secret.of(key))),
                         run(Map.of(), "use")));
@@ -230,7 +229,7 @@ class ApplyTest {
         try (var kha = bench.kha(recipe);
                 var second = bench.kha(recipe)) {
             var plan = second.plan(bench.cluster);
-            kha.apply(kha.plan(bench.cluster), event -> {
+            kha.apply(kha.plan(bench.cluster), _ -> {
                         if (other.isEmpty()) {
                             other.add(second.apply(plan));
                         }
@@ -245,7 +244,7 @@ class ApplyTest {
     }
 
     private Step counting(int[] count) {
-        bench.fleet.program("count", (host, argv, input) -> {
+        bench.fleet.program("count", (host, _, _) -> {
             count[0]++;
             host.write("/opt/counted", "x");
             return Program.ok("");
@@ -253,7 +252,7 @@ class ApplyTest {
         return step(
                 "count/once",
                 List.of(Read.file("/opt/counted")),
-                (seen, fleet) -> seen.file("/opt/counted").exists()
+                (seen, _) -> seen.file("/opt/counted").exists()
                         ? Decision.satisfied()
                         : Decision.change("absent", run(Map.of(), "count")));
     }
@@ -286,7 +285,7 @@ class ApplyTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anotherRunThatTakesOverPutsThisOneOut(boolean givesBack) {
-        var first = step("first", List.of(Read.text("/opt/a")), (seen, fleet) -> written(seen, "/opt/a", "x"));
+        var first = step("first", List.of(Read.text("/opt/a")), (seen, _) -> written(seen, "/opt/a", "x"));
         try (var kha = bench.kha(on("m1", first), on("m1", file("/opt/b", "x")).after("first"))) {
             var plan = kha.plan(bench.cluster);
             var outcome = kha.apply(plan, event -> {
@@ -312,11 +311,11 @@ class ApplyTest {
 
     @Test
     void whoGetsTheLockOnlyLaterDecidesOnWhatIsThereThen() {
-        var first = step("first", List.of(Read.text("/opt/a")), (seen, fleet) -> written(seen, "/opt/a", "x"));
+        var first = step("first", List.of(Read.text("/opt/a")), (seen, _) -> written(seen, "/opt/a", "x"));
         var second = step(
                 "second",
                 List.of(Read.text("/opt/b")),
-                (seen, fleet) -> seen.get(Read.text("/opt/b")).exists()
+                (seen, _) -> seen.get(Read.text("/opt/b")).exists()
                         ? Decision.satisfied()
                         : written(seen, "/opt/b", "mine"));
         for (int i = 0; i < 2; i++) { // on the connection that was there, and on a new one
@@ -365,7 +364,7 @@ class ApplyTest {
 
     @Test
     void aStepThatBreaksEndsTheRunWithAnOutcome() {
-        var breaks = step("breaks", List.of(Read.text("/opt/a")), (seen, fleet) -> {
+        var breaks = step("breaks", List.of(Read.text("/opt/a")), (seen, _) -> {
             if (seen.text("/opt/a").isEmpty()) {
                 return written(seen, "/opt/a", "x");
             }
@@ -405,15 +404,14 @@ class ApplyTest {
     /** A step that waits, always with success, for what is not there yet so many times when it is looked at. */
     private Step waiting(int looks) {
         var asked = new int[1];
-        bench.fleet.program("waited", (host, argv, input) -> Program.ok(""));
-        bench.fleet.program(
-                "ready", (host, argv, input) -> ++asked[0] > looks ? Program.ok("") : Program.failed(1, "not yet"));
+        bench.fleet.program("waited", (_, _, _) -> Program.ok(""));
+        bench.fleet.program("ready", (_, _, _) -> ++asked[0] > looks ? Program.ok("") : Program.failed(1, "not yet"));
         var ready = Read.passing("ready");
         var await = new Op.Await("ready", List.of("waited"), Duration.ofMinutes(1), Duration.ofSeconds(1));
         return step(
                 "ready",
                 List.of(ready),
-                (seen, fleet) -> seen.get(ready).ok() ? Decision.satisfied() : Decision.change("not ready", await));
+                (seen, _) -> seen.get(ready).ok() ? Decision.satisfied() : Decision.change("not ready", await));
     }
 
     @Test
@@ -441,9 +439,9 @@ class ApplyTest {
     /** A step of the same segment turns out to need what it did not announce: its read is no repetition of another's wait. */
     @Test
     void aWaitIsCountedOnceThoughMoreIsReadBeforeItIsProven() {
-        bench.fleet.program("more", (host, argv, input) -> Program.ok(""));
+        bench.fleet.program("more", (_, _, _) -> Program.ok(""));
         var more = Read.passing("more");
-        var asking = step("asking", List.of(Read.text("/opt/a")), (seen, fleet) -> {
+        var asking = step("asking", List.of(Read.text("/opt/a")), (seen, _) -> {
             var written = written(seen, "/opt/a", "a");
             return written instanceof Decision.Satisfied && !seen.get(more).ok() ? Decision.satisfied() : written;
         });
@@ -457,17 +455,17 @@ class ApplyTest {
     @Test
     void whatIsNotThereAnyMoreIsWaitedForThoughThePlanDidNotShowIt() {
         var there = new boolean[] {true};
-        bench.fleet.program("waited", (host, argv, input) -> {
+        bench.fleet.program("waited", (_, _, _) -> {
             there[0] = true;
             return Program.ok("");
         });
-        bench.fleet.program("ready", (host, argv, input) -> there[0] ? Program.ok("") : Program.failed(1, "not yet"));
+        bench.fleet.program("ready", (_, _, _) -> there[0] ? Program.ok("") : Program.failed(1, "not yet"));
         var ready = Read.passing("ready");
         var await = new Op.Await("ready", List.of("waited"), Duration.ofMinutes(1), Duration.ofSeconds(1));
         var step = step(
                 "ready",
                 List.of(ready),
-                (seen, fleet) -> seen.get(ready).ok() ? Decision.satisfied() : Decision.change("not ready", await));
+                (seen, _) -> seen.get(ready).ok() ? Decision.satisfied() : Decision.change("not ready", await));
         try (var kha = bench.kha(on("m1", file("/opt/a", "a")), on("m1", step).after("file/opt/a"))) {
             var plan = kha.plan(bench.cluster);
             assertEquals(1, plan.changes());
@@ -481,11 +479,11 @@ class ApplyTest {
     @Test
     void aStepThatChangesSomethingMayWaitForMoreThanThePlanShowed() {
         var there = new boolean[] {true};
-        bench.fleet.program("waited", (host, argv, input) -> Program.ok(""));
-        bench.fleet.program("ready", (host, argv, input) -> there[0] ? Program.ok("") : Program.failed(1, "not now"));
+        bench.fleet.program("waited", (_, _, _) -> Program.ok(""));
+        bench.fleet.program("ready", (_, _, _) -> there[0] ? Program.ok("") : Program.failed(1, "not now"));
         var ready = Read.passing("ready");
         var await = new Op.Await("ready", List.of("waited"), Duration.ofMinutes(1), Duration.ofSeconds(1));
-        var step = step("careful", List.of(Read.text("/opt/a"), ready), (seen, fleet) -> {
+        var step = step("careful", List.of(Read.text("/opt/a"), ready), (seen, _) -> {
             if (seen.text("/opt/a").equals("a")) {
                 return Decision.satisfied();
             }

@@ -53,7 +53,7 @@ final class Bench {
 
     /** A step that makes a text file. */
     static Step file(String path, String text) {
-        return step("file" + path, List.of(Read.text(path)), (seen, fleet) -> written(seen, path, text));
+        return step("file" + path, List.of(Read.text(path)), (seen, _) -> written(seen, path, text));
     }
 
     static Decision written(Seen seen, String path, String text) {

@@ -33,7 +33,7 @@ class DeadlockTest {
     private Placement on(String hosts, String name) {
         List<Host> places =
                 hosts.chars().mapToObj(c -> bench.cluster.host("m" + (char) c)).toList();
-        return Placement.on(c -> places, file("/" + name, name));
+        return Placement.on(_ -> places, file("/" + name, name));
     }
 
     private static String id(String name) {
@@ -125,7 +125,7 @@ class DeadlockTest {
     void inTheStandardRecipe(String after, boolean refused) {
         var placements = new ArrayList<>(Recipe.standard(null).placements());
         var ids = placements.stream().map(p -> p.step().id()).toList();
-        var own = step("own/step", List.of(), (seen, fleet) -> Decision.satisfied());
+        var own = step("own/step", List.of(), (_, _) -> Decision.satisfied());
         placements.add(
                 ids.indexOf("etcd/healthy"),
                 Placement.on(c -> c.masters().subList(0, 1), own).after(after));

@@ -62,7 +62,7 @@ class EndedEarlyTest {
         var step = step(
                 "waits",
                 List.of(read),
-                (seen, fleet) -> seen.get(read).found()
+                (seen, _) -> seen.get(read).found()
                         ? Decision.satisfied()
                         : Decision.change(
                                 "not there",
@@ -78,7 +78,7 @@ class EndedEarlyTest {
         var step = step(
                 "two",
                 List.of(read),
-                (seen, fleet) -> seen.get(read).found()
+                (seen, _) -> seen.get(read).found()
                         ? Decision.satisfied()
                         : Decision.change("not there", GivenApi.put("/one", "x"), GivenApi.put("/two", "x")));
         return Placement.onApi(step);
@@ -151,13 +151,13 @@ class EndedEarlyTest {
         var waits = step(
                 "waits",
                 List.of(wait),
-                (seen, fleet) -> seen.get(wait).found()
+                (seen, _) -> seen.get(wait).found()
                         ? Decision.satisfied()
                         : Decision.change("not ready", GivenApi.await("/nodes")));
         try (var kha = kha(hosts, Placement.onApi(GivenApi.object("/a")), Placement.onApi(waits))) {
             var stop = Cancellation.create();
             var plan = kha.plan(bench.cluster);
-            var run = CompletableFuture.supplyAsync(() -> kha.apply(plan, e -> {}, stop), Thread.ofPlatform()::start);
+            var run = CompletableFuture.supplyAsync(() -> kha.apply(plan, _ -> {}, stop), Thread.ofPlatform()::start);
             assertTrue(api.waiting.await(30, TimeUnit.SECONDS));
             stop.cancel();
             var cancelled = assertInstanceOf(Outcome.Cancelled.class, run.get(SOON.toSeconds(), TimeUnit.SECONDS));
@@ -174,7 +174,7 @@ class EndedEarlyTest {
         Transport busy = host -> {
             var connection = hosts.connect(host);
             return (Connection) Proxy.newProxyInstance(
-                    Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, args) -> {
+                    Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (_, method, args) -> {
                         if (method.getName().equals("lease") && refusals.getAndDecrement() > 0) {
                             throw new TransportException(TransportException.Kind.BUSY, host.name(), "still running");
                         }
@@ -191,15 +191,15 @@ class EndedEarlyTest {
     @Test
     void aDeadlineEndsAHangingRequest_andTheSameKhaGoesOn() {
         var answer = new CompletableFuture<String>();
-        api.before = op -> answer.join();
+        api.before = _ -> answer.join();
         try (var kha = kha(hosts, writesTwice())) {
             var parent = Cancellation.create();
-            var outcome = kha.apply(kha.plan(bench.cluster), event -> {}, parent.orAfter(Duration.ofMillis(500)));
+            var outcome = kha.apply(kha.plan(bench.cluster), _ -> {}, parent.orAfter(Duration.ofMillis(500)));
             assertEquals(
                     ErrorCode.DEADLINE_EXCEEDED, outcome.diagnostics().get(0).code());
             answer.complete("");
             var rest = assertInstanceOf(Outcome.Cancelled.class, outcome).remaining();
-            assertEquals(1, kha.apply(rest, event -> {}, parent).orThrow().changes());
+            assertEquals(1, kha.apply(rest, _ -> {}, parent).orThrow().changes());
         }
     }
 
@@ -304,7 +304,7 @@ class EndedEarlyTest {
             for (var host : bench.cluster.hosts()) {
                 nobodyHolds(host.name());
             }
-            var unused = kha.plan(bench.cluster);
+            var _ = kha.plan(bench.cluster);
             assertEquals(1, told.size(), told::toString);
         }
     }
@@ -314,7 +314,7 @@ class EndedEarlyTest {
         var before = ThreadsTest.ours();
         var closed = new ArrayList<String>();
         var kha = kha(new Stubborn(hosts, closed), everywhere(file("/opt/a", "x")));
-        var unused = kha.plan(bench.cluster);
+        var _ = kha.plan(bench.cluster);
         assertThrows(IllegalStateException.class, kha::close);
         assertEquals(
                 List.of("m1", "m2", "m3", "transport"), closed.stream().sorted().toList());
@@ -328,7 +328,7 @@ class EndedEarlyTest {
         public Connection connect(Host host) throws InterruptedException {
             var connection = to.connect(host);
             return (Connection) Proxy.newProxyInstance(
-                    Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, args) -> {
+                    Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (_, method, args) -> {
                         var result = method.invoke(connection, args);
                         if (method.getName().equals("close")) {
                             closed.add(host.name());

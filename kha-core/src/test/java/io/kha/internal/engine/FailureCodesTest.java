@@ -23,7 +23,7 @@ class FailureCodesTest {
         var step = step(
                 "fails",
                 List.of(),
-                (seen, fleet) -> Decision.change("due", Distribution.of(seen).install(List.of("x"))));
+                (seen, _) -> Decision.change("due", Distribution.of(seen).install(List.of("x"))));
         try (var kha = bench.kha(on("m1", step))) {
             var remedy = assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(bench.cluster)))
                     .failure()
@@ -56,7 +56,7 @@ class FailureCodesTest {
     void theCodeAndTheRemedyFollowTheCause(String program, String code, String remedy, String output) {
         var bench = new Bench();
         bench.fleet.failAt(point -> point.is(Op.Exec.class), Fault.exit(1, output));
-        var step = step("fails", List.of(), (seen, fleet) -> Decision.change("due", run(Map.of(), program)));
+        var step = step("fails", List.of(), (_, _) -> Decision.change("due", run(Map.of(), program)));
         try (var kha = bench.kha(on("m1", step))) {
             var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(bench.cluster)));
             assertEquals(code, failed.code().id());

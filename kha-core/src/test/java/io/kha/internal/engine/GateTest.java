@@ -40,45 +40,45 @@ class GateTest {
     private static final Step RESTART = step(
             "restart",
             List.of(Read.text("/done")),
-            (seen, fleet) -> seen.text("/done").equals("x")
+            (seen, _) -> seen.text("/done").equals("x")
                     ? Decision.satisfied()
                     : Decision.change("not restarted", run(Map.of(), "restart"), write("/done", "x")));
 
     private static final Step ON_API = step(
             "well",
             List.of(new Read.Api("/well")),
-            (seen, fleet) -> seen.get(new Read.Api("/well")).body().equals("yes")
+            (seen, _) -> seen.get(new Read.Api("/well")).body().equals("yes")
                     ? Decision.satisfied()
                     : Decision.change("not well", GivenApi.await("/well")));
 
     private static final Step ON_HOST = step(
             "well",
             List.of(WELL),
-            (seen, fleet) -> seen.get(WELL).exit() == 0
+            (seen, _) -> seen.get(WELL).exit() == 0
                     ? Decision.satisfied()
                     : Decision.change(
                             "not well",
                             new Op.Await("wait", List.of("well"), Duration.ofSeconds(9), Duration.ofSeconds(1))));
 
     private Map<String, String> objects() {
-        return api.objects.computeIfAbsent("prod", n -> new ConcurrentHashMap<>());
+        return api.objects.computeIfAbsent("prod", _ -> new ConcurrentHashMap<>());
     }
 
     @BeforeEach
     void prepare() {
         api.ready = true;
-        api.before = op -> {
+        api.before = _ -> {
             happened.add("waited");
             objects().put("/well", "yes");
         };
         objects().put("/well", "yes");
         bench.fleet.host("m1").write("/etc/kubernetes/admin.conf", "conf");
-        bench.fleet.program("restart", (host, argv, input) -> {
+        bench.fleet.program("restart", (host, _, _) -> {
             happened.add(host.name());
             objects().put("/well", "no");
             return Program.ok("");
         });
-        bench.fleet.program("well", (host, argv, input) -> {
+        bench.fleet.program("well", (_, _, _) -> {
             if (objects().get("/well").equals("yes")) {
                 return Program.ok("");
             }
@@ -164,7 +164,7 @@ class GateTest {
         assertEquals(
                 "restart: this rolling step waits for the step `well` before it moves to the next host, but that step runs on no host: name another step to wait for"
                         + " (Placement.rolling), or place the step `well` on a host",
-                problem(rolling("m1", "m2"), Placement.on(c -> List.of(), ON_HOST)));
+                problem(rolling("m1", "m2"), Placement.on(_ -> List.of(), ON_HOST)));
         assertTrue(
                 problem(rolling("m1", "m2", "m3"), Bench.on("m3", ON_HOST))
                         .contains("the steps of this recipe wait for each other"),

@@ -55,10 +55,10 @@ final class GivenApi implements ClusterApi {
     final CountDownLatch waiting = new CountDownLatch(1);
 
     /** Gets the hosts through which a connection is made. */
-    Consumer<List<Connection>> dialling = hosts -> {};
+    Consumer<List<Connection>> dialling = _ -> {};
 
     /** Refuses a kubeconfig, if it is to be refused. */
-    Consumer<String> check = config -> {};
+    Consumer<String> check = _ -> {};
 
     /** Whether what is closed goes on all the same: nobody is cut off. */
     volatile boolean uncut;
@@ -67,7 +67,7 @@ final class GivenApi implements ClusterApi {
     volatile boolean ready;
 
     /** Called before each operation is carried out. */
-    Consumer<Op> before = op -> {};
+    Consumer<Op> before = _ -> {};
     /** Called when the answers of a batch are taken, before they are handed back. */
     volatile Runnable answering = () -> {};
 
@@ -109,7 +109,7 @@ final class GivenApi implements ClusterApi {
         mastersWithKubeconfig.add(hosts.size());
         dialling.accept(hosts);
         check.accept(kubeconfig.revealText());
-        return new Door(objects.computeIfAbsent(cluster.name(), n -> new ConcurrentHashMap<>()));
+        return new Door(objects.computeIfAbsent(cluster.name(), _ -> new ConcurrentHashMap<>()));
     }
 
     /** Hosts whose API is not the transport's, by their addresses in any of these fleets. */

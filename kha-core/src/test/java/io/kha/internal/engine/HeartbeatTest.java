@@ -84,7 +84,7 @@ class HeartbeatTest {
         try (var kha = Kha.over(bench.fleet, o -> o.recipe(recipe).listener(listener))) {
             var plan = kha.plan(bench.cluster);
             var queued = new FutureTask<>(() -> kha.apply(plan, it -> assertFalse(it instanceof Waiting)));
-            kha.apply(plan, event -> {
+            kha.apply(plan, _ -> {
                 if (!heard.isDone()) {
                     new Thread(queued).start();
                     assertDoesNotThrow(() -> heard.get(30, TimeUnit.SECONDS));
@@ -198,7 +198,7 @@ class HeartbeatTest {
     @Test
     void unpackingAsksItsWatcherAllAlong(@TempDir Path folder) {
         var cancellation = Cancellation.create();
-        var events = new DownloadEvents(event -> cancellation.cancel(), cancellation, Watcher.NONE.wording());
+        var events = new DownloadEvents(_ -> cancellation.cancel(), cancellation, Watcher.NONE.wording());
         var cache = new DownloadCache(folder, Network.direct(), events);
         var stopped = assertThrows(
                 KhaException.class,

@@ -34,7 +34,7 @@ class LateAnswerTest {
     private final Bench bench = new Bench();
     private final GivenApi api = new GivenApi();
     private final Map<String, String> objects =
-            api.objects.computeIfAbsent(bench.cluster.name(), n -> new ConcurrentHashMap<>());
+            api.objects.computeIfAbsent(bench.cluster.name(), _ -> new ConcurrentHashMap<>());
     private final CountDownLatch answerTaken = new CountDownLatch(1);
     private final CountDownLatch changeSeen = new CountDownLatch(1);
 
@@ -76,7 +76,7 @@ class LateAnswerTest {
     }
 
     private Step running(String name, Map<Read<?>, Object> makes, Runnable program) {
-        bench.fleet.program(name, (host, argv, input) -> {
+        bench.fleet.program(name, (_, _, _) -> {
             program.run();
             return Program.ok("");
         });
@@ -84,7 +84,7 @@ class LateAnswerTest {
         return step(
                 name,
                 List.of(Read.text(done)),
-                (seen, fleet) -> seen.text(done).isEmpty()
+                (seen, _) -> seen.text(done).isEmpty()
                         ? Decision.change("not done", run(makes, name), write(done, "done"))
                         : Decision.satisfied());
     }
@@ -93,7 +93,7 @@ class LateAnswerTest {
     private Connection connect(Host host) throws InterruptedException {
         var real = bench.fleet.connect(host);
         return (Connection) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, arguments) -> {
+                getClass().getClassLoader(), new Class<?>[] {Connection.class}, (_, method, arguments) -> {
                     if (host.name().equals("m2")
                             && method.getName().equals("execute")
                             && !((Batch) arguments[0]).ops().isEmpty()) {
@@ -116,11 +116,11 @@ class LateAnswerTest {
         var early = step(
                 "early",
                 List.of(NODE, written),
-                (seen, fleet) -> seen.get(written).body().isEmpty()
+                (seen, _) -> seen.get(written).body().isEmpty()
                         ? Decision.change("not written", GivenApi.put(written.path(), "yes"))
                         : Decision.satisfied());
         if (answersAWrite) {
-            api.before = op -> api.answering = holdBack;
+            api.before = _ -> api.answering = holdBack;
         }
         var recipe = Recipe.of(List.of(
                 on("m1", running("first", changesNode, () -> {

@@ -69,7 +69,7 @@ class LookoutTest implements Transport {
     }
 
     private Failure failure(Cluster cluster, Op... ops) {
-        var step = Bench.step("own/step", List.of(), (seen, fleet) -> Decision.change("to do", List.of(ops)));
+        var step = Bench.step("own/step", List.of(), (_, _) -> Decision.change("to do", List.of(ops)));
         try (var kha =
                 Kha.over(this, o -> o.executor(Runnable::run).recipe(Recipe.of(List.of(Bench.on("m1", step)))))) {
             return ((Outcome.Failed) kha.apply(kha.plan(cluster))).failure();

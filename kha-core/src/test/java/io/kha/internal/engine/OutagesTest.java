@@ -43,7 +43,7 @@ class OutagesTest {
     private final List<Event> events = new ArrayList<>();
     private final Cancellation cancellation = Cancellation.create();
     private List<Placement> steps = List.of(Bench.everywhere(Bench.file("/etc/a", "a")));
-    private Consumer<Kha.Builder> options = o -> {};
+    private Consumer<Kha.Builder> options = _ -> {};
     private Kind kind = Kind.UNREACHABLE;
     private long back;
 
@@ -197,7 +197,7 @@ class OutagesTest {
     @Test
     void aClockThatStandsStillEndsTheBackoffToo() {
         var backoff = new Backoff(start, Duration.ofSeconds(30));
-        var pauses = IntStream.range(0, 20).boxed().flatMap(i -> backoff.next(start).stream());
+        var pauses = IntStream.range(0, 20).boxed().flatMap(_ -> backoff.next(start).stream());
         assertEquals(
                 List.of(1L, 2L, 4L, 8L, 10L, 5L),
                 pauses.map(Duration::toSeconds).toList());

@@ -21,7 +21,7 @@ class PlacementCheckTest {
     @Test
     void anApiOperationOfAHostsStepIsRefusedInThePlan() {
         var bench = new Bench();
-        var step = Bench.step("drain", List.of(), (seen, fleet) -> Decision.change("always", DELETE));
+        var step = Bench.step("drain", List.of(), (_, _) -> Decision.change("always", DELETE));
         try (var kha = bench.kha(Bench.on("m1", step))) {
             assertEquals(
                     List.of(Problem.error(
@@ -39,7 +39,7 @@ class PlacementCheckTest {
     void anObjectThatIsReadOfAHostIsRefusedInThePlan(boolean announced) {
         var bench = new Bench();
         var nodes = new Read.Api("/api/v1/nodes");
-        var step = Bench.step("count", announced ? List.of(nodes) : List.of(), (seen, fleet) -> {
+        var step = Bench.step("count", announced ? List.of(nodes) : List.of(), (seen, _) -> {
             seen.get(nodes);
             return Decision.satisfied();
         });

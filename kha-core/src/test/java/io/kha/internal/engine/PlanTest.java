@@ -62,7 +62,7 @@ class PlanTest {
 
     @Test
     void anUnannouncedReadCostsOneExecutionMore() {
-        var step = step("asks/late", List.of(), (seen, fleet) -> written(seen, "/opt/a", "a"));
+        var step = step("asks/late", List.of(), (seen, _) -> written(seen, "/opt/a", "a"));
         try (var kha = bench.kha(on("m1", step))) {
             assertEquals(2, kha.plan(bench.cluster).executions());
             kha.apply(kha.plan(bench.cluster)).orThrow();
@@ -75,7 +75,7 @@ class PlanTest {
         var second = step(
                 "after/it",
                 List.of(Read.text("/opt/a")),
-                (seen, fleet) -> written(seen, "/opt/b", "of " + seen.text("/opt/a")));
+                (seen, _) -> written(seen, "/opt/b", "of " + seen.text("/opt/a")));
         try (var kha = bench.kha(on("m1", file("/opt/a", "a")), on("m1", second))) {
             var plan = kha.plan(bench.cluster);
             assertEquals(
@@ -90,15 +90,15 @@ class PlanTest {
 
     /** A program that answers once it was told to; and a step that tells it. */
     private Step telling() {
-        bench.fleet.program("tell", (host, argv, input) -> {
+        bench.fleet.program("tell", (host, _, _) -> {
             host.write("/run/told", "42");
             return Program.ok("");
         });
-        bench.fleet.program("answer", (host, argv, input) -> Program.ok(host.text("/run/told")));
+        bench.fleet.program("answer", (host, _, _) -> Program.ok(host.text("/run/told")));
         return step(
                 "tell/it",
                 List.of(ASK),
-                (seen, fleet) -> seen.get(ASK).out().isEmpty()
+                (seen, _) -> seen.get(ASK).out().isEmpty()
                         ? Decision.change("not told", run(Map.of(ASK, Op.Unsettled.UNSETTLED), "tell"))
                         : Decision.satisfied());
     }
@@ -151,7 +151,7 @@ class PlanTest {
         var unbounded = step(
                 "note/answer",
                 List.of(ASK),
-                (seen, fleet) -> written(seen, "/opt/n", seen.get(ASK).out()));
+                (seen, _) -> written(seen, "/opt/n", seen.get(ASK).out()));
         try (var kha = bench.kha(on("m1", telling()), on("m1", unbounded))) {
             var plan = kha.plan(bench.cluster);
             assertEquals(1, plan.problems().size());
@@ -194,7 +194,7 @@ class PlanTest {
     @Test
     void aBoundThatCannotBeKnownEitherIsAProblem() {
         BiFunction<Seen, Fleet, Decision> noted =
-                (seen, fleet) -> written(seen, "/opt/n", seen.get(ASK).out());
+                (seen, _) -> written(seen, "/opt/n", seen.get(ASK).out());
         try (var kha =
                 bench.kha(on("m1", telling()), on("m1", bounded(noted, noted)), everywhere(file("/opt/a", "a")))) {
             var plan = kha.plan(bench.cluster);
@@ -216,9 +216,9 @@ class PlanTest {
                 on(
                         "m1",
                         bounded(
-                                (seen, fleet) ->
+                                (seen, _) ->
                                         written(seen, "/opt/n", seen.get(ASK).out()),
-                                (seen, fleet) -> Decision.change(
+                                (seen, _) -> Decision.change(
                                         "bound",
                                         write(
                                                 "/opt/n",
@@ -234,7 +234,7 @@ class PlanTest {
     @Test
     void aStepThatNeverHasReadEnoughIsAProblem() {
         var asked = new int[1];
-        var greedy = step("asks/ever", List.of(), (seen, fleet) -> {
+        var greedy = step("asks/ever", List.of(), (seen, _) -> {
             seen.file("/opt/" + asked[0]++);
             return Decision.satisfied();
         });
@@ -291,8 +291,7 @@ class PlanTest {
     void whatAHostDoesNotTellForAReasonItHasNamedIsNoFurtherProblem() {
         bench.fleet.failAlways(
                 p -> p.kind() == Point.Kind.READS && p.host().equals("m1"), Fault.of(Fault.Kind.UNANSWERED));
-        var refusing =
-                step("knows/why", List.of(), (seen, fleet) -> Decision.refused("m1", "it has no sudo", "give it"));
+        var refusing = step("knows/why", List.of(), (_, _) -> Decision.refused("m1", "it has no sudo", "give it"));
         try (var kha = bench.kha(on("m1", refusing), on("m1", file("/opt/a", "a")))) {
             assertEquals(
                     List.of(Problem.error("m1", "it has no sudo", "give it")),
@@ -336,7 +335,7 @@ class PlanTest {
         var step = step(
                 "secret/file",
                 List.of(Read.file("/opt/key")),
-                (seen, fleet) -> Decision.change(
+                (_, _) -> Decision.change(
                         "absent",
                         new Op.WriteFile("/opt/key", "0600", "root:root", Content.of(Secret.of("hunter2-hunter2")))));
         try (var kha = bench.kha(on("m1", step))) {

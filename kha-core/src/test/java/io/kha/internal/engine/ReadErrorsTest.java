@@ -23,7 +23,7 @@ class ReadErrorsTest {
         var bench = new Bench();
         var loop = Files.createSymbolicLink(folder.resolve("loop"), Path.of("loop"));
         var read = Read.file(loop + "/file");
-        var step = Bench.step("look", List.of(read), (seen, fleet) -> {
+        var step = Bench.step("look", List.of(read), (seen, _) -> {
             seen.get(read);
             return Decision.satisfied();
         });

@@ -54,14 +54,14 @@ class RunEventTest {
     void eachHasItsTimeItsClusterAndItsRun() {
         var told = new ArrayList<RunEvent>();
         var events = new ArrayList<Event>();
-        bench.fleet.program("work", (host, argv, input) -> {
+        bench.fleet.program("work", (_, _, _) -> {
             bench.fleet.advance(WORK);
             return new CommandAnswer(0, "", "");
         });
         var step = step(
                 "a/step",
                 List.of(Read.text("/opt/a")),
-                (seen, fleet) -> seen.text("/opt/a").equals("a")
+                (seen, _) -> seen.text("/opt/a").equals("a")
                         ? Decision.satisfied()
                         : Decision.change("other text", run(Map.of(), "work"), write("/opt/a", "a")));
         var recipe = Recipe.of(List.of(on("m1", step)));

@@ -59,7 +59,7 @@ class SavedPlanTest {
 
     /** A step that looks at a file, a command and a clock before it writes. */
     private static final Placement CURIOUS =
-            on("m1", step("curious", List.of(Read.text("/opt/in"), ASK, CLOCK, Read.text("/opt/a")), (seen, fleet) -> {
+            on("m1", step("curious", List.of(Read.text("/opt/in"), ASK, CLOCK, Read.text("/opt/a")), (seen, _) -> {
                 seen.text("/opt/in");
                 seen.get(ASK);
                 seen.get(CLOCK);
@@ -69,8 +69,8 @@ class SavedPlanTest {
     private final List<String> answers = new ArrayList<>(List.of("one", "12:00"));
 
     private String saved(Placement... placements) {
-        bench.fleet.program("ask", (host, argv, input) -> Program.ok(answers.get(0)));
-        bench.fleet.program("clock", (host, argv, input) -> Program.ok(answers.get(1)));
+        bench.fleet.program("ask", (_, _, _) -> Program.ok(answers.get(0)));
+        bench.fleet.program("clock", (_, _, _) -> Program.ok(answers.get(1)));
         try (var kha = bench.kha(placements)) {
             return kha.plan(bench.cluster).toJson();
         }
@@ -96,7 +96,7 @@ class SavedPlanTest {
     void anotherProcessAppliesIt() {
         var json = saved(CURIOUS);
         answers.set(1, "12:01"); // a clock that moves changes nothing
-        assertEquals(1, apply(json, e -> {}, CURIOUS).orThrow().changes());
+        assertEquals(1, apply(json, _ -> {}, CURIOUS).orThrow().changes());
         assertEquals("x", bench.fleet.host("m1").text("/opt/a"));
     }
 
@@ -129,7 +129,7 @@ class SavedPlanTest {
     void whatWasDoneMeanwhileIsNotDoneAgain() {
         var json = saved(CURIOUS);
         bench.fleet.host("m1").write("/opt/a", "x");
-        assertEquals(0, apply(json, e -> {}, CURIOUS).orThrow().changes());
+        assertEquals(0, apply(json, _ -> {}, CURIOUS).orThrow().changes());
     }
 
     /** The first release told what it had seen in one digest, and every release has words of its own. */
@@ -146,11 +146,10 @@ class SavedPlanTest {
                 .replace("\"title\" : \"curious\"", "\"title\" : \"another\"");
         assertTrue(json.contains("puts /opt/a there"), json);
         if (refusal == null) {
-            assertEquals(1, apply(json, e -> {}, CURIOUS).orThrow().changes());
+            assertEquals(1, apply(json, _ -> {}, CURIOUS).orThrow().changes());
         } else {
-            var other = on(
-                    "m1",
-                    step("curious", List.of(Read.text("/opt/a")), (seen, fleet) -> written(seen, "/opt/a", text)));
+            var other =
+                    on("m1", step("curious", List.of(Read.text("/opt/a")), (seen, _) -> written(seen, "/opt/a", text)));
             refused(json, "curious", refusal, other);
         }
     }
@@ -165,9 +164,9 @@ class SavedPlanTest {
     void whatWasHalfAppliedGoesOn(boolean remaining) {
         var json = saved(TWO_HOSTS);
         bench.fleet.failAt(p -> p.host().equals("m1") && p.index() == 2, Fault.exit(1, "no"));
-        var failed = assertInstanceOf(Outcome.Failed.class, apply(json, e -> {}, TWO_HOSTS));
+        var failed = assertInstanceOf(Outcome.Failed.class, apply(json, _ -> {}, TWO_HOSTS));
         var rest = remaining ? failed.remaining().toJson() : json;
-        apply(rest, e -> {}, TWO_HOSTS).orThrow();
+        apply(rest, _ -> {}, TWO_HOSTS).orThrow();
         assertEquals("x", bench.fleet.host("m1").text("/opt/a"));
         assertEquals("2", bench.fleet.host("m3").text("/opt/second"));
     }
@@ -205,7 +204,7 @@ class SavedPlanTest {
             refused(json, "following", "the state that this step was planned for has changed", steps);
             bench.fleet.host("m1").delete(path);
         }
-        assertEquals(1, apply(json, e -> {}, steps).orThrow().changes());
+        assertEquals(1, apply(json, _ -> {}, steps).orThrow().changes());
     }
 
     /** However many of its reads a step drops or adds, exactly those that it recorded count. */
@@ -215,7 +214,7 @@ class SavedPlanTest {
         var reads =
                 IntStream.range(0, 100).mapToObj(i -> Read.text("/opt/" + i)).toList();
         var used = new ArrayList<>(reads);
-        var step = on("m1", step("fickle", Lists.concat(reads, List.of(Read.text("/opt/a"))), (seen, fleet) -> {
+        var step = on("m1", step("fickle", Lists.concat(reads, List.of(Read.text("/opt/a"))), (seen, _) -> {
             used.subList(0, 50).forEach(seen::get);
             return written(seen, "/opt/a", "x");
         }));
@@ -228,7 +227,7 @@ class SavedPlanTest {
             refused(json, "fickle", "has changed since the plan was saved, on m1", step);
             bench.fleet.host("m1").delete(recorded);
             bench.fleet.host("m1").write(other, "another");
-            assertEquals(1, apply(json, e -> {}, step).orThrow().changes());
+            assertEquals(1, apply(json, _ -> {}, step).orThrow().changes());
             List.of(other, "/opt/a").forEach(bench.fleet.host("m1")::delete);
         }
     }
@@ -247,7 +246,7 @@ class SavedPlanTest {
         refused(json, "both", "has changed since the plan was saved, on m2", step, asksOther);
         bench.fleet.host("m2").delete("/opt/binds");
         bench.fleet.host("m2").write("/opt/advises", "another");
-        assertEquals(2, apply(json, e -> {}, step, asksOther).orThrow().changes());
+        assertEquals(2, apply(json, _ -> {}, step, asksOther).orThrow().changes());
     }
 
     @Test
@@ -267,7 +266,7 @@ class SavedPlanTest {
             var json = kha.plan(bench.cluster.with(c -> c.system(s -> s.modules("dm_crypt"))))
                     .toJson()
                     .replace(Build.current().toString(), "0.1.0 (0123abcd, 2026-01-02)");
-            var failure = assertInstanceOf(Outcome.Failed.class, apply(json, e -> {}, step))
+            var failure = assertInstanceOf(Outcome.Failed.class, apply(json, _ -> {}, step))
                     .failure();
             assertTrue(failure.said().contains("comes from kha 0.1.0 (0123abcd"), failure::said);
             assertTrue(failure.remedy().startsWith("plan again"), failure::remedy);
@@ -288,19 +287,19 @@ class SavedPlanTest {
     @Test
     void aCommandThatFailedHalfWayGoesOn() {
         var paths = List.of("/opt/x", "/opt/y");
-        bench.fleet.program("make", (host, argv, input) -> {
+        bench.fleet.program("make", (host, argv, _) -> {
             host.write(argv.get(1), "made");
             return argv.size() == 2 ? Program.ok("") : new CommandAnswer(1, "", "no room for the second");
         });
-        var step = on("m1", step("make", List.of(Read.text("/opt/x"), Read.text("/opt/y")), (seen, fleet) -> {
+        var step = on("m1", step("make", List.of(Read.text("/opt/x"), Read.text("/opt/y")), (seen, _) -> {
             var left = paths.stream().filter(path -> seen.text(path).isEmpty()).toList();
             var whole = run(Map.of(), "make", "/opt/x", "/opt/y");
             var part = run(Map.of(), Lists.concat(List.of("make"), left).toArray(String[]::new));
             return left.isEmpty() ? Decision.satisfied() : Decision.change("not made", part.partOf(whole));
         }));
         var json = saved(step);
-        assertInstanceOf(Outcome.Failed.class, apply(json, e -> {}, step));
-        apply(json, e -> {}, step).orThrow();
+        assertInstanceOf(Outcome.Failed.class, apply(json, _ -> {}, step));
+        apply(json, _ -> {}, step).orThrow();
         assertEquals("made", bench.fleet.host("m1").text("/opt/y"));
     }
 
@@ -341,7 +340,7 @@ class SavedPlanTest {
         bench.fleet.host("m2").write("/opt/b", "y");
         var json = saved(step);
         assertTrue(Plan.read(bench.cluster, json).isEmpty());
-        assertEquals(0, apply(json, e -> {}, step).orThrow().changes());
+        assertEquals(0, apply(json, _ -> {}, step).orThrow().changes());
         bench.fleet.host("m2").write("/opt/b", "z");
         refused(json, "file/opt/b", "does not show this", step);
     }
@@ -450,11 +449,11 @@ class SavedPlanTest {
     @ParameterizedTest
     @CsvSource({"one, keep, ''", "two, keep, has changed since", "one, other, shows other changes"})
     void format4LacksTheArgumentsOfScripts(String answer, String argument, String refusal) throws Exception {
-        bench.fleet.program("bash", (host, argv, input) -> {
+        bench.fleet.program("bash", (host, _, _) -> {
             host.write("/opt/a", "x");
             return Program.ok("");
         });
-        var script = on("m1", step("script", List.of(ASK, Read.text("/opt/a")), (seen, fleet) -> {
+        var script = on("m1", step("script", List.of(ASK, Read.text("/opt/a")), (seen, _) -> {
             seen.get(ASK);
             return seen.text("/opt/a").isEmpty()
                     ? Decision.change("due", run(Map.of(), "bash", "-s", "set-kubelet", "keep"))
@@ -463,7 +462,7 @@ class SavedPlanTest {
         var tree = ((ObjectNode) JSON.readTree(saved(script))).put("format", 4);
         ((ObjectNode) tree.at("/steps/0/ops/0/with")).retain("argv", "unit");
         answers.set(0, answer);
-        var outcome = apply(tree.toString().replace("keep", argument), e -> {}, script);
+        var outcome = apply(tree.toString().replace("keep", argument), _ -> {}, script);
         assertEquals(refusal.isEmpty(), outcome instanceof Outcome.Applied, outcome::toString);
         assertTrue(outcome.toString().contains(refusal), outcome::toString);
     }
@@ -540,7 +539,7 @@ class SavedPlanTest {
             var plan = Plan.read(bench.cluster, json);
             assertFalse(isNull, "what is null is no plan");
             assertEquals(plan.diff(), Plan.read(bench.cluster, plan.toJson()).diff());
-            assertInstanceOf(Outcome.class, apply(json, e -> {}, CURIOUS, on("m2", file("/opt/b", "y"))));
+            assertInstanceOf(Outcome.class, apply(json, _ -> {}, CURIOUS, on("m2", file("/opt/b", "y"))));
         } catch (KhaException e) {
             assertFalse(String.valueOf(e.getMessage()).isEmpty());
         }

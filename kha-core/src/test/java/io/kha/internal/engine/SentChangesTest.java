@@ -52,7 +52,7 @@ class SentChangesTest {
                     text.endsWith("3 remain (1 may be partly applied: \"file/opt/b\" on m1); changes were sent to m1"),
                     text);
 
-            var again = kha.apply(failed.remaining(), event -> {}, Cancellation.after(Duration.ZERO));
+            var again = kha.apply(failed.remaining(), _ -> {}, Cancellation.after(Duration.ZERO));
             assertEquals(
                     List.of(), assertInstanceOf(Outcome.Cancelled.class, again).changedHosts());
             assertEquals(3, kha.apply(failed.remaining()).orThrow().changes());
@@ -61,7 +61,7 @@ class SentChangesTest {
 
     @Test
     void stepsAheadOfAFailedSecondCheckCount() {
-        var endless = step("endless", List.of(), (seen, fleet) -> Decision.change("again", run(Map.of(), "true")));
+        var endless = step("endless", List.of(), (_, _) -> Decision.change("again", run(Map.of(), "true")));
         try (var kha = bench.kha(steps[0], on("m1", endless), steps[1])) {
             var failed = failed(kha);
             assertEquals(List.of(1, 2), List.of(failed.changes(), failed.unverified()));
@@ -127,7 +127,7 @@ class SentChangesTest {
         };
         var recipe = Recipe.of(List.of(everywhere(file("/opt/a", "x"))));
         try (var kha = Kha.over(hosts, o -> o.parallelism(1).recipe(recipe))) {
-            return assertInstanceOf(Outcome.Cancelled.class, kha.apply(kha.plan(bench.cluster), event -> {}, stop));
+            return assertInstanceOf(Outcome.Cancelled.class, kha.apply(kha.plan(bench.cluster), _ -> {}, stop));
         }
     }
 }

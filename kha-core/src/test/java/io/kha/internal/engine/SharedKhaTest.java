@@ -87,7 +87,7 @@ class SharedKhaTest {
             opened.incrementAndGet();
             most.accumulateAndGet(open.incrementAndGet(), Math::max);
             return (Connection) Proxy.newProxyInstance(
-                    Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, args) -> {
+                    Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (_, method, args) -> {
                         open.addAndGet(method.getName().equals("close") ? -1 : 0);
                         try {
                             return method.invoke(connection, args);
@@ -152,7 +152,7 @@ class SharedKhaTest {
     void callsForOneDefinitionShareItsConnections() {
         var cluster = site(0);
         try (var kha = Kha.over(transport, o -> o.recipe(recipe))) {
-            kha.apply(Plan.read(cluster.with(c -> {}), kha.plan(cluster).toJson()))
+            kha.apply(Plan.read(cluster.with(_ -> {}), kha.plan(cluster).toJson()))
                     .orThrow();
             assertTrue(kha.status(cluster).host("w1").reachable());
         }
@@ -216,7 +216,7 @@ class SharedKhaTest {
         var token = Cancellation.create();
         var apply = started(() -> kha.apply(
                 plan,
-                event -> {
+                _ -> {
                     running.countDown();
                     goOn.join();
                 },
@@ -283,7 +283,7 @@ class SharedKhaTest {
         var pool = Executors.newSingleThreadExecutor();
         pool.submit(() -> MDC.put("request", "the pool's")).get();
         try (var kha =
-                Kha.over(transport, o -> o.recipe(recipe).executor(pool).log(line -> seen.add(MDC.get("request"))))) {
+                Kha.over(transport, o -> o.recipe(recipe).executor(pool).log(_ -> seen.add(MDC.get("request"))))) {
             MDC.put("request", "17");
             kha.apply(kha.plan(site(0))).orThrow();
             assertEquals(Set.of("17"), seen);

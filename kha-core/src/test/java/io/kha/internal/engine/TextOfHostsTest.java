@@ -48,12 +48,12 @@ class TextOfHostsTest {
         var reason = step(
                 "says/reason",
                 List.of(Read.text("/opt/said")),
-                (seen, fleet) -> Decision.change(
+                (seen, _) -> Decision.change(
                         "it says " + seen.text("/opt/said"), run(Map.of(), "echo", seen.text("/opt/said"))));
         var refusal = step(
                 "says/refusal",
                 List.of(Read.text("/opt/said")),
-                (seen, fleet) -> Decision.refused(
+                (seen, _) -> Decision.refused(
                         seen.text("/opt/said"), "it says " + seen.text("/opt/said"), "mend " + seen.text("/opt/said")));
         try (var kha = bench.kha(on("m1", reason), on("m1", refusal))) {
             var plan = kha.plan(bench.cluster);
@@ -67,7 +67,7 @@ class TextOfHostsTest {
 
     @Test
     void inASavedPlanThatSomebodyEdited() {
-        var step = step("says/reason", List.of(), (seen, fleet) -> Decision.change("REASON", write("/opt/a", "x")));
+        var step = step("says/reason", List.of(), (_, _) -> Decision.change("REASON", write("/opt/a", "x")));
         try (var kha = bench.kha(on("m1", step))) {
             var json = kha.plan(bench.cluster).toJson();
             var hostile = HOSTILE.replace("\n", "\\n").replace("\u001b", "\\u001b");

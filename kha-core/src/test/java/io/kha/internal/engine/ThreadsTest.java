@@ -76,7 +76,7 @@ class ThreadsTest {
     private static boolean ends(Thread thread) {
         try {
             thread.join(100);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
         return !thread.isAlive();
@@ -87,7 +87,7 @@ class ThreadsTest {
     void aListenerCallsNothingOfTheKhaThatCallsIt() {
         try (var kha = Kha.over(fleet, o -> o.recipe(recipe))) {
             var refused = new ArrayList<String>();
-            Consumer<Event> listener = event -> List.<Executable>of(
+            Consumer<Event> listener = _ -> List.<Executable>of(
                             () -> kha.plan(cluster), () -> kha.verify(cluster), () -> kha.takeOver(cluster))
                     .forEach(verb ->
                             refused.add(assertThrows(KhaException.class, verb).getMessage()));
@@ -108,7 +108,7 @@ class ThreadsTest {
             var caller = Thread.currentThread();
             var told = new HashSet<Thread>();
             try (var kha = Kha.over(fleet, o -> o.recipe(recipe).executor(executor))) {
-                kha.apply(kha.plan(cluster), e -> told.add(Thread.currentThread()))
+                kha.apply(kha.plan(cluster), _ -> told.add(Thread.currentThread()))
                         .orThrow();
                 assertEquals(Set.of(), left(before));
             }
@@ -170,7 +170,7 @@ class ThreadsTest {
         try (var kha =
                 Kha.over(new Counting(fleet), o -> o.recipe(recipe).executor(executor))) { // more than it does at once
             var plan = kha.plan(cluster);
-            assertThrows(RejectedExecutionException.class, () -> kha.apply(plan, e -> executor.shutdownNow()));
+            assertThrows(RejectedExecutionException.class, () -> kha.apply(plan, _ -> executor.shutdownNow()));
             nobodyHoldsAHost();
         }
     }
@@ -188,7 +188,7 @@ class ThreadsTest {
             Thread.interrupted(); // a transport that ignores interrupts
             var connection = fleet.connect(host);
             return (Connection) Proxy.newProxyInstance(
-                    Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (proxy, method, args) -> {
+                    Connection.class.getClassLoader(), new Class<?>[] {Connection.class}, (_, method, args) -> {
                         if (method.getName().equals("close")) {
                             closed.countDown();
                         }

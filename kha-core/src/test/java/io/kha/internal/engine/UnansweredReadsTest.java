@@ -28,7 +28,7 @@ class UnansweredReadsTest {
 
     private static Placement reading(String path) {
         var read = Read.text(path);
-        return everywhere(step("read" + path, List.of(read), (seen, fleet) -> {
+        return everywhere(step("read" + path, List.of(read), (seen, _) -> {
             seen.get(read);
             return Decision.satisfied();
         }));

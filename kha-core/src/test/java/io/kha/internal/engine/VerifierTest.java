@@ -63,7 +63,7 @@ class VerifierTest {
     }
 
     private static <T, R> Function<T, R> broken() {
-        return t -> {
+        return _ -> {
             throw new IllegalStateException("broken\u001b[31m");
         };
     }
@@ -72,8 +72,8 @@ class VerifierTest {
         return new Given(
                 id,
                 Cluster::hosts,
-                scope -> List.of(Read.text("/opt/a")),
-                fleet -> List.of(new Finding(Finding.Severity.WARNING, id, "", "found", "none")));
+                _ -> List.of(Read.text("/opt/a")),
+                _ -> List.of(new Finding(Finding.Severity.WARNING, id, "", "found", "none")));
     }
 
     @Test
@@ -81,14 +81,14 @@ class VerifierTest {
         var number = new int[1];
         var checks = List.of(
                 good("own/first"),
-                new Given("own/hosts", broken(), scope -> List.of(), fleet -> List.of()),
-                new Given("own/reads", Cluster::hosts, broken(), fleet -> List.of()),
-                new Given("own/findings", Cluster::hosts, scope -> List.of(), broken()),
-                new Given("own/asking", Cluster::hosts, scope -> List.of(), fleet -> {
+                new Given("own/hosts", broken(), _ -> List.of(), _ -> List.of()),
+                new Given("own/reads", Cluster::hosts, broken(), _ -> List.of()),
+                new Given("own/findings", Cluster::hosts, _ -> List.of(), broken()),
+                new Given("own/asking", Cluster::hosts, _ -> List.of(), fleet -> {
                     fleet.seen(bench.cluster.host("m1")).get(Read.text("/opt/" + number[0]++));
                     return List.of();
                 }),
-                new Given("own/place", Cluster::hosts, scope -> List.of(new Read.Api("/x")), fleet -> List.of()),
+                new Given("own/place", Cluster::hosts, _ -> List.of(new Read.Api("/x")), _ -> List.of()),
                 good("own/last"));
         try (var kha = Kha.over(bench.fleet, o -> {
             o.executor(Runnable::run).recipe(Recipe.of(List.of()));
@@ -121,9 +121,9 @@ class VerifierTest {
         bench.fleet.crash(bench.fleet.host("m1"));
         var check = new Given(
                 "own/pods",
-                cluster -> List.of(),
-                scope -> List.of(),
-                fleet -> bench.cluster.masters().stream()
+                _ -> List.of(),
+                _ -> List.of(),
+                _ -> bench.cluster.masters().stream()
                         .map(m -> new Finding(Finding.Severity.ERROR, "own/pods", m.name(), "no pod", "look there"))
                         .toList());
         try (var kha = Kha.over(
@@ -167,11 +167,10 @@ class VerifierTest {
         bench.fleet.crash(bench.fleet.host("m1"));
         var checks = new ArrayList<Check>();
         for (var name : List.of("a", "b")) {
-            checks.add(
-                    new Given("own/reads-" + name, Cluster::hosts, scope -> List.of(Read.text("/" + name)), fleet -> {
-                        fleet.seen(bench.cluster.host("m1")).text("/" + name);
-                        return List.of();
-                    }));
+            checks.add(new Given("own/reads-" + name, Cluster::hosts, _ -> List.of(Read.text("/" + name)), fleet -> {
+                fleet.seen(bench.cluster.host("m1")).text("/" + name);
+                return List.of();
+            }));
             var refused = new Finding(
                     Finding.Severity.ERROR, "own/asks-" + name, "", "GET /" + name + " answered 403", "log in");
             checks.add(new Forbidden(refused));

@@ -26,7 +26,7 @@ class WayToTheApiTest {
     private final Bench bench = new Bench();
     private final GivenApi api = new GivenApi();
     private final Map<String, String> objects =
-            api.objects.computeIfAbsent(bench.cluster.name(), n -> new ConcurrentHashMap<>());
+            api.objects.computeIfAbsent(bench.cluster.name(), _ -> new ConcurrentHashMap<>());
 
     /** Mends an object that others make; without it there is nothing to do. */
     private record Mended(String path) implements Step {
@@ -61,14 +61,14 @@ class WayToTheApiTest {
 
     /** Makes a master's control plane: its way to the API, and an object. */
     private Step making(String host) {
-        bench.fleet.program("make", (h, argv, input) -> {
+        bench.fleet.program("make", (_, _, _) -> {
             objects.put("/a", "as made");
             return Program.ok("");
         });
         return step(
                 "made",
                 List.of(Read.text("/opt/made")),
-                (seen, fleet) -> seen.text("/opt/made").equals(host)
+                (seen, _) -> seen.text("/opt/made").equals(host)
                         ? Decision.satisfied()
                         : Decision.change(
                                 "not made",

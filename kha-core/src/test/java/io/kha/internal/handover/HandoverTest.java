@@ -82,7 +82,7 @@ class HandoverTest {
         try {
             for (var done : pool.invokeAll(these.stream()
                     .<Callable<Host>>map(host -> () -> {
-                        new Share(handover, host, warning -> {}, () -> {}).obtain(OP, receiver);
+                        new Share(handover, host, _ -> {}, () -> {}).obtain(OP, receiver);
                         return host;
                     })
                     .toList())) {
@@ -128,7 +128,7 @@ class HandoverTest {
     void nobodyWaitsForAHostWhoseConnectionBroke() throws Exception {
         assertThrows(
                 IOException.class,
-                () -> new Share(handover, hosts.get(0), warning -> {}, () -> {}).obtain(OP, new Getting(8) {
+                () -> new Share(handover, hosts.get(0), _ -> {}, () -> {}).obtain(OP, new Getting(8) {
                     @Override
                     public void stream(Link link) throws IOException {
                         throw new IOException("broken");

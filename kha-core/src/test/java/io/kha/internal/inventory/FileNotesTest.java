@@ -43,7 +43,7 @@ class FileNotesTest {
     @Test
     void aNoteHoldsUntilTheFileChanges_andWritersNeedNoLock() throws IOException {
         var file = written();
-        IntStream.range(0, 16).parallel().forEach(i -> assertEquals("one\n", get(file, 60, "one\n")));
+        IntStream.range(0, 16).parallel().forEach(_ -> assertEquals("one\n", get(file, 60, "one\n")));
         assertEquals("one\n", get(FileVersion.of(file.path()), 60, "two"));
         assertEquals("two", get(written(), 60, "two"));
         onlyNote();

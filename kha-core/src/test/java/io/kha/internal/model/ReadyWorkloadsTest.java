@@ -53,7 +53,7 @@ class ReadyWorkloadsTest {
                 "{'lastTimestamp': '2026-02', 'reason': 'FailedCreate', 'message': 'exceeded quota'}, {'lastTimestamp': '2026-01', 'message': 'old'}";
         assertEquals(DB + "; the pod db-1 on w2 is not ready: ErrImagePull: not found", explained(pod, events));
         assertEquals(DB + "; FailedCreate: exceeded quota", explained("", events));
-        assertEquals(List.of(DB), ReadyWorkloads.explained(List.of(DB), path -> ""));
+        assertEquals(List.of(DB), ReadyWorkloads.explained(List.of(DB), _ -> ""));
     }
 
     @Test

@@ -19,7 +19,6 @@ class ReleaseWorkloadsTest {
                         + "}, metadata: {annotations: {meta.helm.sh/release-name: shop, meta.helm.sh/release-namespace: web}}}");
         assertEquals(
                 serves,
-                ReleaseWorkloads.lacking(wait, live.stream(), (kind, it) -> false)
-                        .isEmpty());
+                ReleaseWorkloads.lacking(wait, live.stream(), (_, _) -> false).isEmpty());
     }
 }

@@ -179,7 +179,7 @@ class HostCheckRunTest {
                 link,
                 Map.of("10.0.0.4 6/10250", "open"),
                 Map.of("10.0.0.1 6/10250", "60"),
-                need -> false,
+                _ -> false,
                 Map.of("10.0.0.1", 1500));
         var found = faults.findings();
         assertEquals(
@@ -284,7 +284,7 @@ class HostCheckRunTest {
             try (var out = process.getInputStream()) {
                 var open = new String(out.readAllBytes(), StandardCharsets.UTF_8);
                 var fleet = SimulatedFleet.of(CLUSTER);
-                fleet.program("sh", (host, argv, input) -> Program.ok(argv.contains(SudoRecording.NAME) ? open : ""));
+                fleet.program("sh", (_, argv, _) -> Program.ok(argv.contains(SudoRecording.NAME) ? open : ""));
                 assertEquals(file.equals("timing"), check(fleet, CLUSTER).contains("WARNING host/sudo ip-10-0-0-1"));
             }
         }

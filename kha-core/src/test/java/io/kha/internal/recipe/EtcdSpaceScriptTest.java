@@ -114,7 +114,7 @@ class EtcdSpaceScriptTest {
     @Tag("slow")
     @Test
     void historyIsDropped_alsoByARunThatIsRepeated() throws Exception {
-        fill(i -> "the same");
+        fill(_ -> "the same");
         for (var ran :
                 List.of(defragment(QUOTA / 2), defragment(QUOTA / 2), script(EtcdAlarmLifted.LIFT), put("after"))) {
             assertEquals(0, ran.exit(), ran.said());

@@ -104,7 +104,7 @@ final class GivenCluster {
                         .reduce(
                                 DualStack.of("fd02::/56", "fd00:20::/112"),
                                 (dual, host) -> dual.address(host.getKey(), host.getValue()),
-                                (a, b) -> b));
+                                (_, b) -> b));
             case "pods" -> c.network(Cni.bridge(text)).serviceSubnet("fd00:20::/112");
             case "programs" ->
                 c.programs(text.equals("folder") ? Programs.folder(folder) : Programs.apt(a -> a.uri(PACKAGES)));

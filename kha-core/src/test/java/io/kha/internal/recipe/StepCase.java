@@ -110,7 +110,7 @@ final class StepCase {
     private Stage stage(Cluster cluster, Inventory inventory, Source source) {
         var seen = new LinkedHashMap<Host, Optional<Map<Read<?>, Object>>>();
         for (var host : cluster.hosts()) {
-            var given = hosts.computeIfAbsent(host.name(), h -> new GivenHost(host, pems));
+            var given = hosts.computeIfAbsent(host.name(), _ -> new GivenHost(host, pems));
             var answers = new HashMap<Read<?>, Object>();
             for (var placement : recipe.placements()) { // what a recipe announces is asked, and nothing else
                 if (placement.where().apply(cluster).contains(host)) {

@@ -64,7 +64,7 @@ class StepIdsTest {
         sources()
                 .forEach((file, text) -> GUESS.matcher(text)
                         .results()
-                        .forEach(guess -> found.add(file.getFileName().toString())));
+                        .forEach(_ -> found.add(file.getFileName().toString())));
         // The id of a release's file is no step's.
         assertEquals(Set.of("ReleaseFile.java"), found, "give the step a Trait");
     }

@@ -49,8 +49,7 @@ class EndOfLifeTest {
         for (var version : List.of("v1.99.0", "v1.330.0", "v2.33.0", "v1.99999999999.0", "unknown")) {
             assertEquals(Optional.empty(), status(version, late).endOfLife(), version);
         }
-        assertEquals(
-                Optional.empty(), ClusterStatus.of(CLUSTER, late, all -> {}).endOfLife());
+        assertEquals(Optional.empty(), ClusterStatus.of(CLUSTER, late, _ -> {}).endOfLife());
     }
 
     @Test

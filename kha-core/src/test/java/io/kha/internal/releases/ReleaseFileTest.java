@@ -186,7 +186,7 @@ class ReleaseFileTest {
                 .digest("get.helm.sh/helm-v4.2.0-linux-amd64.tar.gz", "1".repeat(64))));
         var yaml = Definition.toYaml(all, setting -> Map.of("secret", setting));
         assertFalse(yaml.contains("opensesame"));
-        assertEquals(all, Definition.parse(yaml, name -> Secret.of("opensesame")));
+        assertEquals(all, Definition.parse(yaml, _ -> Secret.of("opensesame")));
 
         assertFalse(Definition.toYaml(PLAIN).matches("(?s).*(downloads|programs).*"));
         var asked = PLAIN.with(c -> c.programs(Programs.present()).downloads(d -> d));

@@ -32,7 +32,7 @@ class RemedySourcesTest {
                                 .results()
                                 .map(it -> it.group(1))
                                 .filter(it -> !action(Remedy.valueOf(it)).kind().equals(Fix.Action.MANUAL)),
-                        SPELLED_OUT.matcher(code).results().map(it -> "literal"))
+                        SPELLED_OUT.matcher(code).results().map(_ -> "literal"))
                 .toList();
     }
 

@@ -269,7 +269,7 @@ class InjectionTest {
         try {
             return Sinks.sorted(Sinks.replaced(before, harmless, text))
                     .equals(Sinks.sorted(sinks.of(cluster, before.keySet())));
-        } catch (RuntimeException e) {
+        } catch (RuntimeException _) {
             return false; // a file that its parser does not take
         }
     }
@@ -280,7 +280,7 @@ class InjectionTest {
                 if (isLookedUp(place.cluster(base, text))) {
                     return text;
                 }
-            } catch (InvalidClusterException e) {
+            } catch (InvalidClusterException _) {
                 continue;
             }
         }

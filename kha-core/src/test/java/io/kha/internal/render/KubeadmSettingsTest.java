@@ -54,7 +54,7 @@ class KubeadmSettingsTest {
 
     /** As the first releases wrote it: without a note and the apiserver's defaults, and with the size of shares under its old name. */
     private static String released(Cluster cluster) {
-        var text = KubeadmDocuments.init(cluster, Samples.M1, "systemd", flag -> false);
+        var text = KubeadmDocuments.init(cluster, Samples.M1, "systemd", _ -> false);
         return text.substring(text.indexOf('\n') + 1).replaceAll("node-cidr-mask-size-ipv[46]", "node-cidr-mask-size");
     }
 

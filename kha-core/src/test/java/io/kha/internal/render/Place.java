@@ -123,9 +123,9 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                 .existing()
                 .orElseThrow();
         return List.of(
-                new Part("", Cluster.Builder.class, Cluster.builder("prod"), (c, v) -> {}),
+                new Part("", Cluster.Builder.class, Cluster.builder("prod"), (_, _) -> {}),
                 new Part("etcd", Etcd.class, Etcd.external(), (c, v) -> c.etcd((Etcd) v)),
-                new Part("etcd", ExistingEtcd.class, existing, (c, v) -> c.etcd(Etcd.existing(e -> (ExistingEtcd) v))),
+                new Part("etcd", ExistingEtcd.class, existing, (c, v) -> c.etcd(Etcd.existing(_ -> (ExistingEtcd) v))),
                 new Part(
                         "pools",
                         Pool.class,
@@ -144,12 +144,12 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                 new Part("addons", Addons.class, Addons.none(), (c, v) -> c.addons((Addons) v)),
                 new Part("endpoint", Endpoint.class, vip, (c, v) -> c.endpoint((Endpoint) v)),
                 new Part("endpoint", vip.getClass(), vip, (c, v) -> c.endpoint((Endpoint) v)),
-                new Part("nginx", Nginx.class, vip.loadBalancer(), (c, v) -> c.endpoint(vip.nginx(n -> (Nginx) v))),
+                new Part("nginx", Nginx.class, vip.loadBalancer(), (c, v) -> c.endpoint(vip.nginx(_ -> (Nginx) v))),
                 new Part("network", Cni.class, Cni.flannel("10.244.0.0/16"), (c, v) -> c.network((Cni) v)),
                 new Part("dualstack", DualStack.class, dual, (c, v) -> c.dualStack((DualStack) v)),
                 new Part("programs", Programs.class, apt, (c, v) -> c.programs((Programs) v)),
                 new Part("programs", apt.getClass(), apt, (c, v) -> c.programs((Programs) v)),
-                new Part("dns", Dns.class, Dns.defaults(), (c, v) -> c.dns(d -> (Dns) v)),
+                new Part("dns", Dns.class, Dns.defaults(), (c, v) -> c.dns(_ -> (Dns) v)),
                 new Part("images", Images.class, Images.pulled(), (c, v) -> c.images((Images) v)),
                 new Part("kubeadm", Kubeadm.class, Kubeadm.defaults(), (c, v) -> c.kubeadm((Kubeadm) v)),
                 new Part(
@@ -173,7 +173,7 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                         "containerd",
                         ContainerdSettings.class,
                         ContainerdSettings.asFound(),
-                        (c, v) -> c.system(s -> s.containerd(d -> withItsRuntime((ContainerdSettings) v)))),
+                        (c, v) -> c.system(s -> s.containerd(_ -> withItsRuntime((ContainerdSettings) v)))),
                 new Part("pki", Pki.class, Pki.generated(), (c, v) -> c.pki((Pki) v)),
                 new Part(
                         "system",
@@ -232,7 +232,7 @@ record Place(String name, Part part, Method method, UnaryOperator<Object> argume
                         }
                     });
         }
-        var cluster = new Part("name", Cluster.class, "", (c, v) -> {});
+        var cluster = new Part("name", Cluster.class, "", (_, _) -> {});
         Arrays.stream(Cluster.class.getMethods())
                 .filter(m -> m.getReturnType() == Cluster.Builder.class && takesText(m))
                 .forEach(m -> places.add(new Place("Cluster.name", cluster, m, t -> t)));

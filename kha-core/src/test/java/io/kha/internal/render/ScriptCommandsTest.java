@@ -67,7 +67,7 @@ class ScriptCommandsTest {
         var defined = functions();
         texts().forEach((name, text) -> {
             new ShellCommands(text)
-                    .called.forEach(command -> CALLERS.computeIfAbsent(command, c -> new TreeSet<>())
+                    .called.forEach(command -> CALLERS.computeIfAbsent(command, _ -> new TreeSet<>())
                             .add(name));
         });
         CALLERS.keySet().removeAll(defined);

@@ -25,7 +25,7 @@ class BackgroundThreadsTest {
         thread.complete(Thread.currentThread());
         try {
             never.await();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             interrupted.complete(true);
         }
@@ -77,7 +77,7 @@ class BackgroundThreadsTest {
                 was.complete(Thread.currentThread().isInterrupted());
                 try {
                     free.await();
-                } catch (InterruptedException e) {
+                } catch (InterruptedException _) {
                     was.complete(true);
                 }
             });
@@ -92,7 +92,7 @@ class BackgroundThreadsTest {
     void what_fails_is_told_and_ends() throws Exception {
         var told = new CompletableFuture<Throwable>();
         var before = Thread.getDefaultUncaughtExceptionHandler();
-        Thread.setDefaultUncaughtExceptionHandler((t, e) -> told.complete(e));
+        Thread.setDefaultUncaughtExceptionHandler((_, e) -> told.complete(e));
         try {
             background
                     .start("kha-h1-work", () -> {

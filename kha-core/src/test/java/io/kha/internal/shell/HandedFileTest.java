@@ -163,7 +163,7 @@ class HandedFileTest {
         boolean listens() throws IOException {
             try (var socket = new Socket(host.address(), Handover.PORT)) {
                 return socket.isConnected();
-            } catch (ConnectException e) {
+            } catch (ConnectException _) {
                 return false;
             }
         }

@@ -192,9 +192,8 @@ class HostCheckInNamespacesTest {
         var links = Link.among(cluster.masters(), cluster, NeededTraffic.of(cluster));
         for (var host : cluster.masters()) {
             var its = links.stream().filter(link -> link.to().equals(host)).toList();
-            var listen = Words.quote(new Probe(1)
-                    .listen(its, Duration.ofSeconds(10), need -> false)
-                    .argv());
+            var listen = Words.quote(
+                    new Probe(1).listen(its, Duration.ofSeconds(10), _ -> false).argv());
             sh(Words.quote(login(host)) + " " + Words.quote(List.of(listen)));
             assertFalse(sh("ip netns pids $p-" + host.name()).isEmpty());
         }

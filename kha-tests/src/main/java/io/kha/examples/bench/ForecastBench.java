@@ -106,7 +106,7 @@ final class ForecastBench {
     }
 
     private void add(String list, String object) {
-        objects.computeIfAbsent(list, path -> new ArrayList<>()).add(object);
+        objects.computeIfAbsent(list, _ -> new ArrayList<>()).add(object);
     }
 
     private Map<String, Double> figures() {

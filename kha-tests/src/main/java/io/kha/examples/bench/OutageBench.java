@@ -67,7 +67,7 @@ final class OutageBench {
                     SETTLED, Figures.of(settled), Figures.slower(settled, 3 * whole.median()));
             all.stream()
                     .filter(a -> !a.ok())
-                    .reduce((first, last) -> last)
+                    .reduce((_, last) -> last)
                     .ifPresent(a -> System.out.printf(
                             "  the last that failed began after %.1f s: %s%n", a.at() - gone, a.failure()));
             var returned = requests.now();

@@ -82,7 +82,7 @@ final class Requests implements AutoCloseable {
         done = true;
         try {
             thread.join();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

@@ -128,7 +128,7 @@ final class ScaleBench {
             }
             return Definition.parse(definition);
         });
-        figures.computeIfPresent(Figure.READ, (figure, all) -> all / times);
+        figures.computeIfPresent(Figure.READ, (_, all) -> all / times);
         return cluster;
     }
 

@@ -38,7 +38,7 @@ final class Belongings {
     private static final Pattern NAMED_FILE = Pattern.compile("(-config|-file|resolvConf)\"?[=:] *\"?(/[^\\s\",]+)");
     private static final Pattern SUBNET = Pattern.compile("\"subnet\" *: *\"([^\"]*)\"");
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Predicate<Loss> NEVER = loss -> false;
+    private static final Predicate<Loss> NEVER = _ -> false;
 
     /** Something that has to stay as it is, unless a confirmed plan has a loss that names it. */
     private record Thing(String content, Predicate<Loss> isNamedBy) {}

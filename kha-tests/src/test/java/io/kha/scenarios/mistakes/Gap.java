@@ -45,7 +45,7 @@ enum Gap {
     }
 
     void open(SimulatedFleet fleet) {
-        fleet.hosts().stream().filter(host -> !note.isEmpty()).forEach(host -> host.delete(note));
+        fleet.hosts().stream().filter(_ -> !note.isEmpty()).forEach(host -> host.delete(note));
     }
 
     private Placement silenced(Placement placement) {
@@ -61,7 +61,7 @@ enum Gap {
                 .flatMap(type -> Stream.of(type.getInterfaces()))
                 .distinct()
                 .toArray(Class<?>[]::new);
-        InvocationHandler handler = (proxy, method, arguments) -> {
+        InvocationHandler handler = (_, method, arguments) -> {
             // A chart's step compares its losses with the plan once more before Helm runs, so that goes too.
             if (method.getName().equals("decide") && arguments[1] instanceof FleetCache run) {
                 run.runCache().put(Plan.class, Optional.empty());

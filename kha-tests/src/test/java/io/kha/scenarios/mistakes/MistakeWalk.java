@@ -54,7 +54,7 @@ final class MistakeWalk {
     private Mistakes mistakes;
     private Belongings belongings;
     private Recipe recipe = Recipe.standard(new KubernetesApi());
-    private Predicate<String> aim = what -> true;
+    private Predicate<String> aim = _ -> true;
     private String doing = "";
     private boolean found;
 

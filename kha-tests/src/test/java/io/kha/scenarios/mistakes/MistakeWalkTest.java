@@ -60,8 +60,8 @@ class MistakeWalkTest {
                 .collect(Collectors.partitioningBy(each ->
                         unaimed && MistakeWalk.beginning(each, starts).noneMatch(what -> what.matches(gap.aim))));
         var seed = Lists.concat(far.get(false), far.get(true)).stream()
-                .filter(each -> finding.test(walk(
-                        each, unaimed ? MISTAKES : 1, end -> {}, walk -> walk.with(gap, unaimed ? ".*" : gap.aim))))
+                .filter(each -> finding.test(
+                        walk(each, unaimed ? MISTAKES : 1, _ -> {}, walk -> walk.with(gap, unaimed ? ".*" : gap.aim))))
                 .findFirst();
         assertTrue(seed.isPresent(), "no seed finds it");
         System.out.println(gap + " is found by seed " + seed.orElseThrow());

@@ -54,7 +54,7 @@ public final class AddonRecipe {
     public static List<Placement> around(@Nullable ClusterApi api, Function<Cluster, List<Placement>> ofNetwork) {
         var all = new ArrayList<>(api == null ? List.<Placement>of() : api.placements());
         var masters = Where.when(cluster -> api != null && Charts.arePossible(cluster.kubernetes()), Cluster::masters);
-        var onApi = Where.when(cluster -> !masters.apply(cluster).isEmpty(), cluster -> List.of(Fleet.API));
+        var onApi = Where.when(cluster -> !masters.apply(cluster).isEmpty(), _ -> List.of(Fleet.API));
         var labelling = all.stream()
                 .filter(it -> it.step().id().equals(StepId.ADDONS_POD_SECURITY.id()))
                 .toList();
@@ -126,7 +126,7 @@ public final class AddonRecipe {
             return Placement.on(Cluster::masters, helm.inRestore());
         }
         return member.step().id().equals(StepId.NETWORK_RESTARTED.id()) // its plan could not name the pods
-                ? Placement.on(cluster -> List.of(), member.step())
+                ? Placement.on(_ -> List.of(), member.step())
                 : member;
     }
 

@@ -82,7 +82,7 @@ final class ChartObjects extends FixedReadsStep implements MaintenanceStep, Dest
     /** The revision that is as defined; empty if Helm has to run, which changes the objects itself. */
     static Optional<Revision> settled(Chart chart, Fleet fleet) {
         return ChartState.deployed(Revision.of(chart, fleet))
-                .filter(revision -> ChartState.difference(chart, fleet).isEmpty());
+                .filter(_ -> ChartState.difference(chart, fleet).isEmpty());
     }
 
     /** A line for each object that differs, without any value. */
@@ -129,7 +129,7 @@ final class ChartObjects extends FixedReadsStep implements MaintenanceStep, Dest
         var what = "give " + object + " the chart's values";
         var makes = new HashMap<Read<?>, Object>(Map.of(new Read.Api(changes.path()), Op.Unsettled.UNSETTLED));
         ChartReady.workloadLists().forEach(list -> makes.put(list, Op.Unsettled.UNSETTLED));
-        var cell = new Cells.Cell<>(what, "as recorded in the Helm release", making -> Secret.of(body));
+        var cell = new Cells.Cell<>(what, "as recorded in the Helm release", _ -> Secret.of(body));
         var content = fleet.cells().content(cell, Content::of);
         return new Op.Api(what, "PATCH", changes.path() + "?fieldManager=helm", changes.contentType(), content, makes);
     }

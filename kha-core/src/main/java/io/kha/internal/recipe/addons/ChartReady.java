@@ -63,7 +63,7 @@ final class ChartReady extends NamedStep {
     /** A plan takes a list for unknown after a wait for it, though the wait for one release changes nothing in another. */
     private static Workloads workloads(Fleet fleet, Read.Api list) {
         var api = PlannedFleet.advisory(fleet).seen(Fleet.API);
-        return ParseCache.get(api, List.of(Workloads.class, list), api.get(list), answer -> {
+        return ParseCache.get(api, List.of(Workloads.class, list), api.get(list), _ -> {
             var all = new LiveObjects(api).items(list);
             return new Workloads(
                     Lists.grouped(all, ObjectConditions::name).keySet(), Lists.grouped(all, Helm::release));

@@ -177,7 +177,7 @@ final class ChartState {
         var shown = publicValues(deployed, chart, Stream.empty(), fleet);
         var was = isOurs(deployed)
                 ? shown.values(deployed.values())
-                : ChartValues.scalars(ChartValues.masked(deployed.values(), asText(PublicValues.HIDDEN), it -> false));
+                : ChartValues.scalars(ChartValues.masked(deployed.values(), asText(PublicValues.HIDDEN), _ -> false));
         var is = shown.values(ChartValues.of(chart, fleet.cluster()));
         return changedKeys(deployed, chart, fleet).stream()
                 .map(key -> ValueChange.of(key, was, is))

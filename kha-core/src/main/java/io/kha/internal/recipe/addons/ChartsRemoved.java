@@ -101,7 +101,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
         var going = early.isEmpty() ? Map.<ObjectName, JsonNode>of() : going(last, fleet);
         var first = new LinkedHashMap<String, JsonNode>();
         ObjectName.paths(early, PlannedFleet.advisory(fleet))
-                .forEach((object, read) -> first.compute(read.path(), (key, none) -> going.get(object)));
+                .forEach((object, read) -> first.compute(read.path(), (_, _) -> going.get(object)));
         return first;
     }
 

@@ -52,7 +52,7 @@ final class ChartsRendered extends FixedReadsStep implements MaintenanceStep {
         return Decision.of(
                 WHY,
                 Charts.of(fleet.cluster()).stream()
-                        .filter(chart -> inRestore)
+                        .filter(_ -> inRestore)
                         .flatMap(chart -> Rendering.ops(chart, "try", seen, fleet).stream())
                         .toList());
     }

@@ -92,7 +92,7 @@ final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
         all.forEach(revision -> revision.documents().forEach(document -> {
             var object = ObjectName.of(document, revision.namespace());
             var key = object.argument();
-            versions.computeIfAbsent(key, absent -> new ArrayList<>()).add(document);
+            versions.computeIfAbsent(key, _ -> new ArrayList<>()).add(document);
             newest.put(key, object);
         }));
         var live = ObjectName.live(newest.values(), PlannedFleet.advisory(fleet));

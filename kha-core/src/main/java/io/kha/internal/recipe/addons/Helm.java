@@ -84,9 +84,9 @@ final class Helm {
     /** Writes objects into a file for kubectl. A plan has no digest of them, and the cell is empty so that the run does not keep them. */
     static Op documents(String file, String what, List<JsonNode> all, Function<String, Content> form, Fleet fleet) {
         var texts = all.stream().map(it -> "---\n" + ChartValues.json(it) + "\n");
-        var cell = new Cells.Cell<>(file, what, making -> "");
+        var cell = new Cells.Cell<>(file, what, _ -> "");
         return NeededOps.written(
-                file, "0600", fleet.cells().content(cell, any -> form.apply(texts.collect(Collectors.joining()))));
+                file, "0600", fleet.cells().content(cell, _ -> form.apply(texts.collect(Collectors.joining()))));
     }
 
     /** The release that an object belongs to, as {@code namespace/name}; only the slash if there is none. */

@@ -24,14 +24,14 @@ final class NetworkChanges {
     /** The revision that Helm replaces, if both it and the chart are this project's. */
     private static Optional<Revision> upgraded(Chart chart, NetworkChart project, Fleet fleet) {
         return ChartState.upgraded(chart, fleet)
-                .filter(any -> NetworkChart.of(chart).equals(Optional.of(project)))
+                .filter(_ -> NetworkChart.of(chart).equals(Optional.of(project)))
                 .filter(before -> before.chart().startsWith(project.chart("").chart() + " "));
     }
 
     /** Cilium's manual allows upgrades and rollbacks only between neighbouring minor versions. */
     static Optional<Decision> refusal(Chart chart, Fleet fleet) {
         var to = NetworkChart.version(chart)
-                .filter(any ->
+                .filter(_ ->
                         NetworkChart.named(fleet.cluster().network(), chart).isPresent());
         return upgraded(chart, NetworkChart.CILIUM, fleet)
                 .flatMap(before -> NetworkChart.version(before.chart().replace(' ', '-')))

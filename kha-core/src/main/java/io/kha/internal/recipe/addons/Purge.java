@@ -90,7 +90,7 @@ public final class Purge {
             if (includes(last.name(), fleet)) {
                 var own = new ObjectName("v1", ObjectName.NAMESPACE, last.namespace(), last.namespace());
                 var claims = last.documents()
-                        .flatMap(set -> Deletion.claimsOf(set, last.namespace(), any -> true, now.seen(Fleet.API)))
+                        .flatMap(set -> Deletion.claimsOf(set, last.namespace(), _ -> true, now.seen(Fleet.API)))
                         .map(Doc::new)
                         .map(claim -> new ObjectName("v1", ObjectName.CLAIM, claim.namespace(), claim.name()));
                 Stream.of(last.objects(), last.definitions(), claims, Stream.of(own))
@@ -160,7 +160,7 @@ public final class Purge {
     }
 
     private static Map<ObjectName, JsonNode> indexed(String text, String namespace, Fleet fleet) {
-        return ParseCache.get(fleet.seen(Fleet.API), List.of(Purge.class, text, namespace), text, same -> {
+        return ParseCache.get(fleet.seen(Fleet.API), List.of(Purge.class, text, namespace), text, _ -> {
             var documents = YamlTrees.ifReadable(text).stream().flatMap(ObjectName::unlisted);
             var all = ObjectName.index(documents, namespace);
             all.replaceAll(

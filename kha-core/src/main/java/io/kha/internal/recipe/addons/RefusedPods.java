@@ -61,7 +61,7 @@ public final class RefusedPods {
         given.values().forEach(admission::learn);
         var refused = new ArrayList<String>();
         given.forEach((object, document) -> PodAdmission.pod(object.kind(), document)
-                .filter(pod -> PodSecurity.WORKLOADS.contains(object.kind())
+                .filter(_ -> PodSecurity.WORKLOADS.contains(object.kind())
                         && document.at("/spec/replicas").asInt(1) > 0)
                 .filter(pod -> Stream.ofNullable(before.get(object))
                         .flatMap(old -> PodAdmission.pod(object.kind(), old).stream())

@@ -69,7 +69,7 @@ public final class Releases {
     /** Whether a release has changes by hand, while Helm need not run and no object is missing. */
     public static boolean isOnlyChangedByHand(Chart chart, Fleet fleet) {
         return ChartObjects.settled(chart, fleet)
-                .filter(it -> ChartRepaired.lines(chart, fleet).isEmpty())
+                .filter(_ -> ChartRepaired.lines(chart, fleet).isEmpty())
                 .filter(it -> !ChartObjects.byHand(chart, it, fleet).isEmpty())
                 .isPresent();
     }

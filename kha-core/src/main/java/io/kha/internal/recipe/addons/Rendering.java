@@ -106,7 +106,7 @@ record Rendering(
                         seen,
                         List.of(Rendering.class, chart.name(), master),
                         key + seen.get(file(chart)).sha256(),
-                        any -> parsed(unpacked(packed, chart, master), key, chart));
+                        _ -> parsed(unpacked(packed, chart, master), key, chart));
                 if (found.isPresent() && found.get().mode.compareTo(least) >= 0) {
                     return found;
                 }
@@ -161,7 +161,7 @@ record Rendering(
                     chart,
                     ObjectName.index(objects, chart.namespace()),
                     byHook.getOrDefault(true, List.of()),
-                    documents(text.substring(kinds), any -> {}).toList(),
+                    documents(text.substring(kinds), _ -> {}).toList(),
                     Revision.unreadable(empty.stream(), "the chart " + chart.name()));
         });
     }

@@ -83,7 +83,7 @@ final class Revision {
                 api,
                 List.of(Revision.class, list),
                 api.get(list),
-                any -> ApiLists.items(fleet, list).stream()
+                _ -> ApiLists.items(fleet, list).stream()
                         .map(secret -> new Revision(secret).orKnown(api))
                         .sorted(Comparator.comparingInt(Revision::number))
                         .toList());
@@ -92,7 +92,7 @@ final class Revision {
     /** An unchanged record is not parsed again when its list is read again. A newer revision takes the place of the one that it supersedes. */
     private Revision orKnown(Seen api) {
         var version = List.of(secret.path("metadata"), secret.path("data").hashCode());
-        return ParseCache.get(api, List.of(Revision.class, toString(), status()), version, any -> this);
+        return ParseCache.get(api, List.of(Revision.class, toString(), status()), version, _ -> this);
     }
 
     /** The revisions of each of kha's releases. */
@@ -136,7 +136,7 @@ final class Revision {
     }
 
     static Optional<Revision> last(List<Revision> revisions) {
-        return revisions.stream().reduce((earlier, later) -> later);
+        return revisions.stream().reduce((_, later) -> later);
     }
 
     boolean isOf(Chart chart) {
@@ -200,7 +200,7 @@ final class Revision {
         if (number() == 1 && !is("uninstalling")) {
             labels.put(UNFINISHED, "true");
         }
-        var cell = new Cells.Cell<>(BASE + this, "the objects as they are", making -> Secret.of(patch.toString()));
+        var cell = new Cells.Cell<>(BASE + this, "the objects as they are", _ -> Secret.of(patch.toString()));
         return patch(
                 "record what the failed revision " + number() + " of the release " + name() + " has left",
                 fleet.cells().content(cell, Content::of),
@@ -396,7 +396,7 @@ final class Revision {
             files.forEach(chart.putArray("files")::add);
             split(asText(read.path("manifest"))).forEach(read.putArray("manifest")::add);
             return read;
-        } catch (IOException | JacksonException | IllegalArgumentException e) { // its message may quote values
+        } catch (IOException | JacksonException | IllegalArgumentException _) { // its message may quote values
             throw ErrorCode.UNREADABLE_STATE.exception(
                     "the Secret " + ObjectConditions.name(secret) + " is not a Helm release record that kha can read",
                     "delete that Secret");

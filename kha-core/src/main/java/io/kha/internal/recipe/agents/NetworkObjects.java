@@ -47,10 +47,10 @@ final class NetworkObjects {
         var all = new ArrayList<>(ofManifest(fleet.cluster()));
         for (var addon : fleet.cluster().network().addons()) {
             if (addon instanceof Chart chart) {
-                var limit = Optional.of(chart.timeout()).filter(any -> chart.waits());
+                var limit = Optional.of(chart.timeout()).filter(_ -> chart.waits());
                 all.addAll(in(Releases.objects(chart, fleet), chart.namespace(), Optional.of(chart), limit));
             } else if (addon instanceof Manifests given) {
-                var limit = Optional.of(given.timeout()).filter(any -> given.waits());
+                var limit = Optional.of(given.timeout()).filter(_ -> given.waits());
                 all.addAll(in(parsed(given.text()), given.namespace(), Optional.empty(), limit));
             }
         }

@@ -79,7 +79,7 @@ public final class NetworkReady extends NamedStep {
                 JsonNode values = ChartValues.plain(chart, cluster);
                 var host = ChartValues.at(values, NetworkValues.CALICO_ENDPOINT).asString("");
                 var port = asText(NetworkValues.effective(values, "kubernetesServiceEndpoint.port"));
-                var version = NetworkChart.version(chart).filter(any -> !values.has("tigeraOperator"));
+                var version = NetworkChart.version(chart).filter(_ -> !values.has("tigeraOperator"));
                 waits.addAll(ofCalico(
                         host,
                         host.isEmpty() ? "" : port,

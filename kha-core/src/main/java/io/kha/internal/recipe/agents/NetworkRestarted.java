@@ -106,7 +106,7 @@ public final class NetworkRestarted extends FixedReadsStep implements Maintenanc
     /** The ConfigMaps that a workload's pods read. None if it leaves the replacing of its pods to the user. */
     private static List<String> configMaps(JsonNode workload) {
         return Stream.of("configMap", "configMapRef", "configMapKeyRef")
-                .filter(any -> status(workload).replacesPods())
+                .filter(_ -> status(workload).replacesPods())
                 .flatMap(key -> workload.at("/spec/template/spec").findValues(key).stream())
                 .map(reference -> asText(reference.path("name")))
                 .distinct()

@@ -229,7 +229,7 @@ public record BackupContents(
                 "dnsDomain",
                 running.dnsDomain()));
         var identity = ClusterIdentity.of(master.text(ClusterIdentity.FILE.path()), Stream.empty());
-        identity.id().ifPresent(id -> settings.put(IDENTITY, identity.text().strip()));
+        identity.id().ifPresent(_ -> settings.put(IDENTITY, identity.text().strip()));
         var encrypting = EncryptionFile.names(master, cluster);
         if (!encrypting.isEmpty()) {
             settings.put(ENCRYPTION, String.join(" ", encrypting));
@@ -341,7 +341,7 @@ public record BackupContents(
         var key = Objects.requireNonNull(keys.get(ca.key()));
         keys.computeIfPresent(
                 ca.certificate(),
-                (path, both) -> Secret.of(
+                (_, both) -> Secret.of(
                         CertificateAuthority.of(both.revealText(), key).certificate()));
     }
 

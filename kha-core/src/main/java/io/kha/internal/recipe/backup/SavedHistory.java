@@ -22,7 +22,7 @@ public final class SavedHistory {
         try {
             return History.unpacked(
                     Secret.of(Base64.getDecoder().decode(contents.settings().getOrDefault(KEY, ""))));
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             return History.NONE; // as for any damaged history
         }
     }

@@ -241,7 +241,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                         Statement.of("the " + occasion.kind() + " reuses the snapshot of an earlier attempt")
                                 .detail(": ", String.join(", ", names)),
                         Help.of("to be able to roll back to what was written since, make a backup first")))
-                .filter(any -> takers.isEmpty() && !names.isEmpty());
+                .filter(_ -> takers.isEmpty() && !names.isEmpty());
     }
 
     private static boolean isFresh(SnapshotName name, Fleet fleet) {

@@ -69,7 +69,7 @@ public record SnapshotName(Instant taken, String operation, String folder) {
             return parts.matches()
                     ? Optional.of(new SnapshotName(TIME.parse(parts.group(1), Instant::from), parts.group(2), folder))
                     : Optional.empty();
-        } catch (DateTimeParseException e) {
+        } catch (DateTimeParseException _) {
             return Optional.empty(); // somebody else's file
         }
     }

@@ -171,7 +171,7 @@ public interface SnapshotOccasion {
         @Override
         public Optional<String> due(Fleet fleet) {
             return ControlPlane.existing(fleet)
-                    .filter(any -> RotationNote.of(fleet).isEmpty())
+                    .filter(_ -> RotationNote.of(fleet).isEmpty())
                     .map(fleet::seen)
                     .map(master -> "of-"
                             + digest(BackupContents.PATHS.stream()

@@ -57,7 +57,7 @@ public final class TimerFiles {
     public static Optional<SnapshotTimer> found(Seen seen) {
         var arguments = ARGUMENTS.matcher(seen.text(PROGRAM));
         return SnapshotUnits.interval(seen.text(UNITS + TIMER))
-                .filter(every -> arguments.find())
+                .filter(_ -> arguments.find())
                 .map(every -> SnapshotTimer.every(every).keep(Integer.parseInt(arguments.group(2))))
                 .map(timer -> arguments.group(1).equals(DEFAULT_FOLDER)
                         ? timer
@@ -68,7 +68,7 @@ public final class TimerFiles {
     static Optional<SnapshotTimer> wanted(Host host, Cluster cluster) {
         return cluster.maintenance()
                 .snapshots()
-                .filter(any -> cluster.etcdMembers().contains(host));
+                .filter(_ -> cluster.etcdMembers().contains(host));
     }
 
     /** Where a member is to keep its snapshots. The user's folder may be a share that other hosts have too. */

@@ -92,7 +92,7 @@ public final class ApiLists {
 
     /** The Nodes by their names. */
     public static Map<String, JsonNode> nodes(Fleet fleet) {
-        return items(fleet, NODES).stream().collect(Collectors.toMap(ApiLists::name, node -> node, (a, b) -> a));
+        return items(fleet, NODES).stream().collect(Collectors.toMap(ApiLists::name, node -> node, (a, _) -> a));
     }
 
     /** An object; empty if it does not exist. */

@@ -166,7 +166,7 @@ public record Distribution(List<String> ids, int version) {
         var names = debian.stream()
                 .map(this::named)
                 .filter(name -> !name.isEmpty())
-                .collect(Collectors.toMap(name -> name, name -> "*", (a, b) -> a, TreeMap::new));
+                .collect(Collectors.toMap(name -> name, _ -> "*", (a, _) -> a, TreeMap::new));
         return new Op.Install(names, false, isRedHat() ? Op.Install.RPM : "");
     }
 

@@ -22,7 +22,7 @@ public final class Expiry {
             return pem.isEmpty()
                     ? Optional.empty()
                     : Optional.of(Lifetimes.first(pem).end());
-        } catch (BadPemException e) {
+        } catch (BadPemException _) {
             return Optional.empty(); // a damaged file is another problem, which verify names
         }
     }

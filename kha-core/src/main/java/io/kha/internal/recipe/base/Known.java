@@ -12,7 +12,7 @@ public final class Known {
     public static <A> A orElse(Supplier<A> answer, A unknown) {
         try {
             return answer.get();
-        } catch (UnknownRead u) {
+        } catch (UnknownRead _) {
             return unknown;
         }
     }

@@ -53,7 +53,7 @@ public final class ControllerManagerCheck extends NamedCheck implements NeedsCon
                         BINDINGS)));
         new UnitHealth(MANAGER, master, cluster)
                 .server()
-                .filter(server -> Release.of(cluster).hasSecurePorts())
+                .filter(_ -> Release.of(cluster).hasSecurePorts())
                 .ifPresent(server -> {
                     all.add(new Question(
                             metrics(Kubeconfig.ADMIN, server),

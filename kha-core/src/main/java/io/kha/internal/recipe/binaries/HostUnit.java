@@ -87,8 +87,8 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
     }
 
     private Stream<Read.File> proxy() {
-        return ApiserverProxy.of(cluster).filter(any -> program == UnitProgram.APISERVER).stream()
-                .map(any -> Read.file(ProxyFiles.PACKAGES));
+        return ApiserverProxy.of(cluster).filter(_ -> program == UnitProgram.APISERVER).stream()
+                .map(_ -> Read.file(ProxyFiles.PACKAGES));
     }
 
     private Service service(String path, NodeFlags.Found found, List<String> uses) {
@@ -166,7 +166,7 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
         var binary = ProgramsPlaced.path(program, cluster, inventory);
         var files = new TreeMap<>(
                 service(binary, NodeFlags.Found.NOTHING, List.of()).files());
-        files.replaceAll((path, wanted) -> seen.text(path));
+        files.replaceAll((path, _) -> seen.text(path));
         return files;
     }
 
@@ -188,7 +188,7 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
     }
 
     private Service wanted(String path, Seen seen, boolean known) {
-        var uses = uses(seen, (file, wanted) -> true);
+        var uses = uses(seen, (_, _) -> true);
         var found = NodeFlags.Found.NOTHING;
         if (program == UnitProgram.KUBELET) {
             found = new NodeFlags.Found(

@@ -53,7 +53,7 @@ public final class ProgramsPlaced extends NamedStep {
     /** The same on a host that has been read: a held worker goes on with the file that its unit names. */
     public static String path(UnitProgram program, Seen seen, Cluster cluster, Inventory inventory) {
         return Pending.heldVersion(program, seen, cluster)
-                .flatMap(any ->
+                .flatMap(_ ->
                         STARTED.matcher(seen.text(program.unitPath())).results().findFirst())
                 .map(found -> found.group(1))
                 .orElseGet(() -> path(program, cluster, Machine.files(seen, inventory)));

@@ -43,7 +43,7 @@ public final class SignedCertificatesChecked extends NamedStep {
         }
         var files = new LinkedHashMap<String, List<Path>>();
         leaves.forEach(leaf -> OutsideAuthority.trouble(leaf, seen, fleet, Duration.ZERO)
-                .ifPresent(what -> files.computeIfAbsent(what, same -> new ArrayList<>())
+                .ifPresent(what -> files.computeIfAbsent(what, _ -> new ArrayList<>())
                         .add(OutsideAuthority.file(leaf, seen.host(), cluster, ".crt"))));
         var troubles = files.entrySet().stream()
                 .map(same -> same.getValue().get(0)

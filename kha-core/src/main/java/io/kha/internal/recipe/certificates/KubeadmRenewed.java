@@ -181,8 +181,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         // KubeadmExpired renews an expired admin.conf, without a restart.
         var admin =
                 Settled.get(master, KubeadmExpired.ADMIN).flatMap(Expiry::of).filter(fleet.now()::isBefore);
-        return Stream.concat(
-                        certificates(cluster), Stream.of(SUPER_ADMIN).filter(any -> keepsSuperAdmin(master, fleet)))
+        return Stream.concat(certificates(cluster), Stream.of(SUPER_ADMIN).filter(_ -> keepsSuperAdmin(master, fleet)))
                 .filter(file -> admin.isPresent() || !file.equals(KubeadmExpired.ADMIN))
                 .flatMap(file -> Expiry.of(master.get(file)).stream())
                 .min(Comparator.naturalOrder())

@@ -141,7 +141,7 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
                 if (admin != null) {
                     return fields(admin.revealText());
                 }
-            } catch (UnknownRead u) {
+            } catch (UnknownRead _) {
                 continue; // this master gets a new one too
             }
         }

@@ -105,7 +105,7 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
     private static Optional<String> damaged(Seen seen) {
         return Settled.get(seen, CLIENT.get(0))
                 .filter(pem -> seen.get(CURRENT).exists() && Expiry.of(pem).isEmpty())
-                .map(pem -> "the kubelet's certificate is half written, as after a power cut");
+                .map(_ -> "the kubelet's certificate is half written, as after a power cut");
     }
 
     /** A kubelet signs its serving certificate with a CA that it names HOST-ca@TIME. */

@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Tells which files a node has lost that the plan does not write again. */
 public interface Unrepaired {
-    Unrepaired NONE = (host, fleet) -> List.of();
+    Unrepaired NONE = (_, _) -> List.of();
 
     /** A step that has another form in a renewal. */
     interface Renewing {

@@ -89,7 +89,7 @@ public sealed interface Components permits StaticPods, Units {
 
     /** A master's turn: waits for the others, does work that restarts the apiserver, and waits until that is ready. */
     static List<Op> inTurn(Unfinished marker, List<Op> work, Seen seen, Fleet fleet) {
-        return inTurn(marker, work, seen, fleet, master -> false);
+        return inTurn(marker, work, seen, fleet, _ -> false);
     }
 
     /** The same for work that brings back masters that are down. */
@@ -103,7 +103,7 @@ public sealed interface Components permits StaticPods, Units {
 
     /** Only the wait for the others, for work that stays unfinished also on a master that is whole: a blocked drain, a setting taken back. */
     static List<Op> awaitOthers(Seen seen, Fleet fleet) {
-        return awaitOthers(seen, fleet, master -> false);
+        return awaitOthers(seen, fleet, _ -> false);
     }
 
     /** The same for work that brings back masters that are down. */

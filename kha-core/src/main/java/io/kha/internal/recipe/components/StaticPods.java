@@ -293,7 +293,7 @@ public record StaticPods(Cluster cluster) implements Components {
     public static List<Op> upgrade(Host node, Cluster cluster, boolean first, Map<Read<?>, Object> makes) {
         var version = "v" + cluster.kubernetes();
         var argv = new ArrayList<>(first ? List.of("apply", version, "--yes") : List.of("node"));
-        var patches = Patches.folder(cluster).filter(any -> cluster.masters().contains(node));
+        var patches = Patches.folder(cluster).filter(_ -> cluster.masters().contains(node));
         var document = KubeadmTimeouts.upgrade(cluster, patches);
         // Renewal is not the default of 1.15 and 1.16, and its flag does not go with a document.
         argv.add(document.isPresent() ? "--config=" + KubeadmTimeouts.UPGRADE : "--certificate-renewal=true");
@@ -311,7 +311,7 @@ public record StaticPods(Cluster cluster) implements Components {
         if (first || Release.of(cluster).nodeUpgradeHasPreflight()) {
             argv.addAll(Release.of(cluster).preflight(ignored));
         }
-        patches.filter(any -> document.isEmpty()).ifPresent(folder -> argv.add("--patches=" + folder));
+        patches.filter(_ -> document.isEmpty()).ifPresent(folder -> argv.add("--patches=" + folder));
         // kubeadm has to stay: it puts the earlier manifests back, and a stacked etcd's data.
         var script = HostScript.of("upgrade", version, "kubeadm", "upgrade")
                 .awaiting(Awaiting.KUBEADM.toTheEnd())

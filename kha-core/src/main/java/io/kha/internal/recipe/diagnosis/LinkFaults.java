@@ -114,7 +114,7 @@ public final class LinkFaults {
     }
 
     private void add(Link link, Fault fault) {
-        faults.computeIfAbsent(fault, any -> new ArrayList<>()).add(link);
+        faults.computeIfAbsent(fault, _ -> new ArrayList<>()).add(link);
     }
 
     public List<Finding> findings() {
@@ -135,7 +135,7 @@ public final class LinkFaults {
         var others = new LinkedHashMap<End, List<Host>>();
         for (var link : links) {
             boolean sends = counts.getOrDefault(link.from(), 0) > counts.getOrDefault(link.to(), 0);
-            others.computeIfAbsent(new End(sends ? link.from() : link.to(), sends), any -> new ArrayList<>())
+            others.computeIfAbsent(new End(sends ? link.from() : link.to(), sends), _ -> new ArrayList<>())
                     .add(sends ? link.to() : link.from());
         }
         return others;

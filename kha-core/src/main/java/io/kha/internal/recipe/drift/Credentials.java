@@ -75,7 +75,7 @@ final class Credentials implements Comparison {
             case "client-certificate" -> Optional.empty();
             case "server" ->
                 Optional.of("has the server " + value + ", which is neither the endpoint nor a master")
-                        .filter(any -> !isServer(value, fleet.cluster())
+                        .filter(_ -> !isServer(value, fleet.cluster())
                                 && OwnFiles.applied(seen, fleet).isPresent());
             case "certificate-authority-data" -> {
                 var own = certificates(seen.get(CAS.get(0)));
@@ -85,7 +85,7 @@ final class Credentials implements Comparison {
                         .stream()
                         .anyMatch(ca -> own.stream()
                                 .anyMatch(it -> it.getPublicKey().equals(ca.getPublicKey()) || signed(ca, it)));
-                yield Optional.of("trusts another CA than " + NodeFile.CA).filter(any -> !own.isEmpty() && !trusts);
+                yield Optional.of("trusts another CA than " + NodeFile.CA).filter(_ -> !own.isEmpty() && !trusts);
             }
             default -> Optional.of("has " + key + ", which kubeadm does not write");
         };
@@ -114,7 +114,7 @@ final class Credentials implements Comparison {
         try {
             certificate.verify(ca.getPublicKey());
             return true;
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             return false;
         }
     }

@@ -48,7 +48,7 @@ public final class DriftReview {
         return each(
                 plan,
                 (seen, ops) -> Patches.TARGETS.stream()
-                        .flatMap(pod -> LostFiles.shadows(pod, seen).stream().filter(any -> changes(pod, ops)))
+                        .flatMap(pod -> LostFiles.shadows(pod, seen).stream().filter(_ -> changes(pod, ops)))
                         .map(it -> Reported.error(
                                 plan.fleet(),
                                 seen.host().name(),
@@ -64,7 +64,7 @@ public final class DriftReview {
         return each(
                 plan,
                 (seen, ops) -> InvalidFiles.on(seen, fleet, rewrite).stream()
-                        .filter(any -> HostScript.subjects("rebuild", ops).isEmpty())
+                        .filter(_ -> HostScript.subjects("rebuild", ops).isEmpty())
                         .map(it -> restores || (it.path().equals(NodeFile.CONFIG) && restartsKubelet(ops))
                                 ? Reported.error(fleet, seen.host().name(), it.sentence(), it.remedy())
                                 : Reported.warning(fleet, seen.host().name(), it.sentence(), it.remedy())));

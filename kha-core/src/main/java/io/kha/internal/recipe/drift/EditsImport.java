@@ -87,7 +87,7 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
             if (EditsByHand.areCompared(seen.host(), fleet.cluster())) {
                 EditsByHand.all(source, seen, fleet).stream()
                         .distinct()
-                        .forEach(edit -> owners.computeIfAbsent(edit, any -> new ArrayList<>())
+                        .forEach(edit -> owners.computeIfAbsent(edit, _ -> new ArrayList<>())
                                 .add(host));
             }
         }

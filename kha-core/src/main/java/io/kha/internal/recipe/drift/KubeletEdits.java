@@ -75,7 +75,7 @@ record KubeletEdits(Seen seen, Fleet fleet) {
                         field,
                         !document.has(field),
                         keptBy(document.get(field), "kubeadm", "kubelet", field)
-                                .filter(any -> KubeletFields.meantBy(field).isEmpty())))
+                                .filter(_ -> KubeletFields.meantBy(field).isEmpty())))
                 .toList();
     }
 

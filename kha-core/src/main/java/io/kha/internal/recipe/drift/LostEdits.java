@@ -45,7 +45,7 @@ public final class LostEdits {
     private static List<Edit> edits(PlannedStep step, Seen seen, Fleet fleet) {
         return step.ops().stream()
                 .flatMap(op -> Rewrite.of(op).stream()
-                        .filter(any -> EditsByHand.areCompared(seen.host(), fleet.cluster()))
+                        .filter(_ -> EditsByHand.areCompared(seen.host(), fleet.cluster()))
                         .flatMap(script -> overwritten(script, Rewrite.arguments(op), seen, fleet).stream()))
                 .distinct()
                 .toList();
@@ -86,7 +86,7 @@ public final class LostEdits {
     /** The fields of kubeadm-config that a definition cannot have. */
     private static List<Edit> stored(Fleet fleet) {
         return Baseline.document(() -> ApiLists.clusterConfiguration(fleet))
-                .filter(any -> fleet.cluster().etcd().isStacked()
+                .filter(_ -> fleet.cluster().etcd().isStacked()
                         || fleet.cluster().etcd().existing().isPresent())
                 .map(Losses::unsaid)
                 .orElse(List.of())

@@ -126,7 +126,7 @@ final class LostFiles implements Comparison {
     static List<Drift> shadows(String pod, Seen seen) {
         var manifest = Apiservers.manifest(pod).path();
         return listed(seen, "copy " + pod).stream()
-                .filter(any -> listed(seen, "whole").contains(manifest))
+                .filter(_ -> listed(seen, "whole").contains(manifest))
                 .map(copy -> new Drift(
                         copy,
                         Drift.Kind.NOT_IN_FORCE,

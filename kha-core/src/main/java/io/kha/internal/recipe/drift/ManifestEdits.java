@@ -118,14 +118,13 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         Predicate<String> gives = repository ->
                 repository.isEmpty() ? from.matches("registry\\.k8s\\.io|k8s\\.gcr\\.io") : repository.equals(from);
         return group().filter(group -> !image.isEmpty() && !Baseline.isChanging(group, seen))
-                .filter(any -> !gives.test(
+                .filter(_ -> !gives.test(
                         asText(Baseline.document("ClusterConfiguration", fleet).path(REPOSITORY))))
                 .flatMap(group -> Baseline.noted(group, seen, fleet))
                 .filter(noted -> !gives.test(noted.getOrDefault(REPOSITORY, "")) && !isPatched("image", image))
-                .flatMap(any -> Baseline.document(() -> ApiLists.clusterConfiguration(fleet)))
+                .flatMap(_ -> Baseline.document(() -> ApiLists.clusterConfiguration(fleet)))
                 .filter(stored -> !gives.test(asText(stored.path(REPOSITORY))))
-                .map(any ->
-                        Optional.of(Edit.below(from, "images", "repository")).filter(it -> !from.equals(image)))
+                .map(_ -> Optional.of(Edit.below(from, "images", "repository")).filter(_ -> !from.equals(image)))
                 .map(keptBy -> List.of(new Edit(path(), "the image", false, keptBy)))
                 .orElse(List.of());
     }
@@ -257,7 +256,7 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
             var flag = SecretRule.maskedTree(Edit.below(value, name.substring(2)));
             return Optional.of(key.map(it -> Edit.below(flag, "kubeadm", "extraArgs", it))
                             .orElse(Edit.below(flag, "etcd", "extraArgs")))
-                    .filter(any -> values.size() == 1 && !hasOtherAddress(name));
+                    .filter(_ -> values.size() == 1 && !hasOtherAddress(name));
         }
         var spec = JsonTrees.JSON.createObjectNode();
         var container = spec.putArray("containers").addObject().put("name", pod.program());

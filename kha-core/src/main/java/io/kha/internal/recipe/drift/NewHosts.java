@@ -91,7 +91,7 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
         for (var sibling : siblings()) {
             Known.asked(() -> lacking(sibling))
                     .orElse(Map.of())
-                    .forEach((name, help) -> all.computeIfAbsent(name, any -> new Lack(new ArrayList<>(), help))
+                    .forEach((name, help) -> all.computeIfAbsent(name, _ -> new Lack(new ArrayList<>(), help))
                             .owners()
                             .add(sibling.name()));
         }

@@ -227,7 +227,7 @@ record OwnFiles(Recipe recipe) implements Comparison {
                                 .kubeProxy(Documents.fields(
                                         was.at("/kubeadm/kubeProxy").toString()));
                     })));
-        } catch (InvalidClusterException | IllegalArgumentException mixed) {
+        } catch (InvalidClusterException | IllegalArgumentException _) {
             return Optional.empty(); // today's other settings do not go with these, so no unit was written from them
         }
     }
@@ -263,6 +263,6 @@ record OwnFiles(Recipe recipe) implements Comparison {
     private static Optional<String> difference(String has, String wanted) {
         int line = Arrays.mismatch(has.lines().toArray(), wanted.lines().toArray()) + 1;
         return Optional.of(has.isEmpty() ? "is missing or empty" : "differs in line " + line + " from what kha writes")
-                .filter(any -> line > 0);
+                .filter(_ -> line > 0);
     }
 }

@@ -45,7 +45,7 @@ final class RunningFlags implements Comparison {
     @Override
     public List<Drift> drift(Seen seen, Fleet fleet) {
         return Patches.TARGETS.stream()
-                .filter(any -> applies(seen.host(), fleet.cluster()))
+                .filter(_ -> applies(seen.host(), fleet.cluster()))
                 .flatMap(pod -> drift(pod, seen).stream())
                 .toList();
     }

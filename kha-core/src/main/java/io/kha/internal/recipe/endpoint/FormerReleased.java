@@ -75,7 +75,7 @@ public final class FormerReleased extends NamedStep implements MaintenanceStep {
     private static List<Op> formerListeners(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         return Balancer.on(seen.host(), cluster)
-                .filter(any -> !NginxConfig.former(cluster, seen.text(NginxConfig.PATH))
+                .filter(_ -> !NginxConfig.former(cluster, seen.text(NginxConfig.PATH))
                         .isEmpty())
                 .map(balancer -> Lists.<Op>concat(
                         Balancer.onEveryNode(cluster)

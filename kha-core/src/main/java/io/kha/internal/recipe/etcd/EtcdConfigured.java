@@ -53,7 +53,7 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
         member.requireMemberList(seen);
         var waits = afterRemovals(seen, fleet);
         return member.strangers(seen, fleet)
-                .filter(any -> waits.isEmpty())
+                .filter(_ -> waits.isEmpty())
                 .or(() -> member.addressChange(seen, fleet))
                 .or(() -> FullEtcd.quotaRefusal(seen, fleet))
                 .or(() -> waits)
@@ -62,7 +62,7 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
 
     private static List<Op> restart(Seen seen, Fleet fleet) {
         var snapshot = RaftSnapshot.ifWanted36(seen, fleet).stream()
-                .filter(any -> FullEtcd.status(seen.host(), PlannedFleet.advisory(fleet))
+                .filter(_ -> FullEtcd.status(seen.host(), PlannedFleet.advisory(fleet))
                         .version()
                         .startsWith("3.5."))
                 .toList();
@@ -72,7 +72,7 @@ public final class EtcdConfigured extends NamedStep implements Disruptive {
     /** Meanwhile a new member runs the new etcd beside the old ones, as in any rolling upgrade. Earlier steps have compared the versions. */
     private static Optional<Decision> afterRemovals(Seen seen, Fleet fleet) {
         var list = EtcdMember.of(seen.host(), fleet).membership(seen);
-        return list.afterRemovals(fleet).filter(any -> !holdsUpRemovals(list, fleet));
+        return list.afterRemovals(fleet).filter(_ -> !holdsUpRemovals(list, fleet));
     }
 
     /** An upgrade waits for this step, joins for the upgrade, and removals for joins. Only a new member removes dead ones earlier. */

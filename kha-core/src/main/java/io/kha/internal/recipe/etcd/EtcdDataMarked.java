@@ -46,7 +46,7 @@ public record EtcdDataMarked(StepId stepId) implements StepWithId, MaintenanceSt
             return Decision.satisfied();
         }
         var identity = new Cells.Cell<>(
-                "identity@" + seen.host(), "the cluster's identity", making -> seen.text(ClusterIdentity.FILE.path()));
+                "identity@" + seen.host(), "the cluster's identity", _ -> seen.text(ClusterIdentity.FILE.path()));
         return Decision.change(
                 "the etcd data is not marked yet",
                 // Without the disk, the write would make a folder that looks like data.

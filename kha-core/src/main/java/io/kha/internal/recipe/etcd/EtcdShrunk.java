@@ -103,7 +103,7 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
         return new Review(
                 Topic.REPAIR,
                 plan -> plan.fleet().answering(plan.fleet().cluster().etcdMembers()).stream()
-                        .filter(host -> !Trait.ENDS_RESTORE.isIn(plan.recipe()))
+                        .filter(_ -> !Trait.ENDS_RESTORE.isIn(plan.recipe()))
                         .flatMap(host ->
                                 Known.asked(() -> lackOfRoom(host, plan)).orElseGet(Stream::empty))
                         .toList());

@@ -56,7 +56,7 @@ public final class EtcdUndivided extends FixedReadsStep {
         var byId = new LinkedHashMap<String, List<Host>>();
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
             var status = EtcdMember.of(host, fleet).statusRead();
-            byId.computeIfAbsent(EtcdStatus.of(fleet.seen(host).get(status)).cluster(), id -> new ArrayList<>())
+            byId.computeIfAbsent(EtcdStatus.of(fleet.seen(host).get(status)).cluster(), _ -> new ArrayList<>())
                     .add(host);
         }
         byId.remove("");

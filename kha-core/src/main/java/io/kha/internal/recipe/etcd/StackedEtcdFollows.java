@@ -46,7 +46,7 @@ public final class StackedEtcdFollows extends NamedStep implements MaintenanceSt
     /** The version of a member that the upgrade takes to another minor version. */
     private static Optional<Semver> replaced(Seen seen, Fleet fleet) {
         return Pending.manifestVersion(seen, fleet.cluster())
-                .flatMap(any -> FullEtcd.status(seen.host(), fleet).release())
+                .flatMap(_ -> FullEtcd.status(seen.host(), fleet).release())
                 .filter(old ->
                         old.getMinor() < StackedEtcd.version(fleet.cluster()).getMinor());
     }

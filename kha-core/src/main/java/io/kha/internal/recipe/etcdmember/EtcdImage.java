@@ -100,7 +100,7 @@ public final class EtcdImage {
                             + Remedy.ETCD_IMAGE.mention(EXAMPLE).text(wording)));
         }
         return needed(then.get())
-                .filter(any -> now.get().getMinor() > then.get().getMinor())
+                .filter(_ -> now.get().getMinor() > then.get().getMinor())
                 .map(needed -> Decision.refused(
                         host.name(),
                         has + ", which needs data of " + needed + " or later",

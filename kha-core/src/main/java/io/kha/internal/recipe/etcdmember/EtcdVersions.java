@@ -129,7 +129,7 @@ public final class EtcdVersions {
                     + (old.getMinor() + 1));
         }
         return EtcdImage.needed(old)
-                .filter(any -> next.getMinor() > old.getMinor())
+                .filter(_ -> next.getMinor() > old.getMinor())
                 .map(needed -> "apply etcd " + needed + " first");
     }
 }

@@ -66,7 +66,7 @@ public final class RaftSnapshot {
                         .filter(member -> member.file(Notes.ETCD_FORMED).exists())
                         .findFirst();
         return asked.flatMap(member -> EtcdVersions.wanted(member, fleet)).filter(next -> next.getMinor() == 6).stream()
-                .map(any -> afterChanges(EtcdMember.of(seen.host(), fleet)))
+                .map(_ -> afterChanges(EtcdMember.of(seen.host(), fleet)))
                 .toList();
     }
 

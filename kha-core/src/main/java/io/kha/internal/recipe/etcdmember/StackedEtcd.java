@@ -53,7 +53,7 @@ public final class StackedEtcd {
     /** The certificates that kubeadm makes for a member. */
     public static Stream<Read.Certificates> certificates(Cluster cluster) {
         return Stream.of(PkiFiles.ETCD_SERVER, PkiFiles.ETCD_PEER, PkiFiles.ETCD_CLIENT)
-                .filter(path -> cluster.etcd().isStacked())
+                .filter(_ -> cluster.etcd().isStacked())
                 .map(path -> new Read.Certificates(path + PkiFiles.CERTIFICATE));
     }
 

@@ -187,7 +187,7 @@ public record StartFault(Rank rank, Cause cause, Help byHand, Cure cure) {
 
     private static Optional<StartFault> ofCertificate(Seen seen, Fleet fleet) {
         return Expiry.passed(Stream.of(SurvivingMembers.CERTIFICATE), seen, fleet)
-                .map(end -> new StartFault(
+                .map(_ -> new StartFault(
                         Rank.CERTIFICATE, "etcd's certificates have expired", renewal(fleet), Cure.APPLY));
     }
 
@@ -196,8 +196,8 @@ public record StartFault(Rank rank, Cause cause, Help byHand, Cure cure) {
                         Stream.of(new Read.Certificates("/var/lib/kubelet/pki/kubelet-client-current.pem")),
                         seen,
                         fleet)
-                .filter(end -> fleet.cluster().etcd().isStacked())
-                .map(end -> new StartFault(
+                .filter(_ -> fleet.cluster().etcd().isStacked())
+                .map(_ -> new StartFault(
                         Rank.CERTIFICATE, "the kubelet's certificate has expired", renewal(fleet), Cure.APPLY));
     }
 

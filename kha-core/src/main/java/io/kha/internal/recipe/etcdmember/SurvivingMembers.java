@@ -149,7 +149,7 @@ public final class SurvivingMembers {
         }
         return refusing.stream()
                 .findFirst()
-                .map(any -> Remedy.FIX_LOGIN
+                .map(_ -> Remedy.FIX_LOGIN
                         .on(refusing)
                         .as("first fix the SSH login to "
                                 + Lists.few(refusing.stream().map(Host::name).toList())

@@ -96,14 +96,14 @@ public final class BoundApiservers {
         }
         // kube-vip's usual manifest gives the name kubernetes a loopback address, for the leader election.
         return provider.stream()
-                .flatMap(any -> Neighbours.of(now.seen(master)).pods().stream())
+                .flatMap(_ -> Neighbours.of(now.seen(master)).pods().stream())
                 .filter(providers::isKubeVip)
                 .filter(pod -> Lists.stream(pod.at("/spec/hostAliases"))
                         .anyMatch(alias -> Ip.isLoopback(asText(alias.path("ip")))))
                 .flatMap(pod -> Lists.stream(pod.at("/spec/containers/0/env")))
                 .filter(it -> asText(it.path("name")).equals("port")
                         && it.path("value").asInt(0) == port)
-                .map(any -> "on loopback, where kube-vip reaches it")
+                .map(_ -> "on loopback, where kube-vip reaches it")
                 .findFirst();
     }
 }

@@ -117,7 +117,7 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
         var cell = new Cells.Cell<>(
                 "existing-etcd" + path,
                 "the file that another master has",
-                making -> Objects.requireNonNull(
+                _ -> Objects.requireNonNull(
                         fleet.seen(keeper).get(Read.secret(path)).secret(), keeper + " has lost " + path));
         return fleet.cells().content(cell, Content::of);
     }

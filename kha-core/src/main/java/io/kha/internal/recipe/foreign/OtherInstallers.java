@@ -138,8 +138,8 @@ public final class OtherInstallers {
                             Remedy.SET_NODE_PROXY,
                             Remedy.FORGET.on(without).and(Remedy.APPLY).as(" and without these hosts"))));
         }
-        var joining = hosts(
-                fleet, steps, Trait.JOINS, host -> InstallersProxy.of(fleet).isPresent());
+        var joining =
+                hosts(fleet, steps, Trait.JOINS, _ -> InstallersProxy.of(fleet).isPresent());
         if (cluster.kubernetes().minor() < 27 && without.isEmpty() && !joining.isEmpty()) {
             problems.add(
                     Problem.warning(

@@ -64,7 +64,7 @@ public final class HostHardened extends NamedStep implements Reviewer {
     /** The folders that a member as a unit goes through. A pod has its folders mounted. */
     private static List<String> passed(Cluster cluster) {
         return Stream.of(cluster.etcd().dataDir(), PkiFiles.ETCD_FOLDER)
-                .filter(path -> !cluster.etcd().isStacked())
+                .filter(_ -> !cluster.etcd().isStacked())
                 .flatMap(path -> IntStream.range(1, path.length())
                         .filter(i -> path.charAt(i) == '/')
                         .mapToObj(i -> path.substring(0, i)))

@@ -72,7 +72,7 @@ final class RefusedWorkloads {
                                 .anyMatch(step -> step.id().equals(StepId.MANIFESTS.ofAddon(addon.name()))))
                 .toList();
         var labelled = PodAdmission.labelling(cluster)
-                .filter(addon -> StepId.ADDONS_POD_SECURITY.isAmong(plan.steps()))
+                .filter(_ -> StepId.ADDONS_POD_SECURITY.isAmong(plan.steps()))
                 .map(Addon::namespace)
                 .toList();
         return all || !applied.isEmpty() || !labelled.isEmpty()
@@ -155,11 +155,11 @@ final class RefusedWorkloads {
         var named = object.at("/metadata/namespace").asString("");
         var namespace = named.isEmpty() ? otherwise : named;
         PodAdmission.pod(kind, object)
-                .filter(pod -> defined || labelled.contains(namespace) || (all && !admission.hasOwn(namespace)))
+                .filter(_ -> defined || labelled.contains(namespace) || (all && !admission.hasOwn(namespace)))
                 .ifPresent(pod -> {
                     var name = ReadyWorkloads.controller(pod).orElse(kind + "/" + ApiLists.name(object));
-                    var fields = found.computeIfAbsent(namespace, any -> new TreeMap<>())
-                            .computeIfAbsent(name, any -> new TreeSet<>());
+                    var fields = found.computeIfAbsent(namespace, _ -> new TreeMap<>())
+                            .computeIfAbsent(name, _ -> new TreeSet<>());
                     if (defined) {
                         fields.clear();
                     }

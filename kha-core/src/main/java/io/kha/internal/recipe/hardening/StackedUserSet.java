@@ -90,7 +90,7 @@ public final class StackedUserSet extends FixedReadsStep implements MaintenanceS
                         .or(
                                 seen,
                                 Optional.of("the member does not run as " + user)
-                                        .filter(any -> !right))
+                                        .filter(_ -> !right))
                         .orElseThrow(),
                 Lists.concat(first, Components.inTurn(UNFINISHED, List.of(restart, healthy), seen, fleet)));
     }

@@ -67,9 +67,8 @@ public final class ClosedPorts {
         var from = new HashMap<String, Set<String>>();
         for (var host : answering) {
             for (var closed : closed(fleet, host)) {
-                ports.computeIfAbsent(closed[0], address -> new TreeSet<>()).add(Integer.valueOf(closed[1]));
-                from.computeIfAbsent(closed[0], address -> new LinkedHashSet<>())
-                        .add(host.name());
+                ports.computeIfAbsent(closed[0], _ -> new TreeSet<>()).add(Integer.valueOf(closed[1]));
+                from.computeIfAbsent(closed[0], _ -> new LinkedHashSet<>()).add(host.name());
             }
         }
         return answering.stream()
@@ -95,7 +94,7 @@ public final class ClosedPorts {
                     .map(line -> line.split(" "))
                     .filter(words -> words.length == 2)
                     .toList();
-        } catch (UnknownRead u) {
+        } catch (UnknownRead _) {
             return List.of(); // without an answer there is nothing to warn of
         }
     }

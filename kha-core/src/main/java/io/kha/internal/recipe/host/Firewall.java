@@ -110,7 +110,7 @@ public final class Firewall extends NamedStep {
             return seen.unit(FIREWALLD).isActive()
                     || fleet.cluster().system().isFirewallOff()
                             && ALL.stream().anyMatch(name -> seen.unit(name).isActive());
-        } catch (UnknownRead u) {
+        } catch (UnknownRead _) {
             return false; // the recipe has no such step
         }
     }

@@ -88,7 +88,7 @@ public final class FlagFiles {
     static List<Problem> missingInUse(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var used = named(seen.host(), cluster).stream().filter(file -> isUsed(file, seen, cluster));
-        return missing(used.toList(), seen, fleet, path -> false);
+        return missing(used.toList(), seen, fleet, _ -> false);
     }
 
     private static String flagFile(Named file, Cluster cluster) {

@@ -204,7 +204,7 @@ public final class HostFacts extends NamedStep implements Reviewer {
                     ? Stream.concat(
                             DiskSpace.warning(node, cluster).stream(), NodeRequirements.warning(node, cluster).stream())
                     : Stream.empty();
-        } catch (UnknownRead u) {
+        } catch (UnknownRead _) {
             return Stream.empty(); // the step itself says what it cannot read
         }
     }

@@ -62,7 +62,7 @@ public final class HostFitCheck extends NamedCheck implements SymptomCheck {
         }
         for (var host : hosts) {
             var used = FlagFiles.missingInUse(fleet.seen(host), fleet);
-            for (var file : FlagFiles.missing(fleet.seen(host), fleet, path -> false)) {
+            for (var file : FlagFiles.missing(fleet.seen(host), fleet, _ -> false)) {
                 var finding = error(file.where(), file.what(), file.remedy());
                 found.add(
                         used.contains(file)

@@ -71,7 +71,7 @@ final class HostMachine {
         var marks = fleet.inventory().machines();
         return cluster.downloads()
                 .flatMap(Downloads::bundle)
-                .flatMap(bundle -> Artifacts.ARCHITECTURES.stream()
+                .flatMap(_ -> Artifacts.ARCHITECTURES.stream()
                         .filter(each -> each.machine().equals(machine))
                         .filter(each -> Artifacts.of(cluster).stream()
                                 .noneMatch(artifact -> marks.containsKey(Artifacts.mark(

@@ -66,7 +66,7 @@ public final class HostPackages extends NamedStep {
         }
         Balancer.on(host, cluster).ifPresent(balancer -> {
             names.add("curl");
-            cluster.endpoint().vip().ifPresent(vip -> names.add("keepalived"));
+            cluster.endpoint().vip().ifPresent(_ -> names.add("keepalived"));
             if (!balancer.inContainer()) {
                 names.addAll(List.of("nginx-light", "libnginx-mod-stream"));
             }

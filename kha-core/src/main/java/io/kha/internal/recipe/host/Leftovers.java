@@ -69,7 +69,7 @@ final class Leftovers {
     /** Refuses a host with another Kubernetes distribution, which uses the same ports. */
     private static Optional<Decision> distribution(Seen seen, Set<String> files, boolean claimed) {
         return files.stream()
-                .filter(path -> !claimed)
+                .filter(_ -> !claimed)
                 .filter(path -> DISTRIBUTIONS.stream().anyMatch(name -> path.contains("/system/" + name)))
                 .findFirst()
                 .map(path -> Decision.refused(
@@ -83,7 +83,7 @@ final class Leftovers {
         return files.keySet().stream()
                 .filter(path -> path.startsWith(KUBELET))
                 .filter(path -> !commands(files, path).isEmpty())
-                .reduce((first, last) -> last)
+                .reduce((_, last) -> last)
                 .filter(path -> !commands(files, path).contains("KUBELET_KUBEADM_ARGS"))
                 .map(path -> Reported.refused(
                         fleet,

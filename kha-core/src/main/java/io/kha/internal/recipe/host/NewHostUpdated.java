@@ -45,7 +45,7 @@ public final class NewHostUpdated extends NamedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>();
-        scope.cluster().maintenance().hostUpdate().ifPresent(name -> reads.addAll(Pending.UPDATES));
+        scope.cluster().maintenance().hostUpdate().ifPresent(_ -> reads.addAll(Pending.UPDATES));
         if (scope.cluster().system().updated() || !reads.isEmpty()) {
             reads.addAll(OsRelease.READS);
             reads.addAll(List.of(CHOSEN_RELEASE, Read.text(PIN), Read.text(YumRepository.DOCKER_FROZEN.path())));

@@ -151,7 +151,7 @@ public final class Selinux extends NamedStep implements Reviewer {
                     LONG,
                     off.stream()
                             .collect(Collectors.toMap(
-                                    name -> Read.text(BOOLEANS + name), n -> Op.Unsettled.UNSETTLED))));
+                                    name -> Read.text(BOOLEANS + name), _ -> Op.Unsettled.UNSETTLED))));
         }
         return Decision.of("SELinux would block the load balancer's ports or connections", ops);
     }

@@ -99,7 +99,7 @@ public record History(List<Entry> entries) {
 
         /** For comparing, so without the hidden values of charts, of which entries have more or fewer. */
         public NormalForm form() {
-            return new NormalForm(definition, contents, needs).withoutProxy().keeping(text -> false);
+            return new NormalForm(definition, contents, needs).withoutProxy().keeping(_ -> false);
         }
 
         public Entry with(boolean end, Predicate<String> plainValues) {

@@ -105,7 +105,7 @@ public final class OtherNetworks {
                 .filter(path -> path.compareTo(FOLDER + "11") < 0)
                 .map(OtherNetworks::network)
                 .toList();
-        return all.stream().findFirst().filter(any -> Collections.disjoint(wanted, all));
+        return all.stream().findFirst().filter(_ -> Collections.disjoint(wanted, all));
     }
 
     /** The name of a configuration's network; its path if kha does not know it. */

@@ -206,10 +206,10 @@ public final class Ownership {
         var all = new HashMap<ClusterIdentity, Set<String>>();
         for (var host : Where.withLeaving(cluster)) {
             if (hasName(host, fleet) && isInUse(host)) {
-                all.computeIfAbsent(of(host), identity -> new HashSet<>()).addAll(known(host));
+                all.computeIfAbsent(of(host), _ -> new HashSet<>()).addAll(known(host));
             }
         }
-        all.replaceAll((identity, addresses) -> undefined(addresses));
+        all.replaceAll((_, addresses) -> undefined(addresses));
         return all;
     }
 
@@ -317,7 +317,7 @@ public final class Ownership {
             if (hasName(host, fleet)) {
                 return ownership
                         .foreign(host)
-                        .filter(why -> ownership.isInUse(host))
+                        .filter(_ -> ownership.isInUse(host))
                         .map(why -> Problem.error(why.where(), why.what(), why.remedy()));
             }
             return name.isEmpty()

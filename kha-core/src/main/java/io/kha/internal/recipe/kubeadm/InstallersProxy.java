@@ -37,7 +37,7 @@ public record InstallersProxy(String manifestPath, String manifest, String confi
             var copy = text.replaceFirst("(?m)(?<= path: )" + folder + "/?$", FOLDER);
             var config = seen.text((copy.equals(text) ? FOLDER : folder) + "/" + file);
             return Optional.of(new InstallersProxy(manifest(), copy, file, config))
-                    .filter(any -> copy.contains(FOLDER) && !config.isEmpty());
+                    .filter(_ -> copy.contains(FOLDER) && !config.isEmpty());
         }
     }
 

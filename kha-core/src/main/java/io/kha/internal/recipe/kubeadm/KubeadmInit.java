@@ -168,7 +168,7 @@ public final class KubeadmInit extends NamedStep {
         }
         var wanted = fleet.cluster().endpoint().hostPort();
         return otherEndpoint(seen, fleet)
-                .filter(any -> !SettingNotes.isNoted(SettingGroup.ENDPOINT, seen))
+                .filter(_ -> !SettingNotes.isNoted(SettingGroup.ENDPOINT, seen))
                 .map(used -> Release.of(fleet.cluster()).isMaintained() && !ControlPlane.allAnswer(fleet)
                         ? Repairs.refusal("a move of the endpoint needs all nodes", ControlPlane.away(fleet), fleet)
                         : KubeadmRun.settingsRefusal(

@@ -149,7 +149,7 @@ public final class KubeadmJoin extends NamedStep {
         var ops = new ArrayList<Op>();
         var proxy = proxy(fleet, true);
         if (!run.succeeded(seen)) {
-            var through = proxy.flatMap(any -> ControlPlane.existing(fleet))
+            var through = proxy.flatMap(_ -> ControlPlane.existing(fleet))
                     .map(master -> Names.apiserver(master, fleet.cluster()));
             if (through.isEmpty()) {
                 ops.add(EndpointReached.await(fleet.cluster()));

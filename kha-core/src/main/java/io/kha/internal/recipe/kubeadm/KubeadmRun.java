@@ -66,7 +66,7 @@ public record KubeadmRun(String verb, String mark) {
      * there is no document.
      */
     Optional<Decision> otherSettings(Seen seen, Fleet fleet) {
-        return otherSettings(seen, fleet, any -> true);
+        return otherSettings(seen, fleet, _ -> true);
     }
 
     private Optional<Decision> otherSettings(Seen seen, Fleet fleet, Predicate<String> counts) {

@@ -99,7 +99,7 @@ final class BridgeMtu {
             // A node that does not tell may be the reason for the present MTU. And pods that run well with 1500 stay
             // alike.
             configured(node)
-                    .filter(mtu ->
+                    .filter(_ ->
                             !known || !SET.matcher(node.text(BridgeCni.PATH)).find())
                     .ifPresent(limits::add);
         }

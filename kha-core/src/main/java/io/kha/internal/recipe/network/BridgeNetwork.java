@@ -106,7 +106,7 @@ public final class BridgeNetwork extends NamedStep {
         var nodes = new ArrayList<>(Where.nodes(fleet.cluster()));
         for (var host : serving) {
             subnet(fleet.seen(host), family).ifPresent(share -> known.put(host, share));
-            family.address(host).ifPresent(address -> nodes.add(host));
+            family.address(host).ifPresent(_ -> nodes.add(host));
         }
         var assigned = PodSubnets.assign(fleet.cluster(), family, known);
         Map<Host, String> shares =
@@ -169,7 +169,7 @@ public final class BridgeNetwork extends NamedStep {
                     List.of(PodRoutes.SCRIPT),
                     Duration.ofMinutes(1),
                     IpFamily.of(cluster).stream()
-                            .collect(Collectors.toMap(BridgeNetwork::routes, family -> Op.Unsettled.UNSETTLED))));
+                            .collect(Collectors.toMap(BridgeNetwork::routes, _ -> Op.Unsettled.UNSETTLED))));
         }
         return Decision.of("the bridge or its routes are missing or differ" + BridgeMtu.change(seen, mtu), ops);
     }

@@ -133,7 +133,7 @@ record NameServers(String file, List<IPAddress> servers) {
         for (var node : nodes) {
             of(fleet.seen(node), cluster).ifPresent(own -> {
                 own.trouble(cluster)
-                        .ifPresent(what -> troubles.computeIfAbsent(what, key -> new ArrayList<>())
+                        .ifPresent(what -> troubles.computeIfAbsent(what, _ -> new ArrayList<>())
                                 .add(node));
                 if (own.stopCoreDns(cluster)) {
                     stopping.add(node);

@@ -107,7 +107,7 @@ final class Overlaps {
                     .flatMap(some -> some)
                     .distinct()
                     .forEach(use ->
-                            hosts.computeIfAbsent(use, key -> new ArrayList<>()).add(host));
+                            hosts.computeIfAbsent(use, _ -> new ArrayList<>()).add(host));
         }
         var uses = new LinkedHashMap<Use, String>();
         hosts.forEach((use, where) -> uses.put(use, NetworkFits.names(where)));

@@ -54,7 +54,7 @@ public final class SharedResolver {
         var name = Release.of(cluster).kubeletConfigMap();
         return Known.asked(() -> ApiLists.value(PlannedFleet.advisory(fleet), ApiLists.configMap(name), "kubelet"))
                 .filter(fields -> fields.lines().anyMatch(FIELD::equals))
-                .map(fields -> List.of(Problem.error(
+                .map(_ -> List.of(Problem.error(
                         NetworkFits.names(lacking),
                         "systemd-resolved does not run there, but the kubelets' ConfigMap has `" + FIELD
                                 + "`, so no pod would start",

@@ -203,7 +203,7 @@ public final class KubernetesPackages extends NamedStep implements Reviewer {
     /** An old definition must not take a renewed key away. */
     private static List<Op> key(Seen seen, Fleet fleet, AptPrograms apt, String path) {
         return apt.key()
-                .filter(key -> !seen.get(Read.text(path)).exists() || !SigningKeys.hasExpired(fleet))
+                .filter(_ -> !seen.get(Read.text(path)).exists() || !SigningKeys.hasExpired(fleet))
                 .map(key -> NeededOps.file(seen, path, "0644", Content.of(key)))
                 .orElse(List.of());
     }

@@ -76,7 +76,7 @@ public final class Marks {
                         settings.labels().keySet().stream().map(LABEL::concat),
                         settings.taints().stream().map(Marks::entry),
                         Stream.of(RUNS_PODS)
-                                .filter(any -> cluster.mastersRunPods()
+                                .filter(_ -> cluster.mastersRunPods()
                                         && cluster.masters().contains(host)))
                 .flatMap(entries -> entries)
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -75,7 +75,7 @@ public final class MasterRoles extends FixedReadsStep implements MaintenanceStep
             var patch = new Cells.Cell<>(
                     StepId.NODES_ROLES.id() + "/" + master,
                     "the node's other taints",
-                    making -> patch(node, tainting, master, cluster));
+                    _ -> patch(node, tainting, master, cluster));
             ops.add(ApiLists.merge(
                     "give " + master + " the label " + (tainting ? "and the taint " : "") + "of a master",
                     ApiLists.node(master).path(),

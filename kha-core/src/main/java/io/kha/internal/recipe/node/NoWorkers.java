@@ -58,7 +58,7 @@ public final class NoWorkers {
                             .allMatch(node -> closing.contains(ApiLists.name(node))
                                     || NodeRoles.isTaintedMaster(node)
                                     || Marks.runsPods(node));
-        } catch (UnknownRead u) {
+        } catch (UnknownRead _) {
             return false; // the user may have removed the taints
         }
     }

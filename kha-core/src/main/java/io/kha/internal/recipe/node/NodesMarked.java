@@ -113,7 +113,7 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
         }
         // The patch has all of the node's taints, and others change those between a plan and its apply.
         var patch = new Cells.Cell<>(
-                StepId.NODES_MARKS.id() + "/" + host + marks.patch(), UNKNOWN, making -> Content.of(marks.patch()));
+                StepId.NODES_MARKS.id() + "/" + host + marks.patch(), UNKNOWN, _ -> Content.of(marks.patch()));
         var op = op(
                 host,
                 words.isEmpty()

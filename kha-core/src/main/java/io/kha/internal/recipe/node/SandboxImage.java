@@ -54,7 +54,7 @@ public final class SandboxImage {
         Map<String, List<String>> lacking = new TreeMap<>();
         for (var node : fleet.answering(Where.nodes(cluster))) {
             lacked(node, fleet, archived, inArchives.isPresent())
-                    .ifPresent(image -> lacking.computeIfAbsent(image, i -> new ArrayList<>())
+                    .ifPresent(image -> lacking.computeIfAbsent(image, _ -> new ArrayList<>())
                             .add(node.name()));
         }
         return lacking.entrySet().stream()
@@ -98,7 +98,7 @@ public final class SandboxImage {
             }
             if (RuntimeCheck.getsDefaultSandbox(seen, cluster)) {
                 return Optional.of(DEFAULT)
-                        .filter(any -> !cluster.images().mirrors().containsKey(REGISTRY));
+                        .filter(_ -> !cluster.images().mirrors().containsKey(REGISTRY));
             }
             if (!pauseIsArchived && seen.get(Roles.KUBELET).exists()) {
                 return Optional.empty(); // the node has got its image somehow
@@ -112,7 +112,7 @@ public final class SandboxImage {
                     .filter(image -> Stream.concat(archived.stream(), loaded(node, fleet))
                             .map(ImageNames::full)
                             .noneMatch(ImageNames.full(image)::equals));
-        } catch (UnknownRead u) {
+        } catch (UnknownRead _) {
             return Optional.empty(); // the steps that need these answers say that they are missing
         }
     }

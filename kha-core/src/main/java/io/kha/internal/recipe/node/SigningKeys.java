@@ -183,11 +183,11 @@ public final class SigningKeys extends NamedCheck {
         var rpm = Distribution.of(seen).isRedHat();
         var path = rpm ? KubernetesPackages.RPM_KEY : KubernetesPackages.KEY;
         return apt.key()
-                .filter(key -> rpm
+                .filter(_ -> rpm
                         || AptSource.in(HostFiles.of(seen)).stream()
                                 .anyMatch(s -> s.signedBy().equals(path)))
                 .filter(key -> !key.equals(seen.text(path)))
-                .flatMap(key -> Key.of(path, seen.text(path), ""))
+                .flatMap(_ -> Key.of(path, seen.text(path), ""))
                 .map(key ->
                         key.helped(Remedy.APPLY.as("apply a plan, which gives the host the key of the definition")));
     }
@@ -204,7 +204,7 @@ public final class SigningKeys extends NamedCheck {
             try {
                 ofHost(fleet.seen(host), fleet.cluster())
                         .forEach(key -> hosts.merge(key, List.of(host), Lists::concat));
-            } catch (UnknownRead u) {
+            } catch (UnknownRead _) {
                 // A warning is not worth a further execution; verify reads that file.
             }
         }

@@ -66,7 +66,7 @@ public final class WorkersBehind {
                 }
             }
             return warnings;
-        } catch (UnknownRead u) {
+        } catch (UnknownRead _) {
             return List.of(); // without the API nothing tells the version of an absent worker
         }
     }
@@ -100,7 +100,7 @@ public final class WorkersBehind {
         return Optional.of(Remedy.SET_VERSION
                         .of(running)
                         .as("apply the definition with " + running + " first, which brings the worker up to date"))
-                .filter(any -> has.minor() < running.minor());
+                .filter(_ -> has.minor() < running.minor());
     }
 
     /** The way for a held worker that the definition's version would leave too far behind. */

@@ -204,7 +204,7 @@ public enum CaFiles {
     /** The same as text, given the CA that signs. */
     public String bundle(CertificateAuthority signer, Fleet fleet) {
         return RotationNote.of(fleet)
-                .flatMap(note -> masterWithKey(fleet))
+                .flatMap(_ -> masterWithKey(fleet))
                 .map(master -> fleet.seen(master).text(certificate()))
                 .orElse(signer.certificate());
     }

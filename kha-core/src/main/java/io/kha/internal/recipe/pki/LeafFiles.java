@@ -66,7 +66,7 @@ public record LeafFiles(String path, CaFiles ca, LeafRequest request) {
         if (OutsideAuthority.outside(fleet.cluster())) {
             return OutsideAuthority.certificate(this, seen.host(), fleet.cluster())
                     .filter(signed -> !signed.equals(certificate.text()))
-                    .map(signed -> "a certificate was signed");
+                    .map(_ -> "a certificate was signed");
         }
         var key = seen.file(key());
         if (certificate.text() == null || !key.isFile()) {

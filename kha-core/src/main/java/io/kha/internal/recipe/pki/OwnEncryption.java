@@ -134,7 +134,7 @@ public final class OwnEncryption {
                 ? none
                 : path.filter(file -> file.startsWith("/")).flatMap(file -> onHost(file, now));
         // A plan that drops a flag which was added by hand is refused elsewhere.
-        var flag = flag(cluster).or(() -> path.filter(any -> cluster.binaries().isEmpty()));
+        var flag = flag(cluster).or(() -> path.filter(_ -> cluster.binaries().isEmpty()));
         var wanted = flag.isEmpty() ? none : wanted(flag.get(), now, cluster);
         if (!running.known() || had.isEmpty() || wanted.isEmpty()) {
             return List.of();

@@ -95,7 +95,7 @@ public final class ServiceAccountKeysPlaced extends FixedReadsStep {
         }
         var keeper = keepers.stream().findFirst();
         var cell = cell(fleet, keeper);
-        var both = keeper.filter(any -> RotationNote.of(fleet).isPresent())
+        var both = keeper.filter(_ -> RotationNote.of(fleet).isPresent())
                 .map(master -> fleet.seen(master).text(PUBLIC));
         return Decision.change(
                 "the keys are missing",

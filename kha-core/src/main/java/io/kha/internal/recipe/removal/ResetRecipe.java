@@ -35,12 +35,11 @@ public final class ResetRecipe {
     /** Resets some hosts of a cluster that goes on. */
     public static Recipe ofHosts(List<Host> hosts) {
         return Recipe.of(List.of(
-                onApi(new MaintenanceAllowed(List.of(), cluster -> hosts)),
-                oneAtATime(cluster -> hosts, new NodeStopped(StepId.RESET_DRAINED))
-                        .rolling(StepId.RESET_PACED.id()),
-                onApi(NodeStopped.gate(StepId.RESET_PACED, cluster -> hosts)),
-                onApi(new NodesDeleted(StepId.RESET_NODES, cluster -> hosts)).after(StepId.RESET_DRAINED.id()),
-                on(cluster -> hosts, new HostReset(StepId.RESET_HOST, "the host is wiped"))
+                onApi(new MaintenanceAllowed(List.of(), _ -> hosts)),
+                oneAtATime(_ -> hosts, new NodeStopped(StepId.RESET_DRAINED)).rolling(StepId.RESET_PACED.id()),
+                onApi(NodeStopped.gate(StepId.RESET_PACED, _ -> hosts)),
+                onApi(new NodesDeleted(StepId.RESET_NODES, _ -> hosts)).after(StepId.RESET_DRAINED.id()),
+                on(_ -> hosts, new HostReset(StepId.RESET_HOST, "the host is wiped"))
                         .after(StepId.RESET_NODES.id())));
     }
 
@@ -54,7 +53,7 @@ public final class ResetRecipe {
                                 "if a host is not to join again, name it in ",
                                 Remedy.LEAVING.on(hosts),
                                 " when the API is back")))
-                .filter(any -> !fleet.answers(Fleet.API));
+                .filter(_ -> !fleet.answers(Fleet.API));
     }
 
     /** The hosts for which {@link #ofHosts} has made a plan; empty if it is another plan. */

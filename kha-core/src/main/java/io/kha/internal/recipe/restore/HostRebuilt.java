@@ -129,7 +129,7 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                             Remedy.RETRY.as(""))));
         }
         KubeletState.otherRoot(cluster)
-                .filter(any -> wiped.stream().anyMatch(host -> Roles.isNode(fleet.seen(host))))
+                .filter(_ -> wiped.stream().anyMatch(host -> Roles.isNode(fleet.seen(host))))
                 .ifPresent(folder -> all.add(Problem.warning(
                         "restore",
                         "pods' volumes and Secrets stay mounted in the kubelet's root-dir " + folder,

@@ -121,6 +121,6 @@ record Misfits(Restore restore, Fleet fleet) {
     }
 
     private static Optional<String> when(boolean holds, String reason) {
-        return Optional.of(reason).filter(any -> holds);
+        return Optional.of(reason).filter(_ -> holds);
     }
 }

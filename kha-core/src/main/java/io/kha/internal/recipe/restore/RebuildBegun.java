@@ -33,7 +33,7 @@ final class RebuildBegun extends FixedReadsStep implements MaintenanceStep {
             return Decision.satisfied();
         }
         var former = FormerCluster.of(fleet)
-                .filter(noted -> new RestoreProgress(fleet).isStopped())
+                .filter(_ -> new RestoreProgress(fleet).isStopped())
                 .orElseGet(() -> FormerCluster.before(restore, fleet));
         var ops = new ArrayList<>(FormerClusterNoted.ops(former, seen, fleet));
         if (RotationNote.of(fleet).isEmpty()

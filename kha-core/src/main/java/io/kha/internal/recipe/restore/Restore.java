@@ -118,7 +118,7 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
         return Optional.of(Help.of(
                         "masters that an earlier restore has dropped must not come back: ",
                         without(host, List.of(), fleet.cluster(), true)))
-                .filter(any -> dropped && kind() == Kind.RESTORE && !PlannedFleet.refuses(fleet, host));
+                .filter(_ -> dropped && kind() == Kind.RESTORE && !PlannedFleet.refuses(fleet, host));
     }
 
     static Help noteRemoved(List<Host> members) {

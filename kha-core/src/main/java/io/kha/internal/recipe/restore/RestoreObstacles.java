@@ -174,7 +174,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                     .filter(path -> !(path.startsWith(ControlPlaneFiles.FOLDER) || isDefinedAsSaved(path))
                             || now.seen(master).file(path).exists())
                     .forEach(path -> differing
-                            .computeIfAbsent(path, any -> new ArrayList<>())
+                            .computeIfAbsent(path, _ -> new ArrayList<>())
                             .add(master));
         }
         var keys = BackupContents.PATHS.stream().filter(differing::containsKey).toList();

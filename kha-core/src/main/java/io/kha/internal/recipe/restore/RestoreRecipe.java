@@ -124,7 +124,7 @@ public final class RestoreRecipe {
     private void replaceData() {
         var replaces = restore.backup().isPresent() || (restore.kind() == Restore.Kind.UNDO && restore.swaps());
         var allowed = new RestoreAllowed(origin(), restore.rebuilds());
-        before(StepId.ETCD_DATA, p -> List.of(on(Where.when(cluster -> replaces, Cluster::hosts), allowed)));
+        before(StepId.ETCD_DATA, _ -> List.of(on(Where.when(_ -> replaces, Cluster::hosts), allowed)));
         if (restore.rebuilds()) {
             // The move would wait for a quorum. Each member is stopped anyway, and starts again as a unit.
             change(StepId.ETCD_UNIT.id(), RestoreRecipe::nowhere);
@@ -133,9 +133,9 @@ public final class RestoreRecipe {
                     StepId.SNAPSHOT_UPGRADE,
                     p -> SnapshotBefore.placements(occasion, p.after().toArray(String[]::new)));
         }
-        var keys = on(Where.when(cluster -> replaces, Cluster::masters), new RestoredKeys(restore));
-        before(StepId.PKI_SERVICE_ACCOUNTS, p -> List.of(keys), StepId.RESTORE_KEYS.id());
-        before(StepId.ETCD_FORMED, p -> swapping(restore), StepId.RESTORE_COMMITTED.id());
+        var keys = on(Where.when(_ -> replaces, Cluster::masters), new RestoredKeys(restore));
+        before(StepId.PKI_SERVICE_ACCOUNTS, _ -> List.of(keys), StepId.RESTORE_KEYS.id());
+        before(StepId.ETCD_FORMED, _ -> swapping(restore), StepId.RESTORE_COMMITTED.id());
         before(
                 StepId.ETCD_JOINED,
                 p -> List.of(on(p.where(), new RestoredQuorumAwaited()).after(StepId.ETCD_FORMED.id())),
@@ -148,16 +148,16 @@ public final class RestoreRecipe {
                 all.remove(place(StepId.KUBELET_RUNS)).after(StepId.RESTORE_COMMITTED.id(), StepId.ETCD_HEALTHY.id());
         // A stacked etcd needs other kubelets for its quorum.
         var serving = stage(Where.kubeadm(Cluster::masters), Stage.SERVING).after(StepId.KUBELET_RUNS.id());
-        before(StepId.KUBEADM_INIT, p -> List.of(kubelet, serving));
+        before(StepId.KUBEADM_INIT, _ -> List.of(kubelet, serving));
         change(
                 StepId.STACKED_DEAD_MEMBERS.id(),
                 p -> restore.swaps() && restore.kind() == Restore.Kind.RESTORE
                         ? nowhere(p) // a newly restored etcd has only members that live
                         : with(p, new RestoredMembersRemoved(p.step())).after(StepId.RESTORE_SERVING.id()));
-        var undoing = Where.when(cluster -> restore.kind() == Restore.Kind.UNDO, Cluster::masters);
+        var undoing = Where.when(_ -> restore.kind() == Restore.Kind.UNDO, Cluster::masters);
         before(
                 StepId.KUBEADM_JOIN_STACKED,
-                p -> Order.inTurn(
+                _ -> Order.inTurn(
                         List.of(StepId.KUBEADM_INIT.id(), StepId.BINARIES_NODE.id()),
                         List.of(stage(undoing, Stage.RESTARTED), onApi(new RestoredNodesDeleted(restore)))));
         all.replaceAll(p -> Trait.JOINS.isOf(p.step().id()) ? p.after(StepId.RESTORE_NODES.id()) : p);
@@ -195,7 +195,7 @@ public final class RestoreRecipe {
     }
 
     private static Placement nowhere(Placement placement) {
-        return on(cluster -> List.of(), placement.step());
+        return on(_ -> List.of(), placement.step());
     }
 
     private static Placement afterAll(List<Placement> earlier, Placement placement) {

@@ -120,7 +120,7 @@ record RestoredKeys(Restore restore) implements Step, Reviewer {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var refusal = restore.backup().flatMap(backup -> new RestoreObstacles(restore, fleet).refusal());
+        var refusal = restore.backup().flatMap(_ -> new RestoreObstacles(restore, fleet).refusal());
         if (refusal.isPresent()) {
             return refusal.get();
         }

@@ -41,7 +41,7 @@ final class RestoredNodesDeleted extends FixedReadsStep {
                 .toList();
         // An unfinished first build has no history that would name its dead masters.
         var dead = restore.history().filter(it -> it.applied().isEmpty()).stream()
-                .flatMap(any -> fleet.cluster().leaving().stream());
+                .flatMap(_ -> fleet.cluster().leaving().stream());
         var defined = Stream.concat(Where.nodes(fleet.cluster()).stream(), dead)
                 .map(Host::name)
                 .toList();
@@ -67,7 +67,7 @@ final class RestoredNodesDeleted extends FixedReadsStep {
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return decide(fleet, name -> true, name -> true);
+        return decide(fleet, _ -> true, _ -> true);
     }
 
     private Decision decide(Fleet fleet, Predicate<String> exists, Predicate<String> cordoned) {

@@ -39,7 +39,7 @@ final class UndoObstacles {
         var progress = new RestoreProgress(fleet);
         var undoes = restore.kind() == Restore.Kind.UNDO;
         // A restore that has stopped nothing may not have come to its note.
-        var former = FormerCluster.of(fleet).filter(noted -> undoes || progress.isStopped());
+        var former = FormerCluster.of(fleet).filter(_ -> undoes || progress.isStopped());
         if (undoes && former.isEmpty()) {
             return Optional.of(Reported.refused(
                     fleet,
@@ -81,8 +81,7 @@ final class UndoObstacles {
         }
         if (!undoes) {
             // Wiped masters would start with the backup's version and keys.
-            former.filter(any -> Apiservers.existing(fleet).isEmpty())
-                    .ifPresent(noted -> changes(noted, fleet, reasons));
+            former.filter(_ -> Apiservers.existing(fleet).isEmpty()).ifPresent(noted -> changes(noted, fleet, reasons));
             having.forEach(host -> EtcdData.trouble(fleet.seen(host), fleet)
                     .ifPresent(trouble ->
                             reasons.add("on " + host + " " + trouble.what(), Reported.help(fleet, trouble))));

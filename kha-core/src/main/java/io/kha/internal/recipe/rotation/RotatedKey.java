@@ -226,7 +226,7 @@ record RotatedKey(Rotation.Key key) {
 
     /** Plans name such a text, which says more than its lines of base64. */
     private static Content later(Fleet fleet, String what, Supplier<String> text) {
-        return fleet.cells().content(new Cells.Cell<>(what, what, making -> text.get()), Content::of);
+        return fleet.cells().content(new Cells.Cell<>(what, what, _ -> text.get()), Content::of);
     }
 
     private static Op write(String path, String mode, Content content) {

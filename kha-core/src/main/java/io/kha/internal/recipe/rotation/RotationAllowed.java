@@ -313,7 +313,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         }
         return ca.given(fleet.cluster())
                 .filter(given -> CaFiles.digests(given).stream().anyMatch(ca.present(fleet)::containsKey))
-                .map(given -> Decision.refused(
+                .map(_ -> Decision.refused(
                         WHERE,
                         "the definition gives the CA that is in " + ca.certificate() + " already",
                         "set the new CA in the definition; or set no CA, and kha generates one"));

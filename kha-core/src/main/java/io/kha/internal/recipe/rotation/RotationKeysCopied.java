@@ -100,7 +100,7 @@ public final class RotationKeysCopied extends NamedStep implements MaintenanceSt
         var cell = new Cells.Cell<Content>(
                 "copy/" + path,
                 "a copy from a running master",
-                making -> path.endsWith(".key")
+                _ -> path.endsWith(".key")
                         ? Content.of(Objects.requireNonNull(
                                 from.get(Read.secret(path)).secret(), from.host() + " has lost " + path))
                         : Content.of(from.text(path)));

@@ -61,7 +61,7 @@ public final class ContainerdFile {
 
     private static Optional<TomlText> wanted(Source source, Fleet fleet) {
         var base = base(source, fleet);
-        var file = Optional.of(base).filter(any -> !ContainerdRegistries.needsVersion(base.text()));
+        var file = Optional.of(base).filter(_ -> !ContainerdRegistries.needsVersion(base.text()));
         // Files that lie unread on a node, or beside the host's own configuration, stay so.
         boolean imports = !DropIns.of(fleet.cluster()).isEmpty()
                 || (base.text().startsWith("# Written by kha")
@@ -79,12 +79,12 @@ public final class ContainerdFile {
         var cluster = fleet.cluster();
         var file = new TomlText(source.text().isBlank() ? "version = 2\n" : source.text()).givenBack();
         var sandbox =
-                Optional.of(ContainerdConfig.sandbox(cluster, archived(fleet))).filter(any -> !source.isNode());
+                Optional.of(ContainerdConfig.sandbox(cluster, archived(fleet))).filter(_ -> !source.isNode());
         if (ContainerdConfig.driver(file.text()).isPresent()) {
             return new TomlText(ContainerdConfig.renewed(file.text(), sandbox, source.format4()));
         }
         // A mirror that was filled from kubeadm's list lacks containerd's own default.
-        var mirrored = sandbox.filter(any -> cluster.images().mirrors().containsKey(PUBLIC));
+        var mirrored = sandbox.filter(_ -> cluster.images().mirrors().containsKey(PUBLIC));
         for (var plugin : ContainerdRegistries.plugins(file.text())) {
             file = withSandbox(file, plugin, mirrored);
         }
@@ -95,7 +95,7 @@ public final class ContainerdFile {
         boolean pinned = plugin.equals(ContainerdRegistries.IMAGES);
         var table = "plugins." + plugin + (pinned ? ".pinned_images" : "");
         var key = pinned ? "sandbox" : "sandbox_image";
-        return sandbox.filter(any -> file.value(table + "." + key)
+        return sandbox.filter(_ -> file.value(table + "." + key)
                         .map(own -> own.startsWith("\"" + PUBLIC + "/pause:"))
                         .orElse(true))
                 .flatMap(image -> file.keeping(table, key, quoted(image)))

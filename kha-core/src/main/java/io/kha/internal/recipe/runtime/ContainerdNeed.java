@@ -151,7 +151,7 @@ public final class ContainerdNeed {
                 .map(seen::unit)
                 .filter(unit -> unit.isActive() || unit.enabled().equals("enabled"))
                 .findFirst()
-                .map(unit -> new Unfit(
+                .map(_ -> new Unfit(
                         lack(seen, cluster) + ", and Docker on this host would use the containerd that kha sends",
                         help));
     }
@@ -223,7 +223,7 @@ public final class ContainerdNeed {
         return ONLY_VERSION_1
                 .matcher(seen.text(ContainerdConfig.PATH))
                 .results()
-                .filter(any -> wanted.major() >= 2 && due(seen, cluster).contains(RuntimeProject.CONTAINERD))
+                .filter(_ -> wanted.major() >= 2 && due(seen, cluster).contains(RuntimeProject.CONTAINERD))
                 .findFirst()
                 .map(found -> new Unfit(
                         ContainerdConfig.PATH + " has " + found.group(1) + ", which containerd " + wanted

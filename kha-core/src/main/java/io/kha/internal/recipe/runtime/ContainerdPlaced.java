@@ -88,7 +88,7 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
                 .<Decision>map(it -> it.refusal(seen, fleet))
                 .or(() -> RuncOnKernel.refusal(seen, fleet))
                 .or(() -> reason(seen, cluster)
-                        .filter(any -> !needsDrain(seen))
+                        .filter(_ -> !needsDrain(seen))
                         .map(reason -> Decision.change(reason, ops(seen, fleet))))
                 .orElseGet(Decision::satisfied);
     }
@@ -120,7 +120,7 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
                 .findFirst()
                 .filter(path -> sent.byPath().containsKey(path)
                         && sent.differing(RuntimeProject.CONTAINERD, seen).isEmpty())
-                .filter(path -> RuntimeProject.RUNC.told(seen).isEmpty()
+                .filter(_ -> RuntimeProject.RUNC.told(seen).isEmpty()
                         || Known.orElse(
                                 () -> Roles.isMaster(seen)
                                         && seen.get(RunningPods.READ).out().isBlank(),
@@ -130,7 +130,7 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
 
     /** Why a node has to be drained for {@link #ops}; empty if it does not. */
     public static Optional<String> reasonToDrain(Seen seen, Fleet fleet) {
-        return reason(seen, fleet.cluster()).filter(any -> needsDrain(seen));
+        return reason(seen, fleet.cluster()).filter(_ -> needsDrain(seen));
     }
 
     /** Whether a worker still has a runtime that the definition's Kubernetes cannot use. Its drain may follow the control plane's upgrade. */

@@ -136,7 +136,7 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
     static Optional<TomlText> edited(Seen seen, Fleet fleet) {
         var now = new TomlText(seen.text(PATH));
         return ContainerdFile.wanted(now.text(), seen, fleet, hasFormat4(now, seen, fleet))
-                .filter(any -> ImageMirrors.notRegular(seen, PATH).isEmpty());
+                .filter(_ -> ImageMirrors.notRegular(seen, PATH).isEmpty());
     }
 
     private static boolean isDefined(Seen seen, Cluster cluster) {

@@ -31,8 +31,8 @@ final class EarlierRuntime {
     private static Optional<Version> newer(RuntimeProject project, Seen seen, Cluster cluster) {
         return cluster.downloads()
                 .filter(downloads -> downloads.versions().containsKey(project.toString()))
-                .filter(any -> ContainerdNeed.isFromKha(seen, cluster))
-                .flatMap(any -> SentPrograms.of(seen).version(project, seen))
+                .filter(_ -> ContainerdNeed.isFromKha(seen, cluster))
+                .flatMap(_ -> SentPrograms.of(seen).version(project, seen))
                 .filter(has -> has.compareTo(project.wanted(cluster)) > 0);
     }
 
@@ -44,7 +44,7 @@ final class EarlierRuntime {
             for (var host : fleet.answering(ContainerdNeed.hosts(cluster))) {
                 Known.orEmpty(() -> kept(project, fleet.seen(host), cluster)
                                 .or(() -> newer(project, fleet.seen(host), cluster)))
-                        .ifPresent(has -> hosts.computeIfAbsent(has, any -> new ArrayList<>())
+                        .ifPresent(has -> hosts.computeIfAbsent(has, _ -> new ArrayList<>())
                                 .add(host.name()));
             }
             hosts.forEach((has, names) -> warnings.add(warning(String.join(", ", names), project, has, fleet)));

@@ -116,7 +116,7 @@ public final class RuntimeCheck {
                 ? ContainerdNeed.refusal(seen, cluster)
                 : tooOld(seen, cluster)
                         .or(() -> tooNew(seen, cluster, "containerd is 2.0 or later")
-                                .filter(any -> isVersion2(seen)));
+                                .filter(_ -> isVersion2(seen)));
     }
 
     /** Whether the containerd that the host has, or else that of its distribution, is too old for the kubelet. */

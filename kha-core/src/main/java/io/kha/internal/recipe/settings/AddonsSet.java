@@ -107,7 +107,7 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
         var cluster = fleet.cluster();
         var minutes = 5L + Where.nodes(cluster).size();
         return due.stream()
-                .filter(group -> ControlPlane.existing(fleet).equals(Optional.of(seen.host())))
+                .filter(_ -> ControlPlane.existing(fleet).equals(Optional.of(seen.host())))
                 .filter(group -> group != SettingGroup.KUBE_PROXY
                         || cluster.serviceProxy().isKubeProxy())
                 .<Op>map(group -> setting(group, seen, cluster)
@@ -149,7 +149,7 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
                     .stream()
                     .map(lost -> Problem.warning("kube-proxy", rewrites + String.join(", ", lost), remedy))
                     .toList();
-        } catch (UnknownRead u) {
+        } catch (UnknownRead _) {
             return List.of(Problem.warning("kube-proxy", rewrites + "it, if there are any", remedy));
         }
     }

@@ -129,7 +129,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
     @Override
     Optional<String> unnoted(SettingGroup group, Seen seen, Fleet fleet) {
         if (group == SettingGroup.CERTIFICATE_NAMES) {
-            return Optional.of("controlPlaneEndpoint").filter(any -> blocksJoins(seen, fleet));
+            return Optional.of("controlPlaneEndpoint").filter(_ -> blocksJoins(seen, fleet));
         }
         if (group == SettingGroup.APISERVER && (beginsToCheck(seen, fleet) || ceasesToCheck(seen, fleet))) {
             return Optional.of("--" + KubeletServing.FLAG);
@@ -154,7 +154,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
                 .orElseGet(() -> DefinedFiles.noted(now).stream()
                         .anyMatch(
                                 path -> path.startsWith(ControlPlaneFiles.seenAt(program)) && manifest.contains(path)));
-        return Optional.of("files").filter(any -> others);
+        return Optional.of("files").filter(_ -> others);
     }
 
     @Override
@@ -237,7 +237,7 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
                 .toList();
         // kubeadm-config has to agree with the manifest of an apiserver that is left alone.
         Predicate<String> running = programs(due, seen, fleet).contains(SettingGroup.APISERVER)
-                ? flag -> true
+                ? _ -> true
                 : StaticPod.of(seen, "kube-apiserver").flags()::containsKey;
         var script = AddonScripts.of(script("set-control-plane", seen, cluster, running));
         Function<List<String>, Op.Exec> call = some -> script.with(some)

@@ -48,7 +48,7 @@ public final class EtcdServersStored extends FixedReadsStep implements Maintenan
         }
         var server = Names.apiserver(seen.host(), fleet.cluster());
         var cell = new Cells.Cell<>(
-                id() + "@" + seen.host(), "the ConfigMap kubeadm-config", making -> changed(server, seen, fleet));
+                id() + "@" + seen.host(), "the ConfigMap kubeadm-config", _ -> changed(server, seen, fleet));
         var changed = fleet.cells().content(cell, Content::of);
         var ops = new ArrayList<Op>();
         if (!changed.equals(Content.of(""))) {

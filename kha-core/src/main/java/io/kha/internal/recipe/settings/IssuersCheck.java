@@ -99,6 +99,6 @@ public final class IssuersCheck extends NamedCheck {
                         issuer.discovery() + " names the issuer " + Shown.quoted(named) + ", not " + issuer.url()
                                 + ", so the apiserver rejects all its tokens",
                         "write the issuer's URL in the definition exactly as the issuer does"))
-                .filter(any -> !named.equals(issuer.url()));
+                .filter(_ -> !named.equals(issuer.url()));
     }
 }

@@ -53,7 +53,7 @@ public final class KubeletMoved extends FixedReadsStep implements MaintenanceSte
         }
         var host = seen.host();
         var other = Matches.of(ADDRESS, seen.text(FLAGS))
-                .reduce((first, last) -> last)
+                .reduce((_, last) -> last)
                 .filter(flag -> hasMoved(List.of(flag.split(",")), host, fleet.cluster()))
                 .map("the kubelet has the address "::concat);
         // All flags: the script removes each one that a definition has ever named.

@@ -40,7 +40,7 @@ public final class KubeletServes extends NamedStep implements BatchedStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var unused = Optional.of(FIELDS).filter(fields -> ServingCertificate.isUnused(seen.host(), fleet));
+        var unused = Optional.of(FIELDS).filter(_ -> ServingCertificate.isUnused(seen.host(), fleet));
         return UNFINISHED
                 .or(seen, unused)
                 .map(reason -> settings.decide(

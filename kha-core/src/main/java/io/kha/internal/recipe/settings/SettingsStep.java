@@ -225,7 +225,7 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
 
     /** A script in which {@code phase} runs a phase of {@code kubeadm init} with the documents of a definition. */
     public static HostScript script(String name, Seen seen, Cluster cluster) {
-        return script(name, seen, cluster, flag -> true);
+        return script(name, seen, cluster, _ -> true);
     }
 
     /** The same with only those of kha's default flags that the apiserver runs with. */

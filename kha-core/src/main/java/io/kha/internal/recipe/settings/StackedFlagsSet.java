@@ -84,9 +84,9 @@ public final class StackedFlagsSet extends FixedReadsStep implements Maintenance
         var reason = UNFINISHED.or(
                 seen,
                 Optional.of("the member runs with other flags: " + String.join(", ", changes.keySet()))
-                        .filter(any -> !changes.isEmpty())
+                        .filter(_ -> !changes.isEmpty())
                         .or(() -> Optional.of("the member runs with other patches")
-                                .filter(any -> patched)));
+                                .filter(_ -> patched)));
         if (reason.isEmpty()) {
             return Decision.satisfied();
         }

@@ -36,7 +36,7 @@ public final class DefinedFiles {
     private static final String FOLDER = ControlPlaneFiles.FOLDER + "[a-z-]+-[0-9a-f]{12}";
 
     private static final String SECRET = "secret ";
-    private static final Cells.Cell<String> WITHHELD = new Cells.Cell<>("withheld", "a secret", making -> "");
+    private static final Cells.Cell<String> WITHHELD = new Cells.Cell<>("withheld", "a secret", _ -> "");
 
     private DefinedFiles() {}
 
@@ -119,7 +119,7 @@ public final class DefinedFiles {
 
     /** A secret of the user as the content of an operation. A saved plan has no digest of it, with which it could be guessed. */
     public static Content withoutDigest(Content secret, Fleet fleet) {
-        return fleet.cells().content(WITHHELD, none -> secret);
+        return fleet.cells().content(WITHHELD, _ -> secret);
     }
 
     private static Content content(String path, ConfigFile file, Seen seen, Fleet fleet) {

@@ -84,7 +84,7 @@ public record DiskFault(String headline, List<String> details, Help help, boolea
         lines("read-only", seen, cluster)
                 .map(line -> line.split("\t", -1))
                 .filter(words -> words.length == 2)
-                .forEach(words -> readOnly.computeIfAbsent(words[1], any -> new ArrayList<>())
+                .forEach(words -> readOnly.computeIfAbsent(words[1], _ -> new ArrayList<>())
                         .add(words[0]));
         var faults = new ArrayList<DiskFault>();
         if (stalled.contains("etcd")

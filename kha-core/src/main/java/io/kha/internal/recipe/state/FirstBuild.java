@@ -62,7 +62,7 @@ final class FirstBuild {
         try {
             return !ca.isBlank()
                     && Lifetimes.first(ca).begin().isAfter(fleet.now().minus(Duration.ofDays(1)));
-        } catch (BadPemException e) {
+        } catch (BadPemException _) {
             return false;
         }
     }

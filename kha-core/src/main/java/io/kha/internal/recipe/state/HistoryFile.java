@@ -32,7 +32,7 @@ public final class HistoryFile {
         try (var in = new GZIPInputStream(new ByteArrayInputStream(file.reveal()))) {
             var entries = JSON.readValue(in.readNBytes(MOST_UNPACKED), type);
             return entries == null || entries.contains(null) ? List.of() : entries;
-        } catch (IOException | JacksonException | DateTimeException e) {
+        } catch (IOException | JacksonException | DateTimeException _) {
             return List.of();
         }
     }

@@ -61,7 +61,7 @@ public final class Pending {
     /** The version of a master's control plane, if that is not the definition's. */
     public static Optional<String> manifestVersion(Seen seen, Cluster cluster) {
         return Pending.MANIFESTS.stream()
-                .filter(file -> Roles.isMaster(seen))
+                .filter(_ -> Roles.isMaster(seen))
                 .flatMap(file ->
                         Pending.IMAGE_VERSION.matcher(seen.text(file.path())).results())
                 .map(found -> found.group(1))

@@ -240,7 +240,7 @@ public final class Providers {
     public Optional<Provider> at(Host host) {
         return addresses.isEmpty() || (owned && !owns(host))
                 ? Optional.empty()
-                : byHost.computeIfAbsent(host, any -> Known.orEmpty(() -> on(host)));
+                : byHost.computeIfAbsent(host, _ -> Known.orEmpty(() -> on(host)));
     }
 
     /** The providers whose HAProxy does not list a master. A name that kha does not know may stand for any master. */

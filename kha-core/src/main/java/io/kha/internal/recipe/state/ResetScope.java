@@ -126,7 +126,7 @@ public record ResetScope(Host host, List<String> lines) {
                                                 Help.of(
                                                         "if there is such a disk, mount it and plan again, or erase it yourself, because it contains the cluster's Secrets"))));
                 KubeletState.otherRoot(fleet.cluster())
-                        .filter(folder -> Where.isNode(fleet.cluster(), host)
+                        .filter(_ -> Where.isNode(fleet.cluster(), host)
                                 || fleet.cluster().leaving().contains(host))
                         .ifPresent(folder -> warnings.add(Problem.warning(
                                 host.name(),

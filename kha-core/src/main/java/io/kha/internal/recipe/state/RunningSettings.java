@@ -113,7 +113,7 @@ public record RunningSettings(Seen master, Cluster cluster) {
     public String endpoint() {
         // The kubeconfigs of early releases of kubeadm name the master itself.
         var admin = Optional.ofNullable(master.get(Roles.ADMIN).secret())
-                .filter(any -> Release.of(cluster).joins());
+                .filter(_ -> Release.of(cluster).joins());
         return noted("endpoint")
                 .or(() -> admin.flatMap(file -> first(SERVER, file.revealText())))
                 .orElse(cluster.endpoint().hostPort());

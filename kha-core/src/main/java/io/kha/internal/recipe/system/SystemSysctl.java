@@ -49,7 +49,7 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
 
     /** Packages and modules of the same apply can add settings and change them. */
     private static final Cells.Cell<String> AT_APPLY =
-            new Cells.Cell<>("sysctl-found", "the kernel's values before the change", making -> "");
+            new Cells.Cell<>("sysctl-found", "the kernel's values before the change", _ -> "");
 
     public SystemSysctl() {
         super(StepId.SYSTEM_SYSCTL, "the definition's kernel settings are set");
@@ -72,7 +72,7 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
     public Decision decide(Seen seen, Fleet fleet) {
         var wanted = new TreeMap<>(fleet.cluster().node(seen.host()).system().sysctl());
         wanted.keySet().removeIf(name -> PlannedFleet.omits(fleet, "sysctl." + name, seen.host()));
-        wanted.replaceAll((name, value) -> value.strip());
+        wanted.replaceAll((_, value) -> value.strip());
         var noted = found(seen);
         if (fleet.cluster().runtime().engine() == Engine.CONTAINERD
                 && Where.isNode(fleet.cluster(), seen.host())
@@ -114,7 +114,7 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
         var ops = new ArrayList<>(givenBack(seen, fleet.cluster(), wanted.keySet()));
         if (!found.equals(noted) && !found.isEmpty()) {
             ops.add(NeededOps.written(
-                    FOUND.path(), "0600", fleet.cells().content(AT_APPLY, none -> Content.of(text(found)))));
+                    FOUND.path(), "0600", fleet.cells().content(AT_APPLY, _ -> Content.of(text(found)))));
         }
         ops.addAll(changes);
         // Last, so that no boot meets what the kernel refuses.

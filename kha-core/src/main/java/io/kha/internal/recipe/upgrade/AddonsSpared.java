@@ -79,7 +79,7 @@ public final class AddonsSpared extends FixedReadsStep implements MaintenanceSte
             return addons(fleet).stream()
                     .flatMap(addon -> warning(addon, fleet.cluster()))
                     .toList();
-        } catch (UnknownRead u) {
+        } catch (UnknownRead _) {
             return List.of(); // a recipe without the step
         }
     }

@@ -26,7 +26,7 @@ public final class ContainerdReplaced extends DrainingStep {
         var cluster = fleet.cluster();
         boolean first = cluster.masters().contains(seen.host()) || hasBegun(seen);
         return ContainerdPlaced.reasonToDrain(seen, fleet)
-                .filter(any -> (first && RuntimeCheck.isTooOld(seen, cluster))
+                .filter(_ -> (first && RuntimeCheck.isTooOld(seen, cluster))
                         || !Components.of(cluster).hasOtherKubelet(seen, fleet));
     }
 

@@ -85,7 +85,7 @@ public final class ControlPlaneUpgraded extends NamedStep implements Maintenance
         var cluster = fleet.cluster();
         // The manifests of an init or join that has failed are written anew when it is repeated.
         var has = Pending.manifestVersion(seen, cluster)
-                .filter(any -> Roles.isMaster(PlannedFleet.advisory(fleet).seen(seen.host())));
+                .filter(_ -> Roles.isMaster(PlannedFleet.advisory(fleet).seen(seen.host())));
         var reason = Pending.UPGRADE.or(seen, has.map("the control plane has Kubernetes "::concat));
         if (reason.isEmpty()) {
             return Decision.satisfied();

@@ -41,9 +41,7 @@ public final class DockerProxyChanged extends DrainingStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        return reason(seen, fleet)
-                .flatMap(due -> quorumObstacle(seen, fleet))
-                .orElseGet(() -> super.decide(seen, fleet));
+        return reason(seen, fleet).flatMap(_ -> quorumObstacle(seen, fleet)).orElseGet(() -> super.decide(seen, fleet));
     }
 
     @Override

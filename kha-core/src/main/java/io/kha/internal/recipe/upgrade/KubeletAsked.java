@@ -97,7 +97,7 @@ public final class KubeletAsked extends FixedReadsStep implements MaintenanceSte
         var cluster = fleet.cluster();
         return Artifacts.packages(cluster)
                 .filter(apt -> !KubernetesPackages.kubelet(seen, cluster, apt).isEmpty())
-                .map(apt -> Lists.<Op>with(ask(Set.of(), seen, fleet), new Op.Remove(Names.NEXT_KUBELET)))
+                .map(_ -> Lists.<Op>with(ask(Set.of(), seen, fleet), new Op.Remove(Names.NEXT_KUBELET)))
                 .orElse(List.of());
     }
 

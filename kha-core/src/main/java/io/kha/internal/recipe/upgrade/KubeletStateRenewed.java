@@ -112,7 +112,7 @@ public final class KubeletStateRenewed extends DrainingStep {
                         .map(now::seen)
                         .anyMatch(worker -> !changed(worker, now).isEmpty() && awaitsUpload(worker, seen, now));
         return Optional.of("drained workers get the new kubelet configuration from the masters")
-                .filter(any -> awaited);
+                .filter(_ -> awaited);
     }
 
     /** While a master has its marker, the ConfigMap may differ from its note. */

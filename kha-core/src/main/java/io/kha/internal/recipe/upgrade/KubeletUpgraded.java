@@ -19,7 +19,7 @@ public final class KubeletUpgraded extends DrainingStep {
     @Override
     Optional<String> reason(Seen seen, Fleet fleet) {
         return Optional.of("the kubelet is not at the defined version")
-                .filter(any -> Components.of(fleet.cluster()).hasOtherKubelet(seen, fleet));
+                .filter(_ -> Components.of(fleet.cluster()).hasOtherKubelet(seen, fleet));
     }
 
     @Override

@@ -40,7 +40,7 @@ public final class RemovedApis {
                                     "these APIs are in use, and Kubernetes " + release + " no longer has them: "
                                             + String.join(", ", used),
                                     "move your clients and manifests to newer versions before the apply; the audit log names the clients"));
-        } catch (UnknownRead u) {
+        } catch (UnknownRead _) {
             return List.of(); // no upgrade
         }
     }

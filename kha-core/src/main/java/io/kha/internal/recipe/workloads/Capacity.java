@@ -54,7 +54,7 @@ final class Capacity {
     private List<String> having(String resource, double amount) {
         var rising = sorted.computeIfAbsent(
                 resource,
-                r -> nodes.stream()
+                _ -> nodes.stream()
                         .sorted(Comparator.comparingDouble(node -> left(node, resource)))
                         .toList());
         int low = 0;

@@ -62,7 +62,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
 
     /** For nodes that come back. {@link DrainsEnded} waits after the last one. */
     public static DrainsPaced ofMaintenance(StepId id, Function<Fleet, List<Host>> due) {
-        return new DrainsPaced(id, due, cluster -> List.of());
+        return new DrainsPaced(id, due, _ -> List.of());
     }
 
     /** For nodes that go. Also waits after the last one, because the notes are deleted with the nodes. */
@@ -98,9 +98,8 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
                                 : NodeRoles.isTaintedMaster(node) || !ApiLists.isReady(node));
         var missing = Missing.of(inVain ? Stream.empty() : awaited, removed, fleet);
         var ops = new ArrayList<>(missing.waits());
-        var notes = nodes.stream().collect(Collectors.toMap(ApiLists::name, DrainsPaced::note, (a, b) -> a));
-        var counted =
-                new Cells.Cell<>(id(), "the workloads' numbers of ready pods", making -> count(fleet, nodes, removed));
+        var notes = nodes.stream().collect(Collectors.toMap(ApiLists::name, DrainsPaced::note, (a, _) -> a));
+        var counted = new Cells.Cell<>(id(), "the workloads' numbers of ready pods", _ -> count(fleet, nodes, removed));
         for (var host : hosts) {
             var old = notes.getOrDefault(host.name(), "");
             var patch = fleet.cells()
@@ -137,7 +136,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
     /** The workloads that are less ready than nodes' notes say, and the waits for them. */
     record Missing(List<String> workloads, List<Op> waits) {
         static Missing of(Stream<JsonNode> nodes, Set<String> removed, Fleet fleet) {
-            var notes = nodes.collect(Collectors.toMap(ApiLists::name, DrainsPaced::note, (a, b) -> a));
+            var notes = nodes.collect(Collectors.toMap(ApiLists::name, DrainsPaced::note, (a, _) -> a));
             var counts = ReadyWorkloads.counts(notes.values().stream());
             notes.keySet().removeAll(removed); // an unfinished upgrade may have noted their DaemonSets
             var limit = fleet.cluster().maintenance().drainTimeout();
@@ -158,7 +157,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
             var present = fleet.answering(fleet.cluster().hosts()).stream()
                     .map(Host::name)
                     .filter(node -> notes.getOrDefault(node, "").contains(ReadyDaemons.KIND))
-                    .collect(Collectors.toMap(node -> node, notes::get, (a, b) -> a, TreeMap::new));
+                    .collect(Collectors.toMap(node -> node, notes::get, (a, _) -> a, TreeMap::new));
             return present.isEmpty()
                     ? List.of()
                     : ReadyDaemons.waits(ApiLists.items(fleet, DAEMON_SETS), present, limit);
@@ -199,7 +198,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
         var byNode = new HashMap<String, Set<String>>();
         lasting.forEach(pod -> ReadyWorkloads.workload(pod).ifPresent(workload -> {
             ready.merge(workload, 1, Integer::sum);
-            byNode.computeIfAbsent(asText(pod.at("/spec/nodeName")), node -> new HashSet<>())
+            byNode.computeIfAbsent(asText(pod.at("/spec/nodeName")), _ -> new HashSet<>())
                     .add(workload);
         }));
         var notes = new HashMap<String, String>();
@@ -210,7 +209,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
                         .collect(Collectors.joining(" "))));
         for (var pod : removed.isEmpty() ? lasting : List.<JsonNode>of()) {
             ReadyDaemons.of(pod)
-                    .filter(set -> !ReadyDaemons.keepsCrashing(pod, fleet.now()))
+                    .filter(_ -> !ReadyDaemons.keepsCrashing(pod, fleet.now()))
                     .ifPresent(set -> notes.merge(asText(pod.at("/spec/nodeName")), " " + set + "=1", String::concat));
         }
         return notes;

@@ -26,7 +26,7 @@ final class LabelIndex<T> {
                     .properties()
                     .forEach(label -> keys.add(key(namespace, label.getKey(), label.getValue())));
             keys.forEach(
-                    key -> index.computeIfAbsent(key, k -> new ArrayList<>()).add(each));
+                    key -> index.computeIfAbsent(key, _ -> new ArrayList<>()).add(each));
         }
     }
 

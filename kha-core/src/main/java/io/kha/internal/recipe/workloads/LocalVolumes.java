@@ -51,7 +51,7 @@ final class LocalVolumes {
     }
 
     private static void index(Map<String, Set<String>> index, String key, String node) {
-        index.computeIfAbsent(key, k -> new TreeSet<>()).add(node);
+        index.computeIfAbsent(key, _ -> new TreeSet<>()).add(node);
     }
 
     /** The claims of a pod, as {@code namespace/name}. */

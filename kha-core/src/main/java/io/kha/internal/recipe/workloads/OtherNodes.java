@@ -73,7 +73,7 @@ final class OtherNodes {
     private static Map<String, Double> left(JsonNode node, Stream<Pod> pods) {
         var left = Pod.amounts(node.at("/status/allocatable"));
         pods.forEach(
-                pod -> pod.requests.forEach((name, amount) -> left.computeIfPresent(name, (n, has) -> has - amount)));
+                pod -> pod.requests.forEach((name, amount) -> left.computeIfPresent(name, (_, has) -> has - amount)));
         return left;
     }
 
@@ -92,7 +92,7 @@ final class OtherNodes {
                         + LocalVolumes.claims(pod.json).toList()
                         + pod.json.at("/spec/schedulerName");
                 var obstacle =
-                        alike.computeIfAbsent(key, k -> obstacle(pod, reserved).orElse(null));
+                        alike.computeIfAbsent(key, _ -> obstacle(pod, reserved).orElse(null));
                 if (obstacle != null) {
                     unplaced.put(pod, obstacle);
                 }
@@ -112,7 +112,7 @@ final class OtherNodes {
         var apart = other.and(apart(pod));
         var found = left.now().find(pod, reserved, apart);
         if (found.isPresent()) {
-            var taken = reserved.computeIfAbsent(found.get(), node -> new HashMap<>());
+            var taken = reserved.computeIfAbsent(found.get(), _ -> new HashMap<>());
             pod.requests.forEach((name, amount) -> taken.merge(name, amount, Double::sum));
             return Optional.empty();
         }
@@ -157,7 +157,7 @@ final class OtherNodes {
     }
 
     private Eligible eligible(Pod pod) {
-        return eligible.computeIfAbsent(constraints(pod), key -> {
+        return eligible.computeIfAbsent(constraints(pod), _ -> {
             var labels = pod.json.at("/spec/nodeSelector");
             var affinities = affinities(pod);
             var candidates = affinities.isEmpty()
@@ -210,7 +210,7 @@ final class OtherNodes {
 
     /** The nodes that a pod's anti-affinity to pods of its own namespace allows. */
     private Predicate<String> apart(Pod pod) {
-        Predicate<String> allowed = node -> true;
+        Predicate<String> allowed = _ -> true;
         var namespace = Budgets.namespace(pod.json);
         for (var term : antiAffinity(pod)) {
             if (term.has("namespaces")
@@ -221,7 +221,7 @@ final class OtherNodes {
                         node -> node(node).path("metadata").path("labels").path(asText(term.path("topologyKey")));
                 var taken = occupied.computeIfAbsent(
                         namespace + term,
-                        key -> Pod.selected(pods, namespace, term.path("labelSelector")).stream()
+                        _ -> Pod.selected(pods, namespace, term.path("labelSelector")).stream()
                                 .map(other -> other.node)
                                 .filter(node -> nodes.containsKey(node)
                                         && !domain.apply(node).isMissingNode())

@@ -146,7 +146,7 @@ public record PlannedDrains(
     private static PlannedDrains of(Draft plan, List<JsonNode> nodes) {
         var cluster = plan.fleet().cluster();
         var hosts =
-                Where.withLeaving(cluster).stream().collect(Collectors.toMap(Host::name, host -> host, (a, b) -> a));
+                Where.withLeaving(cluster).stream().collect(Collectors.toMap(Host::name, host -> host, (a, _) -> a));
         var returning = new LinkedHashSet<String>();
         var going = new LinkedHashSet<String>();
         var resumes = false;

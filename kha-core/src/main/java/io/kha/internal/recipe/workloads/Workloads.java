@@ -48,7 +48,7 @@ public record Workloads(Fleet fleet) {
                         "the pod is deleted" + (hasEmptyDir(pod) ? " with the data in its emptyDir volumes" : "")
                                 + ", and no controller creates it again"));
             } else if (losesData(pod)) {
-                withData.computeIfAbsent(namespace + "/" + controller.get(), name -> new TreeSet<>())
+                withData.computeIfAbsent(namespace + "/" + controller.get(), _ -> new TreeSet<>())
                         .add(ApiLists.name(pod));
             }
         }

@@ -42,13 +42,13 @@ public final class ClientCertificates {
     /** Returns a signed certificate, or {@link #NONE} if the authority is not a real one. */
     public Leaf of(LeafRequest request, String certificate, String authority) {
         var day = clock.instant().truncatedTo(ChronoUnit.DAYS);
-        return made.computeIfAbsent(List.of(request, certificate, day), k -> make(request, certificate, authority));
+        return made.computeIfAbsent(List.of(request, certificate, day), _ -> make(request, certificate, authority));
     }
 
     private Leaf make(LeafRequest request, String certificate, String authority) {
         try {
             return issuer.leaf(CertificateAuthority.of(certificate, Secret.of(authority)), request, clock.instant());
-        } catch (BadPemException e) {
+        } catch (BadPemException _) {
             return NONE;
         }
     }

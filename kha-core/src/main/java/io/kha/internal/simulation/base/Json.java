@@ -39,7 +39,7 @@ public final class Json {
         if (text.startsWith("{\"")) { // the parser for YAML takes many times as long
             try {
                 return (ObjectNode) JSON.readTree(text);
-            } catch (JacksonException e) {
+            } catch (JacksonException _) {
                 return one(text);
             }
         }

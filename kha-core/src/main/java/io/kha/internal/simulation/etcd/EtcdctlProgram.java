@@ -112,7 +112,7 @@ public final class EtcdctlProgram implements Program {
         var bad = new StringBuilder();
         for (var url : urls) {
             var serving = clusters.at(url, host).filter(r -> !r.member().learner && clusters.hasQuorum(r.cluster()));
-            var alarms = serving.filter(r -> !old)
+            var alarms = serving.filter(_ -> !old)
                     .map(r -> String.join(" ", r.cluster().alarms.values()))
                     .orElse("");
             boolean healthy = serving.isPresent() && alarms.isEmpty();

@@ -120,7 +120,7 @@ record FieldCodec(Map<String, Daemon> daemons) {
                     .findFirst()
                     .orElseThrow();
         } else if (raw == Daemon.class) {
-            return daemons.getOrDefault(asText(node), (host, launch) -> Daemon.State.ACTIVE);
+            return daemons.getOrDefault(asText(node), (_, _) -> Daemon.State.ACTIVE);
         } else if (raw == Map.Entry.class) {
             return Map.entry(made(node.required(0), of[0]), made(node.required(1), of[1]));
         } else if (Map.class.isAssignableFrom(raw)) {

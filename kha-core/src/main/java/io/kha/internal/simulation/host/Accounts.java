@@ -52,27 +52,27 @@ public final class Accounts {
     static void register(SimulatedFleet fleet) {
         fleet.program(
                 "getent",
-                (host, argv, input) -> argv.get(1).equals("ahosts")
+                (host, argv, _) -> argv.get(1).equals("ahosts")
                         ? Program.ok(host.text("/etc/hosts")
                                 .lines()
                                 .filter(line -> List.of(line.split("\\s+", -1)).indexOf(argv.get(2)) > 0)
                                 .collect(Collectors.joining("\n")))
                         : Program.failed(HostParts.of(host).files.hasUser(argv.get(2)) ? 0 : 2, ""));
         for (var program : List.of("groupadd", "useradd")) { // a simulated user and its group are one
-            fleet.program(program, (host, argv, input) -> {
+            fleet.program(program, (host, argv, _) -> {
                 HostParts.of(host).files.addUser(argv.get(argv.size() - 1));
                 return Program.ok("");
             });
         }
-        fleet.program("chmod", (host, argv, input) -> change(host, argv));
-        fleet.program("chown", (host, argv, input) -> change(host, argv));
-        fleet.program("find", (host, argv, input) -> find(host, argv));
+        fleet.program("chmod", (host, argv, _) -> change(host, argv));
+        fleet.program("chown", (host, argv, _) -> change(host, argv));
+        fleet.program("find", (host, argv, _) -> find(host, argv));
     }
 
     /** Those flags as lines of a manifest's command; none on a host that is not hardened. */
     public static String kubeadmsFlags(SimulatedHost host, String pod) {
         return FLAGS.getOrDefault(pod, List.of()).stream()
-                .filter(flag -> host.file(HardenedFiles.DROP_IN).exists())
+                .filter(_ -> host.file(HardenedFiles.DROP_IN).exists())
                 .map(flag -> "        - --" + flag + "\n")
                 .collect(Collectors.joining());
     }

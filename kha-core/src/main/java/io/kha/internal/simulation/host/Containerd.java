@@ -25,7 +25,7 @@ public final class Containerd implements Daemon {
         fleet.programWhenInstalled("containerd", Containerd::run);
         fleet.programWhenInstalled(
                 "runc",
-                (host, argv, input) -> Program.ok(
+                (host, _, _) -> Program.ok(
                         "runc version " + version("runc", HostParts.of(host).program("runc"), "1.1.15") + "\n"));
     }
 

@@ -184,7 +184,7 @@ public final class Containers {
     }
 
     private Set<String> held(Engine engine) {
-        return images.computeIfAbsent(engine, e -> new TreeSet<>());
+        return images.computeIfAbsent(engine, _ -> new TreeSet<>());
     }
 
     private Daemon daemon(ContainerSpec spec) {

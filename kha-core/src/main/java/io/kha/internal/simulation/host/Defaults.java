@@ -16,29 +16,29 @@ public final class Defaults {
     private Defaults() {}
 
     public static void register(SimulatedFleet fleet) {
-        fleet.program("true", (host, argv, input) -> Program.ok(""));
-        fleet.program("hostname", (host, argv, input) -> Program.ok(host.name() + "\n"));
-        fleet.program("id", (host, argv, input) -> Program.ok("0\n"));
+        fleet.program("true", (_, _, _) -> Program.ok(""));
+        fleet.program("hostname", (host, _, _) -> Program.ok(host.name() + "\n"));
+        fleet.program("id", (_, _, _) -> Program.ok("0\n"));
         fleet.program(
                 "uname",
-                (host, argv, input) -> Program.ok(
+                (host, argv, _) -> Program.ok(
                         argv.contains("-m")
                                 ? HostParts.of(host).machine + "\n"
                                 : argv.contains("-r") ? HostParts.of(host).kernel.release + "\n" : "Linux\n"));
         fleet.program(
                 "modprobe",
-                (host, argv, input) -> argv.contains("--verbose")
+                (host, argv, _) -> argv.contains("--verbose")
                         ? HostParts.of(host).kernel.toLoad(argv.get(argv.size() - 1))
                         : Program.failed(HostParts.of(host).kernel.has(argv.get(argv.size() - 1)) ? 0 : 1, ""));
-        fleet.program("yum", (host, argv, input) -> Program.ok("Complete!\n"));
+        fleet.program("yum", (_, _, _) -> Program.ok("Complete!\n"));
         Accounts.register(fleet);
         fleet.program("grep", Defaults::grep);
-        fleet.program("date", (host, argv, input) -> Program.ok(host.now().getEpochSecond() + "\n"));
+        fleet.program("date", (host, _, _) -> Program.ok(host.now().getEpochSecond() + "\n"));
         fleet.program("df", Defaults::df);
         fleet.program("mount", Disks::mount);
         fleet.program("cat", Defaults::cat);
         fleet.program("ls", Defaults::ls);
-        fleet.program("rm", (host, argv, input) -> {
+        fleet.program("rm", (host, argv, _) -> {
             if (!argv.get(1).equals("-rf")) {
                 return unknown(argv);
             }
@@ -47,7 +47,7 @@ public final class Defaults {
         });
         fleet.program("pgrep", Defaults::pgrep);
         fleet.program("test", Defaults::test);
-        fleet.program("ln", (host, argv, input) -> {
+        fleet.program("ln", (host, argv, _) -> {
             if (!argv.get(1).equals("-sfn")) {
                 return unknown(argv);
             }
@@ -56,13 +56,13 @@ public final class Defaults {
         });
         fleet.program("curl", Defaults::curl);
         fleet.program("systemctl", Defaults::systemctl);
-        fleet.program("swapoff", (host, argv, input) -> {
+        fleet.program("swapoff", (host, _, _) -> {
             host.write(
                     "/proc/swaps", host.text("/proc/swaps").lines().findFirst().orElse("") + "\n");
             return Program.ok("");
         });
         fleet.program("apt-cache", Defaults::aptCache);
-        fleet.program("apt-config", (host, argv, input) -> Program.ok(""));
+        fleet.program("apt-config", (_, _, _) -> Program.ok(""));
         Containerd.register(fleet);
     }
 

@@ -54,7 +54,7 @@ public final class Disks {
         var stalled = Stream.of("etcd", "kubelet")
                 .filter(program -> isStalled(host) && Processes.runs(host, program))
                 .map(program -> "blocked\t" + program + "\n");
-        var devices = directories.stream().filter(any -> isStalled(host)).map(it -> "stalled\t" + it + "\n");
+        var devices = directories.stream().filter(_ -> isStalled(host)).map(it -> "stalled\t" + it + "\n");
         return Stream.of(stalled, readOnly, devices).flatMap(it -> it).collect(Collectors.joining());
     }
 

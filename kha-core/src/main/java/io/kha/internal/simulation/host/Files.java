@@ -314,7 +314,7 @@ public final class Files {
         } else {
             before.remove(path);
         }
-        nodes.compute(path, (same, old) -> node);
+        nodes.compute(path, (_, _) -> node);
     }
 
     /** Loses what is kept in memory only, and what programs wrote, unless that was on disk by chance. */

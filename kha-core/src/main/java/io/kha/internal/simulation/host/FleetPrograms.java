@@ -14,11 +14,11 @@ import java.util.function.Predicate;
 public final class FleetPrograms {
     public final Map<String, Program> byName = new TreeMap<>();
     public final Map<String, Daemon> daemons = new TreeMap<>();
-    public Predicate<String> registry = image -> true;
+    public Predicate<String> registry = _ -> true;
     public volatile boolean downloaded;
 
     Daemon daemon(String program) {
-        return daemons.getOrDefault(name(program), (host, launch) -> Daemon.State.ACTIVE);
+        return daemons.getOrDefault(name(program), (_, _) -> Daemon.State.ACTIVE);
     }
 
     public void pull(String image) {

@@ -27,7 +27,7 @@ public final class Packages {
     public Optional<String> offered(String name) {
         try {
             return Optional.of(repository.find(name, "*").version());
-        } catch (OpFailure e) {
+        } catch (OpFailure _) {
             return Optional.empty();
         }
     }
@@ -74,7 +74,7 @@ public final class Packages {
     }
 
     public void hold(String name) {
-        installed.computeIfPresent(name, (any, had) -> new PackageState(had.version(), true));
+        installed.computeIfPresent(name, (_, had) -> new PackageState(had.version(), true));
     }
 
     public void remove(String name) {

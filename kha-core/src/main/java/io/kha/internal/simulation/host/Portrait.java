@@ -87,7 +87,7 @@ public record Portrait(List<JsonNode> parts) {
     private JsonNode last(String key) {
         return parts.stream()
                 .filter(part -> part.has(key))
-                .reduce((earlier, later) -> later)
+                .reduce((_, later) -> later)
                 .orElseThrow()
                 .get(key);
     }

@@ -64,7 +64,7 @@ public final class Runs {
     }
 
     public void powerLost() {
-        runs.replaceAll((id, run) -> run.status() == RunState.Status.RUNNING
+        runs.replaceAll((_, run) -> run.status() == RunState.Status.RUNNING
                 ? new RunState(RunState.Status.LOST, run.intent(), -1, run.tail())
                 : run);
     }

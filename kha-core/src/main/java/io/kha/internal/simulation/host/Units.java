@@ -119,7 +119,7 @@ public final class Units {
 
     /** A running process has read the configuration with this digest. */
     public void reconfigured(String name, String digest) {
-        running.computeIfPresent(name, (any, was) -> new Started(was.launch(), was.daemon(), digest, was.announces()));
+        running.computeIfPresent(name, (_, was) -> new Started(was.launch(), was.daemon(), digest, was.announces()));
         left.put(name, digest);
         changes.mark();
     }
@@ -159,7 +159,7 @@ public final class Units {
     /** Starts it unless it runs. */
     public void start(String name, boolean wait) {
         var current = definition(name);
-        var text = requireUnmasked(name, current == null ? null : loaded.computeIfAbsent(name, n -> current), 5);
+        var text = requireUnmasked(name, current == null ? null : loaded.computeIfAbsent(name, _ -> current), 5);
         if (!running.containsKey(name)) {
             failed.remove(name);
             startedSinceBoot.add(name);
@@ -275,7 +275,7 @@ public final class Units {
 
     private void remain(Launch launch) {
         changes.mark();
-        running.put(launch.name(), new Started(launch, (h, l) -> Daemon.State.ACTIVE, "", false));
+        running.put(launch.name(), new Started(launch, (_, _) -> Daemon.State.ACTIVE, "", false));
     }
 
     private void halt(String name) {

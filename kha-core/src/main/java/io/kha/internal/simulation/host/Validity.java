@@ -27,7 +27,7 @@ public final class Validity {
         var pem = CertificateText.in(text);
         try {
             return pem.isEmpty() ? Optional.empty() : Optional.of(Lifetimes.first(pem));
-        } catch (BadPemException e) {
+        } catch (BadPemException _) {
             return Optional.empty(); // programs of the simulation do not look at what a file holds
         }
     }

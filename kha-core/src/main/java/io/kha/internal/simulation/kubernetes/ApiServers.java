@@ -168,7 +168,7 @@ public final class ApiServers {
     public static ApiObjects objects(SimulatedHost host) {
         return in(host.fleet()).of(host).stream()
                 .findFirst()
-                .filter(any -> !NodeProxies.cutOff(host))
+                .filter(_ -> !NodeProxies.cutOff(host))
                 .orElseThrow(() -> new OpFailure(1, "the API does not answer"))
                 .etcd()
                 .objects;

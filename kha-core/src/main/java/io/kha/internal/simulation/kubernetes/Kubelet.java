@@ -73,7 +73,7 @@ public final class Kubelet implements Daemon {
                 .or(() -> SERVING.matcher(String.join("\n", HostParts.of(host).kubeletFiles))
                         .results()
                         .map(field -> field.group(1))
-                        .reduce((first, last) -> last));
+                        .reduce((_, last) -> last));
     }
 
     private static List<String> dropIns(SimulatedHost host) {

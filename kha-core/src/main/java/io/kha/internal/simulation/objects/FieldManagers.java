@@ -93,7 +93,7 @@ public final class FieldManagers {
     }
 
     private Set<List<String>> of(Manager manager) {
-        return fields.computeIfAbsent(manager, absent -> new LinkedHashSet<>());
+        return fields.computeIfAbsent(manager, _ -> new LinkedHashSet<>());
     }
 
     private static Set<List<String>> changed(ObjectNode old, ObjectNode next) {

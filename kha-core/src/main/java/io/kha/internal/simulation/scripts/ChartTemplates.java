@@ -137,7 +137,7 @@ record ChartTemplates(SimulatedHost host, String name, String namespace) {
                         entry.getName().replaceFirst("[^/]*/", ""),
                         new String(tar.readAllBytes(), StandardCharsets.UTF_8));
             }
-        } catch (IOException e) {
+        } catch (IOException _) {
             throw new OpFailure(1, "Error: file '" + chart + "' does not appear to be a gzipped archive");
         }
         return files;

@@ -96,7 +96,7 @@ public final class ClusterPrograms {
         fleet.programWhenInstalled("kubectl", new KubectlProgram());
         fleet.program("sh", (host, argv, input) -> sh(fleet, host, argv, input));
         fleet.program("journalctl", SnapshotTimers::journal);
-        fleet.program("ip", (host, argv, input) -> ip(fleet, host, argv));
+        fleet.program("ip", (host, argv, _) -> ip(fleet, host, argv));
     }
 
     /** Knows kha's texts by the name that follows them. */

@@ -13,7 +13,7 @@ final class GateCommand {
     static CommandAnswer run(SimulatedHost host, String command) {
         try {
             return FleetParts.of(host).runProgram(host, List.of(command.strip().split("\\s+")), new byte[0]);
-        } catch (IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException unknown) {
+        } catch (IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException _) {
             return Program.ok("");
         }
     }

@@ -19,17 +19,17 @@ public final class RedHatPrograms {
         fleet.programWhenInstalled("firewall-cmd", RedHatPrograms::firewall);
         fleet.programWhenInstalled(
                 "firewall-offline-cmd", (host, argv, input) -> firewall(host, Lists.with(argv, "--permanent"), input));
-        fleet.programWhenInstalled("setenforce", (host, argv, input) -> {
+        fleet.programWhenInstalled("setenforce", (host, argv, _) -> {
             host.write("/sys/fs/selinux/enforce", argv.get(1));
             return Program.ok("");
         });
-        fleet.programWhenInstalled("setsebool", (host, argv, input) -> {
+        fleet.programWhenInstalled("setsebool", (host, argv, _) -> {
             argv.stream()
                     .filter(word -> word.endsWith("=1"))
                     .forEach(word -> host.write("/sys/fs/selinux/booleans/" + word.replace("=1", ""), "1 1"));
             return Program.ok("");
         });
-        fleet.programWhenInstalled("semanage", (host, argv, input) -> {
+        fleet.programWhenInstalled("semanage", (host, argv, _) -> {
             if (!String.join(" ", argv).startsWith("semanage port -a -t http_port_t -p tcp ")) {
                 return Defaults.unknown(argv);
             }

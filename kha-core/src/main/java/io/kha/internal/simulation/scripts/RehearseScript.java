@@ -36,7 +36,7 @@ final class RehearseScript {
             var out = new StringBuilder("total " + objects.size() + " " + counts.size() + "\n");
             counts.forEach((kind, count) -> out.append("count " + count + " " + kind + "\n"));
             return Program.ok(out.toString());
-        } catch (IOException | JacksonException e) {
+        } catch (IOException | JacksonException _) {
             return Program.failed(RehearsalHost.BAD_BACKUP, "etcd cannot restore the database, so it is damaged\n");
         }
     }

@@ -116,7 +116,7 @@ final class ResetScript {
     private static List<String> going(SimulatedHost host, String data) {
         var member = host.file(Notes.ETCD_FORMED).exists()
                 || host.file(Trust.PKI + "etcd/peer.crt").exists();
-        var ofData = ResetFiles.DATA.stream().filter(name -> member).map(name -> data + "/" + name);
+        var ofData = ResetFiles.DATA.stream().filter(_ -> member).map(name -> data + "/" + name);
         return withUnits(host, Lists.concat(ofData.toList(), ResetFiles.FILES, Notes.OF_THE_CLUSTER));
     }
 

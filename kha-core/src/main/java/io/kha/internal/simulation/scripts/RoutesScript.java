@@ -38,7 +38,7 @@ final class RoutesScript {
         for (int at = script.indexOf(ROUTE); at >= 0; at = script.indexOf(ROUTE, at + 1)) {
             var route = script.substring(at + ROUTE.length(), script.indexOf(" proto ", at));
             if (!ownLines.contains(at)) {
-                tables.computeIfAbsent(family(route), family -> new StringBuilder())
+                tables.computeIfAbsent(family(route), _ -> new StringBuilder())
                         .append(route)
                         .append(device);
             }

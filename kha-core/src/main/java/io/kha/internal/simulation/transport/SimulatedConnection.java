@@ -62,7 +62,7 @@ public final class SimulatedConnection extends BatchingConnection {
                 Copies.bring(host, op, watch);
                 try {
                     return fenced(batch, op);
-                } catch (PowerLost e) {
+                } catch (PowerLost _) {
                     throw lost();
                 }
             }
@@ -106,9 +106,9 @@ public final class SimulatedConnection extends BatchingConnection {
                 if (!fenced(batch, op).ok()) {
                     return;
                 }
-            } catch (PowerLost e) {
+            } catch (PowerLost _) {
                 return;
-            } catch (InterruptedException e) {
+            } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 return;
             }
@@ -122,7 +122,7 @@ public final class SimulatedConnection extends BatchingConnection {
                 && !HostParts.of(host).runs.attended(String.valueOf(exec.run()))) { // who joined it sees to its end
             try {
                 operations.finish(host, exec);
-            } catch (PowerLost e) {
+            } catch (PowerLost _) {
                 return; // it is not known what became of it
             }
         }

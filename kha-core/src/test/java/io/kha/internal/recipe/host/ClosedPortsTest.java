@@ -41,8 +41,7 @@ class ClosedPortsTest {
         var fleet = SimulatedFleet.of(cluster);
         fleet.program(
                 "bash",
-                (host, argv, input) ->
-                        Program.ok(host.address().equals("10.0.0.3") ? "" : "10.0.0.3 2379\n10.0.0.3 6443\n"));
+                (host, _, _) -> Program.ok(host.address().equals("10.0.0.3") ? "" : "10.0.0.3 2379\n10.0.0.3 6443\n"));
         try (var kha = Kha.over(fleet, o -> o.executor(Runnable::run))) {
             assertEquals(
                     List.of(
@@ -52,7 +51,7 @@ class ClosedPortsTest {
                     warnings(kha, cluster));
             var opened = fleet.host("ip-10-0-0-3"); // by kha, in this plan
             opened.write("/etc/systemd/system/firewalld.service", "[Service]\nExecStart=/usr/sbin/firewalld\n");
-            fleet.daemon("firewalld", (host, launch) -> Daemon.State.ACTIVE);
+            fleet.daemon("firewalld", (_, _) -> Daemon.State.ACTIVE);
             opened.write("/usr/sbin/firewalld", "0755", "root:root", new byte[0]);
             opened.start("firewalld.service");
             assertEquals(List.of(), warnings(kha, cluster));
@@ -130,7 +129,7 @@ class ClosedPortsTest {
             fillers.add(filler);
             try {
                 filler.connect(silent.getLocalSocketAddress(), 300);
-            } catch (SocketTimeoutException e) {
+            } catch (SocketTimeoutException _) {
                 return;
             }
         }

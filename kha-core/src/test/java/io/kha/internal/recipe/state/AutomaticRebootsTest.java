@@ -57,7 +57,7 @@ class AutomaticRebootsTest {
                         .network(Cni.bridge("10.244.0.0/16"))
                         .programs(Programs.apt(a -> a.uri("https://mirror.example.org/"))));
         var fleet = SimulatedFleet.of(cluster);
-        fleet.program("apt-config", (host, argv, input) -> Program.ok("reboot='true'\ninterval='1'\n"));
+        fleet.program("apt-config", (_, _, _) -> Program.ok("reboot='true'\ninterval='1'\n"));
         for (var master : cluster.masters()) {
             fleet.host(master.name()).write("/usr/bin/apt-config", "0755", "root:root", new byte[0]);
         }

@@ -86,7 +86,7 @@ final class GivenWorkloads {
     List<Problem> forecast(List<String> returning, List<String> going) {
         var drains = new PlannedDrains(
                 new LinkedHashSet<>(returning), new LinkedHashSet<>(going), Set.of(), autoscaled, false);
-        return new Forecast(cluster, drains, nodes, pods, volumes, pod -> true, Diagnostic::problem)
+        return new Forecast(cluster, drains, nodes, pods, volumes, _ -> true, Diagnostic::problem)
                 .problems(budgets, services);
     }
 }

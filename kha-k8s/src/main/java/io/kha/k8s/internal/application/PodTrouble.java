@@ -80,7 +80,7 @@ final class PodTrouble {
                 .findFirst()
                 .map(this::of)
                 .orElseGet(() -> trouble(
-                        "the pod does not start", pod.text("status", "message") + "\n" + said(event -> true), READ));
+                        "the pod does not start", pod.text("status", "message") + "\n" + said(_ -> true), READ));
     }
 
     private static final String READ = "correct what the message names; `kubectl describe pod` has more";
@@ -122,7 +122,7 @@ final class PodTrouble {
                     probe + "\n" + log(container, false),
                     "correct the readinessProbe, or what the application answers there");
         }
-        return trouble(name + " does not start", said(event -> true), READ);
+        return trouble(name + " does not start", said(_ -> true), READ);
     }
 
     private Trouble ended(Doc container, String name, Doc ended) {

@@ -149,7 +149,7 @@ public final class Rollout {
                         + workload.name())
                 .stream()
                 .filter(event -> event.text("reason").equals("FailedCreate"))
-                .reduce((first, last) -> last)
+                .reduce((_, last) -> last)
                 .map(event -> event.text("message"))
                 .orElse("");
     }

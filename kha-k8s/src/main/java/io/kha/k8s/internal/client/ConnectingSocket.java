@@ -43,7 +43,7 @@ final class ConnectingSocket extends TunnelSocket {
             connected = millis == 0 ? open.get() : open.get(millis, TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw Failure.cause(e);
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             throw new SocketTimeoutException("the API was not reached through any master within " + millis + " ms");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

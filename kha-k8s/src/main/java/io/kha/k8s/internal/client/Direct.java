@@ -150,7 +150,7 @@ public final class Direct implements Reach {
         } catch (InterruptedException e) {
             call.cancel();
             throw e;
-        } catch (TimeoutException e) {
+        } catch (TimeoutException _) {
             call.cancel();
             throw new InterruptedIOException("timeout: other requests of the same client may have kept it waiting");
         } catch (ExecutionException e) {

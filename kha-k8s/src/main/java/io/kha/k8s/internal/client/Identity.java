@@ -53,7 +53,7 @@ final class Identity extends X509ExtendedKeyManager {
                 .findFirst()
                 .orElseThrow(() -> new InvalidKeyException("a kind of key that TLS does not know"));
         return (PrivateKey) Proxy.newProxyInstance(
-                Identity.class.getClassLoader(), new Class<?>[] {kind}, (proxy, method, arguments) -> {
+                Identity.class.getClassLoader(), new Class<?>[] {kind}, (_, method, arguments) -> {
                     var covered = this.key.get();
                     if (covered == null) {
                         throw new IllegalStateException("the connection is closed");

@@ -25,7 +25,7 @@ final class JdkRemains {
                     KeyFactory.getInstance("RSA").generatePrivate(new RSAPrivateKeySpec(key.getModulus(), NOBODYS)));
             signature.update(new byte[1]);
             signature.sign();
-        } catch (GeneralSecurityException e) {
+        } catch (GeneralSecurityException _) {
             return; // a provider that does not take such a key is not the one that keeps them
         }
     }

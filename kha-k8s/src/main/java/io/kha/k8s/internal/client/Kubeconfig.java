@@ -53,11 +53,11 @@ public final class Kubeconfig {
     public static Kubeconfig of(Secret kubeconfig) {
         try {
             return of(Yamls.read(kubeconfig.revealText()));
-        } catch (YAMLException e) {
+        } catch (YAMLException _) {
             throw refused("is not YAML"); // the cause would quote it
         } catch (TransportException e) {
             throw e;
-        } catch (GeneralSecurityException | IOException | RuntimeException e) {
+        } catch (GeneralSecurityException | IOException | RuntimeException _) {
             throw refused("has a certificate or a key that cannot be read");
         }
     }
@@ -88,7 +88,7 @@ public final class Kubeconfig {
             if (server.tls()) {
                 return server;
             }
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException _) {
             // refused below, as http is
         }
         throw refused("names no https server in its current context");

@@ -46,7 +46,7 @@ final class PrivateKeys {
         for (var algorithm : List.of("RSA", "EC", "EdDSA")) {
             try {
                 return key(algorithm, pkcs8);
-            } catch (InvalidKeySpecException e) {
+            } catch (InvalidKeySpecException _) {
                 continue; // of another kind
             }
         }

@@ -33,7 +33,7 @@ final class ReconnectingHost implements Way.Through, AutoCloseable {
         var open = connection;
         try {
             return open == null ? null : open.tunnel(address, port);
-        } catch (TransportException e) {
+        } catch (TransportException _) {
             return null;
         }
     }

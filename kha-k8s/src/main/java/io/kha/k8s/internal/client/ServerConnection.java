@@ -60,7 +60,7 @@ final class ServerConnection implements AutoCloseable {
             while (true) {
                 try {
                     return answer.get(left(begun, deadlines), TimeUnit.NANOSECONDS);
-                } catch (TimeoutException e) {
+                } catch (TimeoutException _) {
                     if (left(begun, deadlines) <= 0) {
                         throw new SocketTimeoutException(
                                 socket == null

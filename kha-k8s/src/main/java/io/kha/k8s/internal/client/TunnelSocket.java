@@ -37,7 +37,7 @@ class TunnelSocket extends Socket {
     boolean quiet() {
         try {
             return open().in().available() == 0;
-        } catch (IOException e) {
+        } catch (IOException _) {
             return false;
         }
     }
@@ -57,7 +57,7 @@ class TunnelSocket extends Socket {
         if (open != null) {
             try {
                 open.close();
-            } catch (IOException e) {
+            } catch (IOException _) {
                 return; // it is closed as far as it can be: a read ends
             }
         }

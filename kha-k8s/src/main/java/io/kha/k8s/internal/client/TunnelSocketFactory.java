@@ -77,7 +77,7 @@ public final class TunnelSocketFactory extends SocketFactory implements AutoClos
                 return tunnel;
             } catch (TransportException e) {
                 failures.add(e.getMessage());
-            } catch (TimeoutException e) {
+            } catch (TimeoutException _) {
                 failures.add(ways.get(at) + " did not answer within " + limit.toSeconds() + " s");
             }
         }
@@ -155,7 +155,7 @@ public final class TunnelSocketFactory extends SocketFactory implements AutoClos
         threads.shutdownNow();
         try {
             threads.awaitTermination(5, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }

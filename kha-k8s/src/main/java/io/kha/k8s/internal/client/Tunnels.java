@@ -144,7 +144,7 @@ public final class Tunnels implements Reach {
             if (!threads.awaitTermination(5, TimeUnit.SECONDS)) {
                 threads.shutdownNow();
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             interrupted = true;
         }
         config.forget();

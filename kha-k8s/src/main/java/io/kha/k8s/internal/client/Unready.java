@@ -46,7 +46,7 @@ final class Unready {
     }
 
     private static Map<String, Doc> byName(List<Doc> items) {
-        return items.stream().collect(Collectors.toMap(Doc::name, item -> item, (a, b) -> a));
+        return items.stream().collect(Collectors.toMap(Doc::name, item -> item, (a, _) -> a));
     }
 
     private static String name(String line) {
@@ -107,7 +107,7 @@ final class Unready {
     private List<Doc> list(String path) throws InterruptedException {
         try {
             return Doc.parse(PagedReads.get(reach, path).body()).at("items").items();
-        } catch (TransportException e) {
+        } catch (TransportException _) {
             return List.of();
         }
     }

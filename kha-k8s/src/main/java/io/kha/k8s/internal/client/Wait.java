@@ -66,9 +66,9 @@ public final class Wait {
     private String body(String path) {
         try {
             return PagedReads.get(reach, path).body();
-        } catch (TransportException e) {
+        } catch (TransportException _) {
             return "";
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return "";
         }
@@ -143,7 +143,7 @@ public final class Wait {
     }
 
     public static List<String> lacking(Op.AwaitCondition op, List<Doc> items) {
-        var objects = items.stream().collect(Collectors.toMap(Doc::name, d -> d, (a, b) -> a));
+        var objects = items.stream().collect(Collectors.toMap(Doc::name, d -> d, (a, _) -> a));
         var lacking = new ArrayList<String>();
         for (var name : op.names()) {
             var object = objects.get(name);

@@ -147,7 +147,7 @@ final class AddonObjects {
                 true);
         names.forEach(name -> items.computeIfPresent(
                 name,
-                (same, all) -> all.stream()
+                (_, all) -> all.stream()
                         .map(item -> addresses
                                 .added(item.assumed())
                                 .map(added -> new Item(

@@ -65,7 +65,7 @@ final class AddonReady extends ApiStep {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        var nodes = scope.cluster().cloudProvider().filter(cloud -> !everywhere).map(cloud -> NodesReady.NODES);
+        var nodes = scope.cluster().cloudProvider().filter(_ -> !everywhere).map(_ -> NodesReady.NODES);
         return Stream.of(workload.stream(), Stream.of(pods), nodes.stream())
                 .flatMap(paths -> paths)
                 .<Read<?>>map(Read.Api::new)

@@ -28,7 +28,7 @@ abstract class ApiCheck implements SymptomCheck, NeedsControlPlane {
     private final List<String> paths;
 
     ApiCheck(String id, String... paths) {
-        this(id, cluster -> true, paths);
+        this(id, _ -> true, paths);
     }
 
     /** @param applies whether a cluster has what the check looks at */

@@ -100,7 +100,7 @@ final class FieldsNoted extends ApiStep implements MaintenanceStep {
                 .filter(digest -> digest.matches("[0-9a-f]{64}"))
                 .ifPresent(digest -> all.put(versionKey(each, digest), marks(stored, each, digest))));
         kept.stream().map(each -> FoundObjects.key(each.path())).forEach(key -> all.putIfAbsent(key, stored.text(key)));
-        var cell = new Cells.Cell<>(id(), CONTENT, making -> Secret.of(FoundObjects.secret(NAME, all)));
+        var cell = new Cells.Cell<>(id(), CONTENT, _ -> Secret.of(FoundObjects.secret(NAME, all)));
         return noting(fleet.cells().content(cell, Content::of));
     }
 

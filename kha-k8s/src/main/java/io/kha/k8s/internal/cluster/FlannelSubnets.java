@@ -43,7 +43,7 @@ final class FlannelSubnets extends ApiCheck {
             var subnets =
                     Matches.of(SUBNET, fleet.seen(host).text(SUBNETS.path())).toList();
             Stream.ofNullable(nodes.get(host))
-                    .filter(node -> !subnets.isEmpty())
+                    .filter(_ -> !subnets.isEmpty())
                     .flatMap(node -> Stream.concat(
                             Stream.of(node.at("spec", "podCIDR")), node.at("spec", "podCIDRs").items().stream()))
                     .map(Doc::text)

@@ -29,7 +29,7 @@ final class KubeProxyHealthy extends ApiCheck {
         var daemonSet = Doc.object(api, KubeProxyEndpoint.DAEMON_SET);
         if (!cluster.serviceProxy().isKubeProxy()) { // dns/lookup tries a Service
             daemonSet.ifPresent(
-                    found -> findings.error(
+                    _ -> findings.error(
                             Sign.DIFFERS,
                             "",
                             "the cluster runs kube-proxy, but the definition has none",

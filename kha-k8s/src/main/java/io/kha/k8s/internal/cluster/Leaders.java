@@ -54,7 +54,7 @@ final class Leaders extends ApiCheck {
                 continue;
             }
             var possible = hosts(leadership, fleet);
-            var leader = possible.stream().findFirst().filter(any -> possible.size() == 1);
+            var leader = possible.stream().findFirst().filter(_ -> possible.size() == 1);
             if (possible.isEmpty()
                     && among(cluster.leaving(), Host::name, leadership).isEmpty() // a leaving master may still lead
                     && fleet.answering(cluster.masters()).size()

@@ -63,7 +63,7 @@ final class LeadersPart extends ApiPart implements AsksFurther {
             var named = Leaders.hosts(Leadership.of(component, fleet.seen(Fleet.API), fleet.cluster()), fleet);
             if (named.size() > 1) {
                 fleet.answering(named)
-                        .forEach(master -> reads.computeIfAbsent(master, any -> new ArrayList<>())
+                        .forEach(master -> reads.computeIfAbsent(master, _ -> new ArrayList<>())
                                 .add(metric(component, master, fleet.cluster())));
             }
         }
@@ -146,7 +146,7 @@ final class LeadersPart extends ApiPart implements AsksFurther {
                     fleet.seen(Fleet.API),
                     fleet.cluster(),
                     now(fleet).orElseThrow());
-        } catch (UnknownRead | UnexpectedAnswer e) {
+        } catch (UnknownRead | UnexpectedAnswer _) {
             return false; // another part reads the pods, and tells if it cannot
         }
     }

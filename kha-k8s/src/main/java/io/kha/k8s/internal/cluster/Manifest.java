@@ -63,7 +63,7 @@ final class Manifest extends ApiStep implements Destructive {
         return addresses.manifest().stream()
                 .map(object -> addresses
                         .added(object)
-                        .filter(added -> Doc.object(seen, object.path())
+                        .filter(_ -> Doc.object(seen, object.path())
                                 .map(NodeAddresses::isIn)
                                 .orElse(true))
                         .orElse(object))
@@ -82,7 +82,7 @@ final class Manifest extends ApiStep implements Destructive {
     /** Users tune kha's own CoreDNS by hand, having no manifest to do it in. So the plan names the fields that it overwrites. */
     private String overwritten(Seen seen, Cluster cluster) {
         var fields = desired(cluster).stream()
-                .filter(desired -> step == StepId.BINARIES_ADDONS)
+                .filter(_ -> step == StepId.BINARIES_ADDONS)
                 .flatMap(desired -> Doc.object(seen, desired.path()).filter(there -> !desired.is(there)).stream()
                         .flatMap(there -> ChangedFields.names(Doc.parse(desired.body()), there)))
                 .distinct()
@@ -125,13 +125,13 @@ final class Manifest extends ApiStep implements Destructive {
 
     /** Where a given manifest came from, and its digest unless guesses of a Secret could be tried against that; empty for kha's own. */
     private String origin(Cluster cluster) {
-        var cloud = cluster.cloudProvider().filter(provider -> step == StepId.CLOUD_CONTROLLER);
+        var cloud = cluster.cloudProvider().filter(_ -> step == StepId.CLOUD_CONTROLLER);
         var source = cloud.map(CloudProvider::controllerSource)
                 .orElse(cluster.network().manifestSource());
         return cloud.flatMap(CloudProvider::controller)
                 .or(() -> cluster.network()
                         .manifest()
-                        .filter(given -> step == StepId.NETWORK_MANIFEST || step == StepId.NETWORK_FLANNEL))
+                        .filter(_ -> step == StepId.NETWORK_MANIFEST || step == StepId.NETWORK_FLANNEL))
                 .map(given -> (source.isEmpty() ? "the given manifest" : source)
                         + (desired(cluster).stream().anyMatch(Desired::isSecret)
                                 ? ": "

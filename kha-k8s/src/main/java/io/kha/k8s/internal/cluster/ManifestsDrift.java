@@ -51,7 +51,7 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
             Doc.object(api, each.path())
                     .filter(each::is)
                     .ifPresent(there -> changes.put(
-                            each, ParseCache.get(api, each, api.api(each.path()), same -> each.changes(there))));
+                            each, ParseCache.get(api, each, api.api(each.path()), _ -> each.changes(there))));
         }
         ObjectChanges.ask(changes.values(), api);
         return changes;
@@ -62,7 +62,7 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
         try {
             return ObjectChanges.untold(changes(fleet), Desired::name, now(fleet)).stream()
                     .map(what -> Problem.warning("add-on " + addon.name(), what, ObjectChanges.UNTOLD_REMEDY));
-        } catch (UnknownRead | UnexpectedAnswer e) {
+        } catch (UnknownRead | UnexpectedAnswer _) {
             return Stream.empty(); // there is no cluster yet, or a step refuses the answer
         }
     }
@@ -90,8 +90,7 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
         var ops = new ArrayList<Op>();
         changes.forEach((each, it) -> {
             var body = Secret.of(it.applyingBack(now(fleet)));
-            var cell =
-                    new Cells.Cell<>(id() + each.path(), "with the values that controllers have set", making -> body);
+            var cell = new Cells.Cell<>(id() + each.path(), "with the values that controllers have set", _ -> body);
             ops.add(ObjectOps.apply(
                     "apply " + each.name(), each.path(), fleet.cells().content(cell, Content::of)));
         });

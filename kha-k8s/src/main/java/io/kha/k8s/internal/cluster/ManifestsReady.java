@@ -65,7 +65,7 @@ final class ManifestsReady extends ApiStep {
 
     /** What an object lacks to serve, by the rules of its wait; empty if it serves, or is absent. */
     static Optional<String> lack(Item item, Seen api, Fleet fleet) {
-        return lack(item, api, fleet, path -> "");
+        return lack(item, api, fleet, _ -> "");
     }
 
     /** Whether an object that does not serve only lacks a node that is out for repair. An APIService goes with its add-on's workloads. */
@@ -111,7 +111,7 @@ final class ManifestsReady extends ApiStep {
         var items = cache.of(fleet.cluster()).of(addon.name());
         for (var item : items) {
             lack(item, seen, fleet)
-                    .filter(lack -> !isExcused(item, items, seen, fleet))
+                    .filter(_ -> !isExcused(item, items, seen, fleet))
                     .ifPresent(lack -> {
                         lacks.add(lack);
                         waits.add(await(item, addon.timeout(), fleet.cluster()).orElseThrow());
@@ -125,7 +125,7 @@ final class ManifestsReady extends ApiStep {
         return Decision.of(
                 OPEN,
                 cache.of(fleet.cluster()).of(addon.name()).stream()
-                        .filter(item -> addon.waits())
+                        .filter(_ -> addon.waits())
                         .<Op>flatMap(item -> await(item, addon.timeout(), fleet.cluster()).stream())
                         .toList());
     }

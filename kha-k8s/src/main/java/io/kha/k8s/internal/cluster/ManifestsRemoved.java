@@ -115,8 +115,8 @@ final class ManifestsRemoved extends ApiStep implements MaintenanceStep, Destruc
             left.remove(each.identity());
             Doc.object(seen, each.path())
                     .filter(ObjectOps::isMarked)
-                    .filter(object -> !identities.contains(each.identity()))
-                    .filter(object -> !each.kind().equals("Namespace")
+                    .filter(_ -> !identities.contains(each.identity()))
+                    .filter(_ -> !each.kind().equals("Namespace")
                             || !Deletion.sparesNamespace(each.object().name()))
                     .ifPresent(object ->
                             (FoundObjects.includes(each.path(), object, seen) ? returned : deleted).put(each, object));

@@ -34,7 +34,7 @@ final class MastersLabelled extends ApiStep {
 
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
-        return Decision.of(OPEN, ops(fleet, name -> true));
+        return Decision.of(OPEN, ops(fleet, _ -> true));
     }
 
     private static List<Op> ops(Fleet fleet, Predicate<String> which) {

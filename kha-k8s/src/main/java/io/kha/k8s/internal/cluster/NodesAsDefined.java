@@ -121,7 +121,7 @@ final class NodesAsDefined extends ApiCheck {
     /** The nodes that the definition's hosts have. */
     static Map<Host, Doc> nodes(Seen api, Cluster cluster) {
         var byName = Doc.list(api, NodesReady.NODES).stream()
-                .collect(Collectors.toMap(Doc::name, node -> node, (a, b) -> a));
+                .collect(Collectors.toMap(Doc::name, node -> node, (a, _) -> a));
         var nodes = new LinkedHashMap<Host, Doc>();
         NodesReady.nodes(cluster)
                 .forEach(host -> Optional.ofNullable(byName.get(host.name())).ifPresent(node -> nodes.put(host, node)));

@@ -60,6 +60,6 @@ public final class NodesPart extends ApiPart implements HealthPart {
     }
 
     private static Map<String, Doc> index(List<Doc> nodes, Function<Doc, String> key) {
-        return nodes.stream().collect(Collectors.toMap(key, Function.identity(), (a, b) -> a));
+        return nodes.stream().collect(Collectors.toMap(key, Function.identity(), (a, _) -> a));
     }
 }

@@ -73,7 +73,7 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
         var ready = Doc.list(seen, NODES).stream()
                 .filter(node -> node.is("Ready")) // a dead one tells of what was: a join makes it anew
-                .collect(Collectors.toMap(Doc::name, Function.identity(), (a, b) -> a));
+                .collect(Collectors.toMap(Doc::name, Function.identity(), (a, _) -> a));
         var byAddress = new HashMap<String, Doc>();
         ready.values().forEach(node -> NodesAsDefined.addresses(node).forEach(at -> byAddress.putIfAbsent(at, node)));
         boolean upgradeWaits = PlannedFleet.postpones(fleet, StepId.UPGRADE_KUBELET.id());
@@ -81,7 +81,7 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
             var own = ready.get(host.name());
             var refusal = own == null
                     ? otherName(host, byAddress, fleet)
-                    : otherVersion(host, own, fleet).filter(any -> !upgradeWaits && !anyVersion);
+                    : otherVersion(host, own, fleet).filter(_ -> !upgradeWaits && !anyVersion);
             if (refusal.isPresent()) {
                 return refusal.get();
             }

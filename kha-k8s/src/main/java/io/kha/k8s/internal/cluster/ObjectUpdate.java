@@ -68,7 +68,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
     }
 
     Optional<Decision> refusal(String owner) {
-        return dryRun().filter(run -> !isReplaced())
+        return dryRun().filter(_ -> !isReplaced())
                 .flatMap(run -> run.refusal(owner, desired.name(), now()))
                 .or(() -> crd().flatMap(it -> it.refusal(owner, "manifest")));
     }
@@ -98,7 +98,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
         }
         var applied = Doc.parse(there.annotation(LAST_APPLIED));
         var staying = ManagedFields.of(there, ManagedFields::yields)
-                .filter(field -> !ObjectOps.isMarked(there) && !desired.isSecret())
+                .filter(_ -> !ObjectOps.isMarked(there) && !desired.isSecret())
                 .filter(field -> ManagedFields.at(applied, field).isScalar()
                         && !ManagedFields.at(wanted(), field).has())
                 .map(field -> ManagedFields.name(field, wanted()))
@@ -128,7 +128,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
         var dropped = dropped();
         var copy = copy();
         ManagedFields.disowning(there, dropped)
-                .map(patch -> new Cells.Cell<>(desired.path() + patch, "entries of managedFields", making -> patch))
+                .map(patch -> new Cells.Cell<>(desired.path() + patch, "entries of managedFields", _ -> patch))
                 .ifPresent(cell -> ops.add(ObjectOps.jsonPatch(
                         "take over the fields of " + desired.name() + " that are removed",
                         desired.path(),

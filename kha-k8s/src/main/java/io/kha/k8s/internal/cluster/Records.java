@@ -64,7 +64,7 @@ final class Records {
                 throw u;
             }
             return Optional.empty();
-        } catch (UnexpectedAnswer e) {
+        } catch (UnexpectedAnswer _) {
             return Optional.empty(); // an API that fails must not keep a restore from being planned
         }
     }

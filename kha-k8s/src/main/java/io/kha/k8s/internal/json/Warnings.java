@@ -29,7 +29,7 @@ public record Warnings(Map<String, String> byName) {
                                 name,
                                 event.text("reason") + ": "
                                         + event.text("message").strip())));
-        return new Warnings(named.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (a, b) -> b)));
+        return new Warnings(named.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (_, b) -> b)));
     }
 
     /** A newer event has its times in other places than an older one. */

@@ -27,7 +27,7 @@ public final class ChangedFields {
         if (wanted.kind().equals("Secret")) {
             return "";
         }
-        var all = differing("", wanted, there, value -> false)
+        var all = differing("", wanted, there, _ -> false)
                 .map(field -> field.replaceFirst("\\.openAPIV3Schema\\b.*", "")) // mostly descriptions
                 .distinct()
                 .toList();
@@ -38,7 +38,7 @@ public final class ChangedFields {
     /** The last part of the name of each field that differs in an object's spec or data. */
     public static Stream<String> names(Doc wanted, Doc there) {
         return Stream.of("spec", "data")
-                .flatMap(part -> differing(part, wanted.at(part), there.at(part), value -> false))
+                .flatMap(part -> differing(part, wanted.at(part), there.at(part), _ -> false))
                 .map(field -> field.replaceFirst(" \\(.*", "").replaceAll(".*\\.|\\[\\d+]", ""));
     }
 

@@ -100,7 +100,7 @@ public final class ObjectOps {
         var op = deleteWithDependents(what, path);
         var makes = new LinkedHashMap<>(op.makes());
         live.at("spec", "versions").items().stream()
-                .filter(version -> live.kind().equals(ObjectName.DEFINITION))
+                .filter(_ -> live.kind().equals(ObjectName.DEFINITION))
                 .map(version -> new Read.Api("/apis/" + live.text("spec", "group") + "/" + version.text("name")))
                 .forEach(kinds -> makes.put(kinds, Op.Unsettled.UNSETTLED));
         return new Op.Api(what, op.method(), op.path(), op.contentType(), op.body(), makes);

@@ -64,7 +64,7 @@ class DirectTest {
             for (long left = size; left > 0; left -= some.length) {
                 exchange.getResponseBody().write(some, 0, (int) Math.min(left, some.length));
             }
-        } catch (InterruptedException e) {
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
@@ -95,7 +95,7 @@ class DirectTest {
     @Test
     void anErrorWhileAnAnswerIsReadIsTheCallers() throws Exception {
         var error = new OutOfMemoryError("Java heap space");
-        reads(body -> {
+        reads(_ -> {
             throw error;
         });
         try (var reach = direct(Duration.ofSeconds(20))) {
@@ -106,7 +106,7 @@ class DirectTest {
 
     @Test
     void anExceptionWhileAnAnswerIsReadIsNoAnswer() throws Exception {
-        reads(body -> {
+        reads(_ -> {
             throw new IllegalStateException("not so");
         });
         try (var reach = direct(Duration.ofSeconds(20))) {

@@ -23,7 +23,7 @@ class ReconnectingHostTest {
     void anAddressThatDoesNotAnswerLeavesOtherTunnelsOpen() throws Exception {
         try (var server = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
                 var host = new ReconnectingHost(
-                        to -> {
+                        _ -> {
                             connections.add(new LoopbackHost().route("10.0.0.1:6443", server.getLocalPort()));
                             return connections.get(connections.size() - 1);
                         },

@@ -80,7 +80,7 @@ class RetriedRequestsTest {
         var asked = new AtomicInteger();
         var starting = mock(Reach.class);
         when(starting.ask(any()))
-                .then(call -> asked.incrementAndGet() < 10
+                .then(_ -> asked.incrementAndGet() < 10
                         ? new ApiAnswer(500, "Internal error occurred: failed calling webhook")
                         : new ApiAnswer(201, ""));
         var late = new RetriedRequests(starting, Duration.ofMillis(50));

@@ -109,7 +109,7 @@ final class Given implements Fleet, Seen {
 
     /** A host answers this. */
     Given told(String host, Read<?> read, Object answer) {
-        told.computeIfAbsent(host, h -> new HashMap<>()).put(read, answer);
+        told.computeIfAbsent(host, _ -> new HashMap<>()).put(read, answer);
         return this;
     }
 

@@ -152,7 +152,7 @@ class KubernetesApiTest {
 
     @Test
     void anApplicationIsDeployedTwiceWithoutAChange() throws IOException {
-        try (var client = ClusterClient.through(to -> host, Examples.ha(), new Access(server.kubeconfig()))) {
+        try (var client = ClusterClient.through(_ -> host, Examples.ha(), new Access(server.kubeconfig()))) {
             var own = new Api(client.api());
             for (int turn = 0; turn < 2; turn++) {
                 for (var workload : Deployed.of(own, ApplicationTest.WEB).workloads()) {
