@@ -185,10 +185,10 @@ public final class DefinitionReader {
      * @throws KhaException with {@link ErrorCode#NOT_ALLOWED} if either text uses anything else, or as that method does
      */
     public String edit(Cluster wanted) {
-        if (values.parts.size() != 1 || values.parts.get(0).text().isEmpty()) {
+        if (values.parts.size() != 1 || values.parts.getFirst().text().isEmpty()) {
             throw new IllegalStateException("an edit needs exactly one text and no file; name a base in its extends");
         }
-        var part = values.parts.get(0);
+        var part = values.parts.getFirst();
         return Definition.editor(values.secrets, Optional.of(values.confinement), values.wording)
                 .of(part.name(), part.text().orElseThrow())
                 .toward(wanted);

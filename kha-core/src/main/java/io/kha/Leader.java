@@ -95,7 +95,7 @@ public final class Leader implements JsonDocument {
      * on none of the masters, the name that the process gives itself.
      */
     public Optional<String> host() {
-        return hosts.size() == 1 ? Optional.of(hosts.get(0)) : Optional.empty();
+        return hosts.size() == 1 ? Optional.of(hosts.getFirst()) : Optional.empty();
     }
 
     /** All hosts that lead. Several only in a failure: two masters hold the VIP, or etcd's members disagree. */

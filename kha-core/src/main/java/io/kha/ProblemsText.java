@@ -125,7 +125,8 @@ final class ProblemsText {
                                 : List.<Object>of(it.code(), it.remedy()))
                 .values()
                 .stream()
-                .map(alike -> names.contains(alike.get(0).where()) ? ProblemLayout.all(alike, hosts) : together(alike))
+                .map(alike ->
+                        names.contains(alike.getFirst().where()) ? ProblemLayout.all(alike, hosts) : together(alike))
                 .collect(Collectors.joining());
     }
 
@@ -141,7 +142,7 @@ final class ProblemsText {
 
     /** Warnings with one remedy, as for each workload of a drain, share a block if they share their place. */
     private static String together(List<Diagnostic> alike) {
-        var first = alike.get(0);
+        var first = alike.getFirst();
         if (alike.stream().anyMatch(it -> !it.where().equals(first.where()))) {
             return ProblemLayout.all(alike, List.of());
         }

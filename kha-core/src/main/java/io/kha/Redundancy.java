@@ -87,7 +87,7 @@ final class Redundancy {
             groups.add(new Group("master as kube-proxy's endpoint", 1, 1, 0, 1));
         }
         groups.sort(Comparator.comparingInt(Group::leastSpare));
-        int least = Math.max(0, groups.get(0).leastSpare());
+        int least = Math.max(0, groups.getFirst().leastSpare());
         boolean uncounted = (!usesEndpoint() || !ofProxy.isEmpty()) && least > 0;
         boolean known = !uncounted && groups.stream().anyMatch(group -> group.mostSpare() <= least);
         var failed = groups.stream()
@@ -105,7 +105,7 @@ final class Redundancy {
         var limit = Optional.of(
                         uncounted
                                 ? "the endpoint in use may have no spare"
-                                : groups.get(0).words())
+                                : groups.getFirst().words())
                 .filter(_ -> least == 0 || !known)
                 .or(() -> Optional.of(
                                 "kha cannot tell who provides the endpoint, and assumes that it reaches all masters")

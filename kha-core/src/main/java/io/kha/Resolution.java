@@ -55,7 +55,7 @@ final class Resolution {
                                     host.address() + " " + what,
                                     "correct the name or its DNS record, or give the host's address: "
                                             + Remedy.HOST_ADDRESS.in(cluster, host))),
-                            () -> addresses.put(host.address(), usable.get(0)));
+                            () -> addresses.put(host.address(), usable.getFirst()));
         }
         InvalidClusterException.throwIfInvalid(title(cluster.draft, true), problems);
         return addresses;
@@ -67,7 +67,7 @@ final class Resolution {
      * @throws KhaException if the name has no address
      */
     static Cluster entry(Cluster entry, Function<String, List<String>> resolver) {
-        var master = entry.masters().get(0);
+        var master = entry.masters().getFirst();
         if (!Ip.isDnsName(master.address())) {
             return entry;
         }
@@ -93,9 +93,10 @@ final class Resolution {
             return Optional.of(resolves + ", but a host of this cluster needs exactly one " + family + " address");
         }
         // Debian gives a machine's own name the address 127.0.1.1.
-        return Ip.trouble(usable.get(0))
-                .or(() ->
-                        Ip.address(usable.get(0)).filter(ip -> ip.isLoopback()).map(_ -> "is a loopback address"))
+        return Ip.trouble(usable.getFirst())
+                .or(() -> Ip.address(usable.getFirst())
+                        .filter(ip -> ip.isLoopback())
+                        .map(_ -> "is a loopback address"))
                 .map(what -> resolves + ", which " + what);
     }
 

@@ -35,7 +35,7 @@ final class ResultLayout {
         var message = String.valueOf(error.getMessage()).strip();
         var whole = ProblemLayout.label(Problem.Severity.ERROR, error.code()) + ": " + message;
         if (error instanceof TransportException
-                && !error.diagnostics().get(0).details().isEmpty()) {
+                && !error.diagnostics().getFirst().details().isEmpty()) {
             return ProblemLayout.all(error.diagnostics(), List.of());
         }
         if (error instanceof RunFailedException run) {
@@ -69,7 +69,7 @@ final class ResultLayout {
         var output = it.said().strip().lines().toList();
         var what = new ArrayList<String>();
         if (it.operation().isEmpty() && !output.isEmpty()) {
-            what.add(output.get(0));
+            what.add(output.getFirst());
             output = output.subList(1, output.size());
         } else if (outcome.code().equals(ErrorCode.WAIT_TIMED_OUT)
                 && !it.operation().isEmpty()) {
@@ -92,7 +92,7 @@ final class ResultLayout {
         var label = ProblemLayout.label(Problem.Severity.ERROR, outcome.code());
         // A refused plan may have several diagnostics, of which the failure repeats one.
         var help = outcome.diagnostics().size() == 1
-                ? outcome.diagnostics().get(0).remedies()
+                ? outcome.diagnostics().getFirst().remedies()
                 : List.of(Fix.of(it.remedy(), List.of()));
         return (early == 0 ? "" : "Earlier output of the failure below:\n" + quoted(output.subList(0, early)) + "\n")
                 + ProblemLayout.block(label, it.host() + step, what, help)
@@ -117,14 +117,14 @@ final class ResultLayout {
         var summary = causes.summary(report.findings());
         text.append('\n');
         List<Fix> next = List.of();
-        if (summary.isPresent() && hasSummary(groups.get(0).get(0))) {
-            next = next(groups.get(0), summary.get().next());
+        if (summary.isPresent() && hasSummary(groups.getFirst().getFirst())) {
+            next = next(groups.getFirst(), summary.get().next());
             text.append("  cause: " + summary.get().cause() + "\n");
             text.append(ProblemLayout.items("  next: ", next));
         }
         text.append(groups.isEmpty() ? "  " : "\n");
         for (var group : groups) {
-            var said = group.equals(groups.get(0)) ? next : List.<Fix>of();
+            var said = group.equals(groups.getFirst()) ? next : List.<Fix>of();
             text.append(ProblemLayout.alike(
                     group.stream()
                             .map(it -> brief(diagnostics.get(report.findings().indexOf(it.finding())), it, said))
@@ -144,7 +144,7 @@ final class ResultLayout {
 
     /** The first thing to do about the root cause, and the alternatives whose calls its block does not show. */
     private static List<Fix> next(List<Symptom> root, String advice) {
-        var first = root.get(0);
+        var first = root.getFirst();
         var below = first.diagnostic().remedies();
         var next = new ArrayList<>(first.brief().fixes());
         if (isUnreachable(first) && !next.isEmpty()) {

@@ -51,7 +51,7 @@ public final class Timeline implements Consumer<RunEvent> {
     }
 
     private void add(RunEvent event) {
-        if (!events.isEmpty() && !events.get(0).run().equals(event.run())) {
+        if (!events.isEmpty() && !events.getFirst().run().equals(event.run())) {
             events.clear();
         }
         events.add(event);

@@ -83,7 +83,7 @@ final class UpgradeStages {
         if (oldest.minor() < running.minor()) { // an upgrade has not ended
             return Lists.concat(List.of(named(running.minor()).orElse(running)), versions);
         }
-        return tooOldFor(versions.get(0)).isEmpty() ? versions : Lists.concat(List.of(running), versions);
+        return tooOldFor(versions.getFirst()).isEmpty() ? versions : Lists.concat(List.of(running), versions);
     }
 
     private Optional<Version> named(int minor) {

@@ -107,7 +107,7 @@ class AccessTest {
         assertEquals(List.of(), warnings);
 
         ada.writeTo(file, warnings::add);
-        assertTrue(warnings.get(0).what().endsWith("also has the credentials of kubernetes-admin@prod"));
+        assertTrue(warnings.getFirst().what().endsWith("also has the credentials of kubernetes-admin@prod"));
     }
 
     @Test

@@ -66,7 +66,8 @@ class ChartDefinitionTest {
             var wrong = HELM.install(List.of(REMOTE.publicValues(path)));
             var refused = assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.addons(wrong)), path);
             assertEquals(
-                    "addons.install[0].publicValues", refused.problems().get(0).where());
+                    "addons.install[0].publicValues",
+                    refused.problems().getFirst().where());
         }
     }
 

@@ -126,7 +126,7 @@ class CrlfCheckoutTest {
         var definition = BASE.replace("10.0.0.1", "10.0.0.1, 10.0.0.2, 10.0.0.3");
         var withFile = definition + "system: {files: {/etc/own.conf: {file: own.conf}}}";
         var fleet = SimulatedFleet.of(checkout(definition, "\n"));
-        var master = fleet.hosts().get(0);
+        var master = fleet.hosts().getFirst();
         try (var kha = Kha.over(fleet, o -> o.recipe(Recipe.standard(null)))) {
             kha.apply(kha.plan(without)).orThrow();
             var key = crlf(CA.key().revealText()).getBytes(ISO_8859_1);

@@ -198,7 +198,7 @@ class DefinitionFilesTest {
             expected.compute(key, (_, _) -> value);
             files.add(file("f" + i, "addons: {install: [{name: a, values: {m: {" + key + ": " + value + "}}}]}"));
             var cluster = DefinitionFiles.of(files.toArray(Path[]::new)).read();
-            assertEquals(Map.of("m", expected), ((Chart) cluster.addons().all().get(0)).values());
+            assertEquals(Map.of("m", expected), ((Chart) cluster.addons().all().getFirst()).values());
         }
     }
 

@@ -229,7 +229,7 @@ class DefinitionTest {
         assertEquals(
                 "line 5, column 11, network.manifest: no such file: " + folder.resolve("calico.yaml")
                         + ": give the file, the URL or the text of a network's manifest, such as Calico's",
-                missing.problems().get(0).toString());
+                missing.problems().getFirst().toString());
         Files.writeString(folder.resolve("calico.yaml"), "# - name: CALICO_IPV4POOL_CIDR\n#   value: x\nkind: A\n");
         var cluster = Definition.read(file);
         assertEquals(List.of(), cluster.warnings());

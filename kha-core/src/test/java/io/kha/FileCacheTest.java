@@ -72,7 +72,7 @@ class FileCacheTest {
                     .parallel()
                     .mapToObj(_ -> kubelet(cache, cluster))
                     .toList();
-            first = all.get(0);
+            first = all.getFirst();
             assertEquals(Set.of(first), Set.copyOf(all));
             try (var kha = Kha.over(SimulatedFleet.of(cluster), o -> o.fileCache(cache))) {
                 var _ = kha.plan(cluster);

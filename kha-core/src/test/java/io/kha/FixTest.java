@@ -102,7 +102,7 @@ class FixTest {
         }
         var earlier = bytes.toString(ISO_8859_1).replace("reason", "unused").getBytes(ISO_8859_1);
         var read = (KhaException) new ObjectInputStream(new ByteArrayInputStream(earlier)).readObject();
-        assertEquals("w1: no route", read.diagnostics().get(0).what());
+        assertEquals("w1: no route", read.diagnostics().getFirst().what());
     }
 
     @Test
@@ -111,11 +111,11 @@ class FixTest {
         var symptoms = List.of(new Symptom(finding).coded(ErrorCode.HOST_UNREACHABLE));
         var report = new Report(
                 new CheckIds(List.of(), RootCauses.UNKNOWN, "", Optional.empty(), symptoms), List.of(finding));
-        assertEquals(ErrorCode.HOST_UNREACHABLE, report.diagnostics().get(0).code());
+        assertEquals(ErrorCode.HOST_UNREACHABLE, report.diagnostics().getFirst().code());
         assertTrue(Messages.of(report).contains("error[host-unreachable]: no route"));
 
         var read = JsonTrees.JSON.readValue(report.toJson(), Report.class);
-        assertEquals(ErrorCode.UNKNOWN, read.diagnostics().get(0).code());
+        assertEquals(ErrorCode.UNKNOWN, read.diagnostics().getFirst().code());
         assertTrue(Messages.of(read).contains("error: no route"));
     }
 
@@ -125,6 +125,6 @@ class FixTest {
                 InvalidClusterException.class, () -> Definition.parse(DEFINITION.formatted(", runtime: docker")));
         assertEquals(
                 "[[edit set {path=runtime, value=\"containerd\"}], [manual manual]]",
-                actions(error.diagnostics().get(0)));
+                actions(error.diagnostics().getFirst()));
     }
 }

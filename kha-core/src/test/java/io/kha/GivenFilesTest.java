@@ -144,7 +144,7 @@ class GivenFilesTest {
         assertEquals(json, login.password().revealText());
         assertEquals(
                 "the password begins or ends with whitespace",
-                read(PASSWORD, "word \n".getBytes(UTF_8)).warnings().get(0).what());
+                read(PASSWORD, "word \n".getBytes(UTF_8)).warnings().getFirst().what());
     }
 
     @Test

@@ -37,7 +37,9 @@ class HardeningSettingsTest {
     }
 
     private static JsonNode plugins(Cluster cluster) {
-        return YamlTrees.ifReadable(cluster.kubeadm().admissionConfig()).get(0).path("plugins");
+        return YamlTrees.ifReadable(cluster.kubeadm().admissionConfig())
+                .getFirst()
+                .path("plugins");
     }
 
     @Test

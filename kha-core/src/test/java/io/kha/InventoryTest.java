@@ -94,7 +94,7 @@ class InventoryTest {
                         .map(host -> inventory.user(host).orElseThrow())
                         .toList());
         var first = inventory.hosts().get(1);
-        var gpu = inventory.group("gpu").get(0);
+        var gpu = inventory.group("gpu").getFirst();
         assertEquals(Optional.of("198.51.100.1"), inventory.loginAddress(first));
         assertEquals(Optional.of("~/.ssh/cluster"), inventory.keyFile(gpu));
         assertTrue(inventory.becomesRoot(first) && !inventory.becomesRoot(gpu));
@@ -131,7 +131,7 @@ class InventoryTest {
     void theLastOfTwoEqualKeysCounts() throws IOException {
         var inventory = Inventory.read(Files.writeString(
                 folder.resolve("hosts"), "masters:\n  hosts: {m1: {ansible_user: old, ansible_user: new}}"));
-        assertEquals(Optional.of("new"), inventory.user(inventory.hosts().get(0)));
+        assertEquals(Optional.of("new"), inventory.user(inventory.hosts().getFirst()));
     }
 
     private Inventory read(String lines) throws IOException {
@@ -201,7 +201,7 @@ class InventoryTest {
             var inventory =
                     read("n[%03d:%03d:%d][x:y] ansible_private_key_file=%s # c".formatted(first, last, step, written));
             assertEquals(expected, inventory.hosts());
-            assertEquals(Optional.of(key), inventory.keyFile(expected.get(0)));
+            assertEquals(Optional.of(key), inventory.keyFile(expected.getFirst()));
         }
     }
 
@@ -212,9 +212,9 @@ class InventoryTest {
         assertEquals(
                 "masters from [k8s_master]: m1\nworkers from [k8s_workers]: w1, w2\netcd: no group\n", made.summary());
         assertEquals(List.of(), made.warnings());
-        assertEquals("gpu", made.cluster().pools().get(0).name());
+        assertEquals("gpu", made.cluster().pools().getFirst().name());
         var generic = read("[servers]~db~[cp]~m1");
-        var guess = generic.convert(DEFAULTS).diagnostics().get(0);
+        var guess = generic.convert(DEFAULTS).diagnostics().getFirst();
         assertEquals("kha guessed that the group servers has the masters", guess.headline());
         assertEquals(List.of("The group's name is generic, and its hosts are: db"), guess.details());
         says(generic.warnings(), "guessed that the group servers has the masters", ".mastersFrom(");

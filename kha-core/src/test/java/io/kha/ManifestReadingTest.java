@@ -128,7 +128,7 @@ class ManifestReadingTest {
         assertEquals("", manifests.trouble());
         var objects = ManifestObjects.of(manifests.text());
         assertEquals(3, objects.size());
-        assertEquals(Map.of("kept", "x\n"), objects.get(0).get("data"));
+        assertEquals(Map.of("kept", "x\n"), objects.getFirst().get("data"));
     }
 
     @ParameterizedTest

@@ -162,7 +162,7 @@ class MessagesTest {
                 .redacted(text -> text.replaceAll("token=\\w+", "token=***"));
         assertEquals(
                 "edit set {path=flag}",
-                masked.remedies().get(0).actions().get(0).toString());
+                masked.remedies().getFirst().actions().getFirst().toString());
     }
 
     @Test

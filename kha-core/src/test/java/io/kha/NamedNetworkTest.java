@@ -44,9 +44,9 @@ class NamedNetworkTest {
     private static String traffic(Cluster cluster) {
         return NeededTraffic.of(cluster)
                 .between(
-                        cluster.masters().get(0),
-                        cluster.workers().get(0),
-                        IpFamily.of(cluster).get(0))
+                        cluster.masters().getFirst(),
+                        cluster.workers().getFirst(),
+                        IpFamily.of(cluster).getFirst())
                 .toString();
     }
 

@@ -86,8 +86,9 @@ class RemediesTest {
     @ParameterizedTest
     @ValueSource(strings = {"no", "off", "none", "false", "False", "\"false\"", "never", "0"})
     void noUpdateIsNotTheNameOfAnUpdate(String word) {
-        var remedy =
-                problems(with("maintenance: {hostUpdate: " + word + "}")).get(0).remedy();
+        var remedy = problems(with("maintenance: {hostUpdate: " + word + "}"))
+                .getFirst()
+                .remedy();
 
         assertTrue(remedy.startsWith("remove the key"), remedy);
     }
@@ -96,13 +97,13 @@ class RemediesTest {
     void aTimeoutOfMinutesIsNamedInMinutes() {
         assertEquals(
                 "kubeadm's timeout cannot be 600 minutes",
-                problems(with("kubeadm: {timeout: 600m}")).get(0).what());
+                problems(with("kubeadm: {timeout: 600m}")).getFirst().what());
     }
 
     @Test
     void aKeyIsNotCorrectedToItsOpposite() {
         var remedy = problems(with("programs: {apt: {uri: \"https://m.corp\", signed: true}}"))
-                .get(0)
+                .getFirst()
                 .remedy();
 
         assertTrue(remedy.startsWith("remove the key"), remedy);
@@ -125,7 +126,8 @@ class RemediesTest {
             })
     void aCommentInJsonIsNamed(String json) {
         assertEquals(
-                "// and /* do not begin a comment here", problems(json).get(0).what());
+                "// and /* do not begin a comment here",
+                problems(json).getFirst().what());
     }
 
     @Test

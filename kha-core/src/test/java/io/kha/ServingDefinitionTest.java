@@ -90,7 +90,7 @@ class ServingDefinitionTest {
     @Test
     void theApiserverFindsTheAuthorityInTheFolderThatItsPodSees() {
         var cluster = SIGNED.with(c -> c.kubeadm(k -> k.certificatesDir("/etc/kubernetes/ssl")));
-        var flags = KubeadmDocuments.flags(cluster, cluster.masters().get(0), Component.APISERVER);
+        var flags = KubeadmDocuments.flags(cluster, cluster.masters().getFirst(), Component.APISERVER);
         assertEquals("/etc/kubernetes/ssl/ca.crt", flags.get(KubeletServing.FLAG));
     }
 

@@ -30,7 +30,7 @@ class SshLoginTest {
                 leaving: [{address: "10.0.0.[31:32]", ssh: {port: 25}}]
                 """));
         var top = SshLogin.defaults().user("ops").key(Path.of("~/id")).knownHosts(folder.resolve("known"));
-        assertEquals(top.port(23), SshLogin.of(cluster, cluster.masters().get(0)));
+        assertEquals(top.port(23), SshLogin.of(cluster, cluster.masters().getFirst()));
         assertEquals(top.port(23).user("own").jump("gate"), SshLogin.of(cluster, cluster.host("w1")));
         assertEquals(top.user("gpu").jump("gate"), SshLogin.of(cluster, cluster.host("w2")));
         assertEquals(top.port(25), SshLogin.of(cluster, cluster.leaving().get(1)));

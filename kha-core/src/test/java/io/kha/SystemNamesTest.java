@@ -38,7 +38,7 @@ class SystemNamesTest {
         assertEquals(
                 List.of("pools[0].system" + where),
                 problems.stream().map(Problem::where).toList());
-        assertTrue(problems.get(0).what().contains(what), problems::toString);
+        assertTrue(problems.getFirst().what().contains(what), problems::toString);
     }
 
     @Test
@@ -56,7 +56,7 @@ class SystemNamesTest {
     void theManualsExampleHasStorageInOnePool() throws IOException {
         var cluster = Definition.parse(
                 Files.readString(Path.of("../docs/guides/build/system.md")).split("```(yaml)?", -1)[1]);
-        var system = cluster.node(cluster.workers().get(0)).system();
+        var system = cluster.node(cluster.workers().getFirst()).system();
         assertEquals(List.of("nfs-utils", "iscsi-initiator-utils"), system.rhelPackages());
         assertEquals(Map.of("fs.inotify.max_user_instances", "8192"), system.sysctl());
     }
@@ -101,7 +101,7 @@ class SystemNamesTest {
         for (var unit : List.of("keepalived", "nginx.service", "etcd")) {
             var all =
                     assertThrows(InvalidClusterException.class, () -> PLAIN.with(c -> c.system(s -> s.services(unit))));
-            assertTrue(all.problems().get(0).what().contains("kha runs its own"), all::toString);
+            assertTrue(all.problems().getFirst().what().contains("kha runs its own"), all::toString);
             assertThrows(
                     InvalidClusterException.class,
                     () -> PLAIN.with(

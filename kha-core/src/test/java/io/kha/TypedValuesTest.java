@@ -31,7 +31,7 @@ class TypedValuesTest {
                 .endpoint(Endpoint.existing(" 10.0.0.11 ", 6443)));
         var meant = cluster(c -> c.workers(Host.of("w1", "10.0.0.12")).endpoint(Endpoint.existing("10.0.0.11", 6443)));
         assertEquals(meant, typed);
-        assertEquals("ip-10-0-0-11", typed.masters().get(0).name());
+        assertEquals("ip-10-0-0-11", typed.masters().getFirst().name());
     }
 
     @Test

@@ -250,7 +250,7 @@ class WrittenDefinitionTest {
     }
 
     private static Etcd etcd(Random random, boolean docker, List<Host> masters) {
-        var etcd = some(random, Etcd.external(), e -> e.members(masters.get(0)));
+        var etcd = some(random, Etcd.external(), e -> e.members(masters.getFirst()));
         etcd = some(
                 random,
                 etcd,

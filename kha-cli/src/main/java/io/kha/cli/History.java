@@ -58,7 +58,7 @@ final class History extends HostsCommand {
         var all = revisions();
         if (number == null) {
             var lines = all.stream()
-                    .map(it -> it + (it.equals(all.get(all.size() - 1)) ? "" : edits(it)))
+                    .map(it -> it + (it.equals(all.getLast()) ? "" : edits(it)))
                     .collect(Collectors.joining("\n"));
             verbatim(all.isEmpty() ? "There is no history. It begins with the next apply." : lines, all);
             return Main.DONE;

@@ -60,7 +60,7 @@ final class PlanCommand extends ClusterCommand {
                 : stagesAfterRefusal(kha, cluster);
         if (stages.size() > 1) {
             announce(stages, 0);
-            plan = kha.plan(stages.get(0), absent.names());
+            plan = kha.plan(stages.getFirst(), absent.names());
         }
         verbatim(shown(plan, diff), json() ? plan.toJson() : ""); // as it is saved, without a mark
         if (out != null) { // also one with errors, so that no earlier plan stays in its place

@@ -61,9 +61,9 @@ final class Simulate extends Subcommand {
         if (!kubeadm.isEmpty()) {
             var hosts = kubeadm.stream().distinct().map(Host::of).toList();
             try (var fleet = SimulatedFleet.keptIn(folder, hosts)) {
-                fleet.buildWithKubeadm("1.35.8", hosts.get(0), hosts.subList(1, hosts.size()));
+                fleet.buildWithKubeadm("1.35.8", hosts.getFirst(), hosts.subList(1, hosts.size()));
             }
-            people().println("The simulated hosts have a cluster of kubeadm. Now run kha adopt " + kubeadm.get(0));
+            people().println("The simulated hosts have a cluster of kubeadm. Now run kha adopt " + kubeadm.getFirst());
             document(Map.of("simulated", true, "off", off, "on", on, "kubeadm", kubeadm));
             return Main.DONE;
         }

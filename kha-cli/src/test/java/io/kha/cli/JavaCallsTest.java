@@ -116,7 +116,7 @@ class JavaCallsTest {
             var form = remedy.in(COMMAND, "X", "X", "X");
             assertFalse(CALL.matcher(form).find(), form);
             var command = found("\\bkha ([a-z-]+)", form);
-            var known = command.isEmpty() ? options : help(command.get(0));
+            var known = command.isEmpty() ? options : help(command.getFirst());
             found("(--[a-z-]+)", form)
                     .forEach(option -> assertTrue(found("(--[a-z-]+)", known).contains(option), form));
             found("(KHA_\\w+)", form).forEach(variable -> assertTrue(login.contains('"' + variable + '"'), form));

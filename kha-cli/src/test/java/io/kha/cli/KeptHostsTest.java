@@ -229,7 +229,7 @@ class KeptHostsTest {
 
     /** Runs the first line, which has to print the others in their order. {@code ...} stands for any text. */
     private void type(List<String> lines) {
-        var command = lines.get(0)
+        var command = lines.getFirst()
                 .substring("kha ".length())
                 .replaceFirst("^apply$", "apply --yes")
                 .replaceFirst("^kubeconfig ", "$0./");
@@ -452,14 +452,14 @@ class KeptHostsTest {
                     Files.createDirectory(folder.resolve("copy")).resolve(FILE));
         }
         assertThrows(
-                IllegalStateException.class, () -> fleet.connect(cluster.hosts().get(0)));
+                IllegalStateException.class, () -> fleet.connect(cluster.hosts().getFirst()));
         kha(0, "plan --simulated-in ./copy", "no changes");
     }
 
     @Test
     void aDamagedFileAndThatOfAnotherBuildAreRefused_andStay() throws IOException {
         try (var fleet = fleet()) {
-            fleet.hosts().get(0).write("/etc/motd", "hello");
+            fleet.hosts().getFirst().write("/etc/motd", "hello");
         }
         var file = folder.resolve(FILE);
         var whole = Files.readAllBytes(file);
@@ -484,7 +484,7 @@ class KeptHostsTest {
         }
         Files.write(file, whole);
         try (var fleet = fleet()) {
-            assertEquals("hello", fleet.hosts().get(0).text("/etc/motd"));
+            assertEquals("hello", fleet.hosts().getFirst().text("/etc/motd"));
         }
     }
 

@@ -114,7 +114,7 @@ final class KeysPage {
             var node = key.getValue();
             var described = Markdown.Described.of(
                     prefix + name, node.path("description").asString());
-            boolean choice = forms.size() > 1 && firstKey(having.get(0)).equals(name);
+            boolean choice = forms.size() > 1 && firstKey(having.getFirst()).equals(name);
             boolean required = !choice
                     && having.stream()
                             .allMatch(form -> texts(form.path("required")).contains(name));

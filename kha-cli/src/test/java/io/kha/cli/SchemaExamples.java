@@ -52,13 +52,13 @@ final class SchemaExamples {
         if (!text.matches("\\{?[\\w./-]+: .*")) {
             return;
         }
-        var written = YamlExamples.documents(text).get(0);
+        var written = YamlExamples.documents(text).getFirst();
         var key = written.propertyNames().iterator().next();
         if (OTHERS.contains(key) || key.contains("/")) { // a label or an annotation
             return;
         }
         var given = YamlExamples.documents(text.replaceFirst("^(\\w+)\\.(.*)", "$1: {$2}"))
-                .get(0);
+                .getFirst();
         if (places(partial).noneMatch(place -> errors(place, given).isEmpty())) {
             throw new KhaException("no place in the schema takes " + text);
         }

@@ -44,7 +44,7 @@ final class ShellExamples {
             var typed = !console ? line : line.startsWith("$ ") ? line.substring(2) : "";
             script.append(typed).append('\n');
             for (var words : commands(typed.replace("\\\n", " "))) {
-                for (var problem : problems(words.get(0), words.subList(1, words.size()), inline)) {
+                for (var problem : problems(words.getFirst(), words.subList(1, words.size()), inline)) {
                     problems.accept(number, String.join(" ", words) + ": " + problem);
                 }
             }

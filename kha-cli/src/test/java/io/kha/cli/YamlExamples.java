@@ -89,10 +89,10 @@ final class YamlExamples {
     /** Throws unless the text is Kubernetes objects, a definition or a fragment of one. */
     void read(String text) throws IOException {
         var documents = documents(text);
-        if (documents.isEmpty() || !documents.get(0).isObject()) {
+        if (documents.isEmpty() || !documents.getFirst().isObject()) {
             throw new KhaException("begin at the definition's top level, or mark the block as ```yaml other");
         }
-        var given = documents.get(0);
+        var given = documents.getFirst();
         if (given.has("apiVersion") || given.has("kind")) {
             if (!documents.stream().allMatch(it -> it.has("apiVersion") && it.has("kind"))) {
                 throw new KhaException("each object needs apiVersion and kind");

@@ -173,7 +173,7 @@ public final class Chaos {
         var host = fleet.hosts().stream()
                 .filter(h -> h.name().equals(point.host()))
                 .findFirst()
-                .orElse(fleet.hosts().get(0));
+                .orElse(fleet.hosts().getFirst());
         switch (strike) {
             case CRASH_BEFORE, CRASH_AFTER -> {
                 host.parts().flushed = random.nextBoolean();

@@ -243,7 +243,7 @@ public final class TransportKit {
 
     private OpResult execute(Connection connection, Op op) throws InterruptedException {
         var reply = connection.execute(new Batch(List.of(op), List.of(), lease.epoch()), Watch.NONE);
-        return reply.results().get(0);
+        return reply.results().getFirst();
     }
 
     private String succeed(Connection connection, Op op) throws InterruptedException {

@@ -25,7 +25,7 @@ class ApiTest {
         var op = new Op.Api(method + " " + path, method, path, type, Content.of(body), Map.of());
         return api.execute(new Batch(List.of(op), List.of(), 1), Watch.NONE)
                 .results()
-                .get(0);
+                .getFirst();
     }
 
     private ApiAnswer get(String path) throws InterruptedException {

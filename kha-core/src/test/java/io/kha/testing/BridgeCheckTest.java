@@ -23,7 +23,7 @@ class BridgeCheckTest {
         var found = findings();
         assertEquals(1, found.size(), found::toString);
         assertTrue(
-                found.get(0)
+                found.getFirst()
                         .startsWith(
                                 "ERROR network/routes ip-10-0-0-2: the host has no route to the pods of [ip-10-0-0-1, ip-10-0-0-3,"),
                 found::toString);

@@ -82,7 +82,7 @@ class CertificatesTest {
     private Finding only() {
         var findings = findings();
         assertEquals(1, findings.size(), findings::toString);
-        return findings.get(0);
+        return findings.getFirst();
     }
 
     @Test

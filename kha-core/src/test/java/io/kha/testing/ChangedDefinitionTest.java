@@ -56,10 +56,10 @@ class ChangedDefinitionTest {
                     .toList();
             assertEquals(1, lines.size(), plan.diff());
             assertTrue(
-                    lines.get(0)
+                    lines.getFirst()
                             .matches(
                                     "error.*: the node has Kubernetes 1.36.2, not 1.35.1, and kha cannot downgrade it"),
-                    lines.get(0));
+                    lines.getFirst());
             assertTrue(plan.diff().contains("--> ip-10-0-0-1, ip-10-0-0-2, ip-10-0-0-3, ip-10-0-0-11\n"), plan::diff);
         }
     }
@@ -104,7 +104,7 @@ class ChangedDefinitionTest {
             assertTrue(found.contains("but count for the quorum: [ip-10-0-1-4, ip-10-0-1-5]"), found);
         }
         var etcd = EtcdClusters.in(lab.fleet);
-        var members = etcd.running().get(0).cluster().members;
+        var members = etcd.running().getFirst().cluster().members;
         members.values().removeIf(m -> m.name.matches("ip-10-0-1-[45]"));
         lab.fleet.advance(Duration.ZERO);
         assertEquals("", problems(lab, three));

@@ -73,7 +73,7 @@ class ChangedMembersTest {
             lab = Lab.built(lab.cluster.with(c -> c.etcd(Etcd.stacked())));
         }
         lab.wipe("ip-10-0-0-3");
-        var etcd = EtcdClusters.in(lab.fleet).running().get(0).cluster();
+        var etcd = EtcdClusters.in(lab.fleet).running().getFirst().cluster();
         EtcdClusters.add(etcd, "", "https://10.0.0.6:2380", true);
         says("the join of https://10.0.0.6:2380 never finished", lab.plan().errors());
         defined(c -> c.leaving("10.0.0.6")).apply().orThrow();

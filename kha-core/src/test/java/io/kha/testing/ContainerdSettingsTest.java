@@ -277,7 +277,7 @@ class ContainerdSettingsTest {
         lab.fleet.failAt(ContainerdSettingsTest::restarts, Fault.exit(137, "cut off"));
         assertTrue(lab.apply() instanceof Outcome.Failed);
         lab.fleet.host(MASTER).stop("containerd.service");
-        var first = lab.plan().steps().get(0);
+        var first = lab.plan().steps().getFirst();
         assertEquals("runtime/settings " + MASTER, first.id() + " " + first.host());
         assertTrue(first.ops().toString().contains("restart-containerd"), first.ops()::toString);
         lab.apply().orThrow();

@@ -90,8 +90,8 @@ class DiagnosisTest {
         var archive = Archives.read(diagnosis.file());
         assertEquals(lab.cluster, Definition.parse(archive.get("definition.yaml")));
         has(archive, "plan.txt", "no changes");
-        has(archive, "status.json", lab.cluster.masters().get(0).address());
-        var master = lab.fleet.hosts().get(0);
+        has(archive, "status.json", lab.cluster.masters().getFirst().address());
+        var master = lab.fleet.hosts().getFirst();
         for (var file : List.of("/etc/kubernetes/manifests/kube-apiserver.yaml", "/etc/containerd/config.toml")) {
             assertEquals(master.text(file), archive.get("hosts/" + master.name() + "/files" + file));
         }
@@ -127,7 +127,7 @@ class DiagnosisTest {
         assertFalse(archive.toString().contains("customer"));
         var off = masters.get(2).name();
         assertEquals(1, diagnosis.missing().size(), diagnosis::toString);
-        has(archive, "README.txt", diagnosis.missing().get(0));
+        has(archive, "README.txt", diagnosis.missing().getFirst());
         assertTrue(diagnosis.toString().contains("missing: " + off + " is left out: "), diagnosis::toString);
         assertFalse(archive.keySet().stream().anyMatch(name -> name.contains(off)));
     }
@@ -139,7 +139,7 @@ class DiagnosisTest {
                 .images(i -> i.login("docker.io", "me", Secret.of(PASSWORD)))
                 .kubeadm(k -> k.encryptionKeys(Secret.of(KEY)))));
         lab.fleet.program("kubeadm", failingInit(lab));
-        var host = lab.fleet.hosts().get(0);
+        var host = lab.fleet.hosts().getFirst();
         Map<String, String> archive;
         var secrets = new ArrayList<>(List.of(
                 PASSWORD,

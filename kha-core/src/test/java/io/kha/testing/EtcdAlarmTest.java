@@ -25,7 +25,7 @@ class EtcdAlarmTest {
         var findings = lab.findings("etcd/health");
         assertEquals(1, findings.size(), findings::toString);
         assertTrue(
-                findings.get(0).contains("ip-10-0-0-2: the data of etcd member ip-10-0-0-2 differ"),
+                findings.getFirst().contains("ip-10-0-0-2: the data of etcd member ip-10-0-0-2 differ"),
                 findings::toString);
         assertEquals(
                 List.of("etcd's members have different data (alarm CORRUPT), so etcd accepts no writes"),

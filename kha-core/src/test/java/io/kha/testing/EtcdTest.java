@@ -88,7 +88,7 @@ class EtcdTest {
         three();
         var leader = Json.readAll(
                         etcdctl(1, "endpoint", "status", "-w", "json").out().replaceAll("^\\[|]\\s*$", ""))
-                .get(0);
+                .getFirst();
         long first = leader.at("/Status/leader").asLong();
         assertEquals(leader.at("/Status/header/member_id").asLong(), first);
         fleet.host("e1").stop("etcd.service");

@@ -251,7 +251,7 @@ class EtcdUpgradeTest {
     @Test
     void aStackedEtcd37WaitsForASnapshotToo() {
         build(c -> c.etcd(Etcd.stacked()));
-        EtcdClusters.in(lab.fleet).running().get(0).cluster().v2RequestsUntil = Instant.MAX;
+        EtcdClusters.in(lab.fleet).running().getFirst().cluster().v2RequestsUntil = Instant.MAX;
         define(c -> c.kubernetes("1.37.1"));
         isRefused("the etcd member's write-ahead log still has entries of etcd 3.5");
     }
@@ -367,7 +367,7 @@ class EtcdUpgradeTest {
     void aQuotaBelowTheDatabaseIsRefused(boolean stacked) {
         var etcd = stacked ? Etcd.stacked() : Etcd.external();
         build(c -> c.etcd(etcd.extraArgs(Map.of("quota-backend-bytes", "8589934592"))));
-        EtcdClusters.in(lab.fleet).running().get(0).member().bytes = 3L << 30;
+        EtcdClusters.in(lab.fleet).running().getFirst().member().bytes = 3L << 30;
         define(c -> c.etcd(etcd));
         isRefused("3072 MiB, so it would accept no writes with the definition's quota of 2048 MiB");
     }

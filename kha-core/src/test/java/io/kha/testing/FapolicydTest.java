@@ -15,7 +15,7 @@ class FapolicydTest {
             simulated.write("/usr/sbin/fapolicyd", "0755", "root:root", new byte[1]);
             simulated.write("/etc/systemd/system/fapolicyd.service", "[Service]\nExecStart=/usr/sbin/fapolicyd\n");
         }
-        var worker = lab.cluster.workers().get(0).name();
+        var worker = lab.cluster.workers().getFirst().name();
         lab.fleet.host(worker).start("fapolicyd.service");
         var plan = lab.plan();
         assertEquals(List.of(), plan.errors());

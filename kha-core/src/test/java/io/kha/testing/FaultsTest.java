@@ -118,13 +118,13 @@ class FaultsTest {
         var batch = new Batch(List.of(write("/opt/a")), List.of(), sim.epoch);
         assertEquals(
                 OpResult.FENCED,
-                late.execute(batch, Watch.NONE).results().get(0).exit());
+                late.execute(batch, Watch.NONE).results().getFirst().exit());
         assertFalse(sim.host.file("/opt/a").exists());
         other.close();
         assertEquals("", sim.host.holder());
         assertEquals(
                 OpResult.FENCED,
-                late.execute(batch, Watch.NONE).results().get(0).exit());
+                late.execute(batch, Watch.NONE).results().getFirst().exit());
     }
 
     @Test

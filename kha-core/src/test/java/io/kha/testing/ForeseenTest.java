@@ -97,7 +97,7 @@ class ForeseenTest {
     void aUsersStepMayBringTheFile() {
         assertEquals(List.of(), withStep(new Op.WriteFile(CA, "0644", "root:root", Content.of("an authority"))));
         var fetched = withStep(new Op.Exec(List.of("fetch"), null, null, Duration.ofMinutes(1), Map.of()));
-        assertTrue(fetched.size() == 1 && fetched.get(0).startsWith("WARNING"), fetched::toString);
+        assertTrue(fetched.size() == 1 && fetched.getFirst().startsWith("WARNING"), fetched::toString);
     }
 
     private static List<String> withStep(Op op) {

@@ -18,7 +18,8 @@ class FragmentedDatabaseTest {
     private static final long MIB = 1L << 20;
 
     private final Lab lab = Lab.built(new Lab().cluster);
-    private final EtcdCluster etcd = EtcdClusters.in(lab.fleet).running().get(0).cluster();
+    private final EtcdCluster etcd =
+            EtcdClusters.in(lab.fleet).running().getFirst().cluster();
 
     private void sizes(long used, long... members) {
         etcd.liveBytes = used * MIB;
@@ -48,7 +49,7 @@ class FragmentedDatabaseTest {
     void theLeaderComesLast_evenIfItIsAnotherThanInThePlan() {
         sizes(100, 400, 400, 400);
         var plan = lab.plan();
-        assertTrue(plan.steps().get(0).reason().endsWith("ip-10-0-0-1 uses 100 of 400 MiB"), plan::diff);
+        assertTrue(plan.steps().getFirst().reason().endsWith("ip-10-0-0-1 uses 100 of 400 MiB"), plan::diff);
         etcd.leader(member -> member.peerUrl.contains("10.0.0.2"));
         assertEquals(List.of(0, 2, 1), apply(plan));
         lab.isDone();
@@ -63,7 +64,7 @@ class FragmentedDatabaseTest {
         lab.fleet.host("ip-10-0-0-3").fillDisk();
         assertEquals(
                 "etcd's database is fragmented: ip-10-0-0-2 uses 300 of 600 MiB",
-                lab.plan().steps().get(0).reason());
+                lab.plan().steps().getFirst().reason());
         assertEquals(
                 List.of("ip-10-0-0-3 has too little disk space to defragment etcd"),
                 lab.plan().postponed().stream().map(Problem::what).toList());

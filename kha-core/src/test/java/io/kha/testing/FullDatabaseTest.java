@@ -74,7 +74,7 @@ class FullDatabaseTest {
     }
 
     private EtcdCluster etcd() {
-        return EtcdClusters.in(lab.fleet).running().get(0).cluster();
+        return EtcdClusters.in(lab.fleet).running().getFirst().cluster();
     }
 
     /** Fills 2 GiB, of which so many bytes are no history. */
@@ -83,7 +83,7 @@ class FullDatabaseTest {
         etcd.liveBytes = live;
         etcd.historyBytes = 2 * GIB - live;
         etcd.members.values().forEach(member -> member.bytes = 2 * GIB);
-        etcd.alarms.put(EtcdClusters.in(lab.fleet).running().get(0).member().id, "NOSPACE");
+        etcd.alarms.put(EtcdClusters.in(lab.fleet).running().getFirst().member().id, "NOSPACE");
         lab.fleet.forget();
         assertEquals(500, write());
     }
@@ -159,7 +159,7 @@ class FullDatabaseTest {
         if (kind.startsWith("stacked")) {
             var stored = Objects.requireNonNull(etcd().objects.get("configmaps", "kube-system", "kubeadm-config"));
             var flags = Json.readAll(stored.at("/data/ClusterConfiguration").asString())
-                    .get(0)
+                    .getFirst()
                     .at("/etcd/local/extraArgs");
             assertEquals(
                     String.valueOf(4 * GIB),

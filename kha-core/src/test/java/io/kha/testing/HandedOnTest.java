@@ -120,7 +120,7 @@ class HandedOnTest {
         assertEquals(2 * ONE_COPY, sent());
         assertEquals(1, warnings.size(), warnings::toString);
         assertTrue(
-                warnings.get(0)
+                warnings.getFirst()
                         .startsWith(
                                 "ip-10-0-0-20: kubernetes/files: WARNING: the machine that runs kha sends files to this host directly, because it cannot fetch them from ip-10-0-0-"),
                 warnings::toString);

@@ -126,7 +126,7 @@ class HostNetworksTest {
         var built = Lab.built();
         var smaller = new Lab(
                 built.cluster.with(c -> c.network(Cni.bridge("10.244.0.0/16").mtu(1400))), built.fleet);
-        assertTrue(smaller.findings("network/routes").get(0).contains("1500, but the definition has 1400"));
+        assertTrue(smaller.findings("network/routes").getFirst().contains("1500, but the definition has 1400"));
     }
 
     @Test
@@ -134,7 +134,8 @@ class HostNetworksTest {
         var built = Lab.built();
         pods(built, 0);
         built.fleet.host(WORKER).write(MTU, "1400\n");
-        assertTrue(built.findings("network/routes").get(0).contains("an MTU of 1500, but the network's MTU is 1400"));
+        assertTrue(
+                built.findings("network/routes").getFirst().contains("an MTU of 1500, but the network's MTU is 1400"));
         assertTrue(built.plan().diff().contains("new pods get an MTU of 1400, and running pods keep 1500"));
         pods(built, 1400);
         pods(

@@ -115,7 +115,7 @@ class ImagesTest {
         HostParts.of(lab.fleet.host(WORKER)).containers.removeImage(Engine.CONTAINERD, SHOP);
         var findings = lab.findings("images/loaded");
         assertEquals(1, findings.size());
-        assertTrue(findings.get(0).contains(SHOP), findings::toString);
+        assertTrue(findings.getFirst().contains(SHOP), findings::toString);
 
         var without = new Lab(SMALL, lab.fleet);
         without.apply().orThrow();

@@ -41,7 +41,7 @@ class KubectlUsersTest {
                 .write("/root/.kube/config", "server: https://10.9.9.9:6443\ncertificate-authority-data: QQ==\n");
         var errors = lab.plan().errors();
         assertEquals(1, errors.size(), errors::toString);
-        assertTrue(errors.get(0).what().contains("another cluster"), errors::toString);
+        assertTrue(errors.getFirst().what().contains("another cluster"), errors::toString);
     }
 
     @Test

@@ -29,7 +29,7 @@ class KubeletStartsTest {
     private static void isNamedAndMended(Lab lab, String what) {
         var found = lab.findings(CHECK);
         assertEquals(1, found.size(), found::toString);
-        assertTrue(found.get(0).contains("ip-10-0-0-11: " + what), found::toString);
+        assertTrue(found.getFirst().contains("ip-10-0-0-11: " + what), found::toString);
         assertTrue(!lab.fleet.host("ip-10-0-0-11").unit("kubelet.service").isActive());
         lab.apply().orThrow();
         lab.isDone();

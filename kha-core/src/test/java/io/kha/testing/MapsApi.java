@@ -26,7 +26,7 @@ record MapsApi(ClusterApi nodes) implements ClusterApi, Step {
 
     @Override
     public List<Placement> placements() {
-        var first = nodes.placements().get(0);
+        var first = nodes.placements().getFirst();
         return List.of(first, Placement.onApi(this).after(first.step().id()));
     }
 

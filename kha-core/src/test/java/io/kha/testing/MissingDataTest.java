@@ -82,7 +82,7 @@ class MissingDataTest {
 
         var removed = site.plan(cluster).errors();
         assertEquals(List.of("h2", "h3"), removed.stream().map(Problem::where).toList(), removed::toString);
-        assertTrue(removed.get(0).remedy().contains("Then remove the host"), removed::toString);
+        assertTrue(removed.getFirst().remedy().contains("Then remove the host"), removed::toString);
         Site.create(site.served("h1").orElseThrow(), "later");
         var stale = assertThrows(KhaException.class, () -> site.with(kha -> kha.backup(cluster, site.newFile(), "h3")));
         assertTrue(stale.getMessage().contains("h1 has newer data"), stale::getMessage);
@@ -139,7 +139,7 @@ class MissingDataTest {
         var cluster = built(kind, "h1 h2 h3");
         site.bootWithoutDisk(List.of("h1"));
         site.backup(cluster); // of the others
-        Operator.run(site, site.plan(cluster).errors().get(0).remedy());
+        Operator.run(site, site.plan(cluster).errors().getFirst().remedy());
         site.apply(cluster);
         assertEquals(Set.of("orders"), Site.names(site.served("h1").orElseThrow()));
         assertEquals("[]", site.findings(cluster));

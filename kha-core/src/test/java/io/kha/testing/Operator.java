@@ -62,8 +62,8 @@ final class Operator {
     /** A nightly job, which nobody watches. */
     void backUp(Cluster cluster) {
         try {
-            backups.add(0, Map.entry(site.backup(cluster), cluster.kubernetes()));
-            log.add("backup " + backups().get(0).file().getFileName() + " " + describe(cluster));
+            backups.addFirst(Map.entry(site.backup(cluster), cluster.kubernetes()));
+            log.add("backup " + backups().getFirst().file().getFileName() + " " + describe(cluster));
         } catch (KhaException refused) {
             log.add("backup " + describe(cluster) + ": " + refused.getMessage());
         }
@@ -256,7 +256,7 @@ final class Operator {
             log.add("  refused: " + refused.getMessage());
             return follow(cluster, List.of(Problem.error("", "", refused.getMessage())));
         }
-        backups.add(0, Map.entry(file, cluster.kubernetes()));
+        backups.addFirst(Map.entry(file, cluster.kubernetes()));
         return restored(cluster, Problem.error("", "", ""));
     }
 
@@ -271,8 +271,9 @@ final class Operator {
                 controller.carryOut(kha -> kha.restore(cluster, backup.getKey()), true);
                 return cluster;
             }
-            if (errors.size() == 1 && errors.get(0).what().startsWith("members that the definition lacks still run")) {
-                hostsIn(errors.get(0).what()).forEach(host -> site.fleet.crash(site.fleet.host(host.name())));
+            if (errors.size() == 1
+                    && errors.getFirst().what().startsWith("members that the definition lacks still run")) {
+                hostsIn(errors.getFirst().what()).forEach(host -> site.fleet.crash(site.fleet.host(host.name())));
                 controller.carryOut(kha -> kha.restore(cluster, backup.getKey()), true);
                 return cluster;
             }
@@ -315,8 +316,8 @@ final class Operator {
         var host = site.fleet.host(found.group(1));
         for (var command : found.group(2).split("; ")) {
             var words = List.of(command.replace("'", "").split(" "));
-            var last = words.get(words.size() - 1);
-            switch (words.get(0)) {
+            var last = words.getLast();
+            switch (words.getFirst()) {
                 case "rm" -> words.subList(2, words.size()).forEach(host::delete);
                 case "systemctl" -> host.stop(last);
                 case "docker" -> host.removeContainer(last);

@@ -72,8 +72,8 @@ class ParallelTest {
                 Thread.onSpinWait();
             }
             var reply = sim.connection.execute(new Batch(List.of(wait), List.of(), sim.epoch), watch);
-            assertTrue(reply.results().get(0).ok());
-            assertTrue(made.get(10, TimeUnit.SECONDS).results().get(0).ok());
+            assertTrue(reply.results().getFirst().ok());
+            assertTrue(made.get(10, TimeUnit.SECONDS).results().getFirst().ok());
         } finally {
             threads.shutdownNow();
         }

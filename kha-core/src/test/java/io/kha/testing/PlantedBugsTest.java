@@ -299,7 +299,7 @@ class PlantedBugsTest {
     /** Every batch begins with a wait that is told a private key: plans and events show what is waited for, and not the command. */
     private static final class Telling extends Between {
         private static final String KEY = Base64.getMimeEncoder()
-                .encodeToString(Lab.KEYS.get(0).getPrivate().getEncoded());
+                .encodeToString(Lab.KEYS.getFirst().getPrivate().getEncoded());
 
         Telling(Transport to) {
             super(to);

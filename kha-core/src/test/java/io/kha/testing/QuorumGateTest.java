@@ -168,11 +168,11 @@ class QuorumGateTest {
             all.add(List.copyOf(sofar));
             return;
         }
-        int first = sofar.isEmpty() ? 0 : from.applyAsInt(sofar.get(sofar.size() - 1));
+        int first = sofar.isEmpty() ? 0 : from.applyAsInt(sofar.getLast());
         for (int i = first; i < State.values().length; i++) {
             sofar.add(State.values()[i]);
             grow(sofar, n, from, all);
-            sofar.remove(sofar.size() - 1);
+            sofar.removeLast();
         }
     }
 
@@ -215,7 +215,7 @@ class QuorumGateTest {
             var etcd = EtcdClusters.in(lab.fleet);
             var running = List.copyOf(etcd.running());
             if (reason == Reason.STRANGER_DOWN) {
-                EtcdClusters.add(running.get(0).cluster(), "stranger", "https://10.9.9.9:2380", false);
+                EtcdClusters.add(running.getFirst().cluster(), "stranger", "https://10.9.9.9:2380", false);
             }
             for (int i = 0; i < states.size(); i++) {
                 var host = lab.fleet.host(cluster.etcdMembers().get(i).name());

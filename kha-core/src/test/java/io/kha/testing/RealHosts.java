@@ -27,7 +27,7 @@ final class RealHosts {
         this.values = values;
         var hosts = new ArrayList<Host>();
         recording
-                .get(0)
+                .getFirst()
                 .get("hosts")
                 .properties()
                 .forEach(h -> hosts.add(Host.of(h.getKey(), h.getValue().asString())));

@@ -122,7 +122,7 @@ final class Replay {
         var result = way.connection()
                 .execute(new Batch(List.of(op), List.of(), epoch), Watch.NONE)
                 .results()
-                .get(0);
+                .getFirst();
         var recorded = values.value(line.get("result"), OpResult.class);
         compared++;
         var difference = likeness.difference(op, recorded, result);

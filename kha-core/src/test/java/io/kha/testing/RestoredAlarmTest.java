@@ -22,7 +22,7 @@ class RestoredAlarmTest {
     private final Lab lab = Lab.built();
 
     private EtcdCluster etcd() {
-        return EtcdClusters.in(lab.fleet).running().get(0).cluster();
+        return EtcdClusters.in(lab.fleet).running().getFirst().cluster();
     }
 
     @Test
@@ -61,7 +61,7 @@ class RestoredAlarmTest {
         var events = new ArrayList<RunEvent>();
         try (var kha =
                 Kha.over(lab.fleet, o -> o.api(Lab.API).executor(Runnable::run).listener(events::add))) {
-            var damaged = EtcdClusters.in(lab.fleet).running().get(0);
+            var damaged = EtcdClusters.in(lab.fleet).running().getFirst();
             etcd().alarms.put(damaged.member().id, "CORRUPT");
             var said = assertThrows(KhaException.class, () -> kha.backup(lab.cluster, backup))
                     .getMessage();

@@ -38,7 +38,7 @@ class SigningKeysTest {
     private static void one(List<?> said, String... fragments) {
         assertEquals(1, said.size(), said::toString);
         for (var fragment : fragments) {
-            assertTrue(said.get(0).toString().contains(fragment), said::toString);
+            assertTrue(said.getFirst().toString().contains(fragment), said::toString);
         }
     }
 

@@ -32,7 +32,7 @@ final class Sim {
     }
 
     OpResult run(Op op) throws InterruptedException {
-        return run(List.of(op)).results().get(0);
+        return run(List.of(op)).results().getFirst();
     }
 
     @SuppressWarnings("unchecked")

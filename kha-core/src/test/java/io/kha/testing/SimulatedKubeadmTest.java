@@ -34,7 +34,7 @@ class SimulatedKubeadmTest {
     @CsvSource({"1.23.17, master", "1.24.17, master control-plane", "1.25.16, control-plane"})
     void mastersHaveTheTaintsOfTheirVersion(String version, String taints) {
         var lab = lab(version, Cni.bridge("10.244.0.0/16"));
-        var etcd = EtcdClusters.in(lab.fleet).running().get(0).cluster();
+        var etcd = EtcdClusters.in(lab.fleet).running().getFirst().cluster();
         var node = etcd.objects.get(new ApiPath("v1", "", "nodes", "ip-10-0-0-1", "", Map.of()));
         assertEquals(
                 List.of(taints.split(" ")),

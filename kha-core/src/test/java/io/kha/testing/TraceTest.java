@@ -111,7 +111,7 @@ class TraceTest {
         for (int i = 0; i < 3 && !other; i++) {
             var there = elsewhere(i);
             assertIterableEquals(here.subList(1, here.size()), there.subList(1, there.size()));
-            other = !there.get(0).equals(here.get(0));
+            other = !there.getFirst().equals(here.getFirst());
         }
         assertTrue(other, "sets without an order go another way there");
     }

@@ -185,7 +185,7 @@ final class Trial {
                 fleet.host("ip-10-0-0-3").stop("kha-nginx.service");
                 fleet.parts()
                         .runProgram(fleet.host("ip-10-0-0-12"), List.of("kubeadm", "reset", "--force"), new byte[0]);
-                var objects = ApiServers.in(fleet).all().get(0).etcd().objects;
+                var objects = ApiServers.in(fleet).all().getFirst().etcd().objects;
                 objects.remove(ApiPath.of(MapsApi.MAPS.get(0)));
                 objects.put(ApiPath.of(MapsApi.MAPS.get(1)), Json.object());
             }
@@ -229,7 +229,7 @@ final class Trial {
         lab.fleet.log().forEach(e -> texts.add(e.toString()));
         texts.addAll(invariants.processes());
         SECRETS.in(texts).ifPresent(invariants::broken);
-        return invariants.broken().isEmpty() ? "" : line(invariants.broken().get(0));
+        return invariants.broken().isEmpty() ? "" : line(invariants.broken().getFirst());
     }
 
     /** The same when nothing goes wrong. */

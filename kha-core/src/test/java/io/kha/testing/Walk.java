@@ -134,7 +134,7 @@ final class Walk {
     }
 
     private Cluster latest(int team) {
-        return definitions.get(team).get(definitions.get(team).size() - 1);
+        return definitions.get(team).getLast();
     }
 
     private <T> T any(List<T> all) {

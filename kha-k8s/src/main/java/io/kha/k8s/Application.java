@@ -139,7 +139,7 @@ public final class Application {
                 .map(NodesPart::address)
                 .filter(address -> !address.isEmpty())
                 .toList();
-        return new NodePort(nodes, ports.isEmpty() ? 0 : (int) ports.get(0).number("nodePort"));
+        return new NodePort(nodes, ports.isEmpty() ? 0 : (int) ports.getFirst().number("nodePort"));
     }
 
     /** Sets the number of pods. */
@@ -197,14 +197,14 @@ public final class Application {
 
     private Workload deployment() {
         if (deployments.size() == 1) {
-            return deployments.get(0);
+            return deployments.getFirst();
         }
         throw ErrorCode.INVALID_CALL.exception(
                 deployments.isEmpty()
                         ? "the manifest has no Deployment: only Deployments and ReplicationControllers can be exposed, scaled and rolled"
                         : "the manifest has several Deployments: name one of them, as in Application.named(client, \""
-                                + deployments.get(0).namespace() + "\", \""
-                                + deployments.get(0).name() + "\")");
+                                + deployments.getFirst().namespace() + "\", \""
+                                + deployments.getFirst().name() + "\")");
     }
 
     /** The application's Deployments. */

@@ -170,7 +170,7 @@ class HungServerTest {
             server.writing = SHORT.read().plusSeconds(1);
             var op = ObjectOps.create("create", "/api/v1/nodes", "/api/v1/nodes/x", io.kha.transport.Content.of("{}"));
             var reply = api.execute(new Batch(List.of(op), List.of(), 1), Watch.NONE);
-            assertTrue(reply.results().get(0).ok());
+            assertTrue(reply.results().getFirst().ok());
         }
     }
 

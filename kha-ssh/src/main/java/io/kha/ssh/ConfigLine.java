@@ -19,7 +19,7 @@ record ConfigLine(String place, String typed, List<String> words, List<List<Conf
     }
 
     String value() {
-        return words.get(0);
+        return words.getFirst();
     }
 
     IllegalArgumentException refused(String why) {

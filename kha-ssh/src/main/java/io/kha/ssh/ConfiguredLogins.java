@@ -93,7 +93,7 @@ final class ConfiguredLogins {
         if (way.isEmpty()) {
             return null;
         }
-        var last = way.get(way.size() - 1);
+        var last = way.getLast();
         if (behind.contains(last) || behind.size() > MOST_JUMPS) {
             throw new IllegalArgumentException("the jump host " + last
                     + " is reached by way of itself; give it ProxyJump none, above the other lines");

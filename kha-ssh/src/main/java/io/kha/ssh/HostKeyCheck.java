@@ -150,7 +150,7 @@ final class HostKeyCheck implements HostKeyVerifier {
             return null;
         }
         if (!lines.isEmpty()) {
-            var line = lines.get(0);
+            var line = lines.getFirst();
             return Statement.of("the host key has changed")
                     .detail(": ", "the host shows " + key + ", " + line.place() + " has " + line.key())
                     .detail(

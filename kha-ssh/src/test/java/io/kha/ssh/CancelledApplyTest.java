@@ -371,7 +371,7 @@ class CancelledApplyTest extends WithSshd {
                 assertTrue(System.nanoTime() - start < 2.5e9);
                 assertEquals(
                         ErrorCode.DEADLINE_EXCEEDED,
-                        outcome.diagnostics().get(0).code());
+                        outcome.diagnostics().getFirst().code());
                 assertTrue(assertInstanceOf(Outcome.Cancelled.class, outcome)
                         .remaining()
                         .saved());

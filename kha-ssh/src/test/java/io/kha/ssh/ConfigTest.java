@@ -234,7 +234,7 @@ class ConfigTest extends WithSshd {
                     .config(config("Host inner\nUser nobody\nProxyJump gate\nHost inner gate\nHostName 127.0.0.1\nPort "
                             + sshd.port))
                     .logins(inventory);
-            try (var first = ssh.connect(inventory.hosts().get(0))) {
+            try (var first = ssh.connect(inventory.hosts().getFirst())) {
                 assertEquals(ME, whoami(ssh, Host.of("127.0.0.9")), first::toString);
             }
             assertEquals(4, sshd.log().split("Accepted publickey", -1).length, "two hosts, and the jump host once");
@@ -258,7 +258,7 @@ class ConfigTest extends WithSshd {
                     folder.resolve("hosts"),
                     "[masters]\nm1 ip=192.0.2.1 ansible_host=127.0.0.1 ansible_port=%d ansible_user=%s ansible_ssh_private_key_file=%s"
                             .formatted(port, ME, folder.resolve("user"))));
-            var host = inventory.hosts().get(0);
+            var host = inventory.hosts().getFirst();
             var common = Ssh.as("nobody").knownHosts();
             var unknown = common.logins(inventory).unknownHostKeys(of(host));
             assertEquals(Map.of("[127.0.0.1]:" + port, sshd.fingerprint("host_ed25519") + " (ssh-ed25519)"), unknown);

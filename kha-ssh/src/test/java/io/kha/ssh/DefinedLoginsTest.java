@@ -36,7 +36,7 @@ class DefinedLoginsTest extends WithSshd {
     }
 
     private static void connects(Ssh ssh, Cluster cluster) throws InterruptedException {
-        ssh.connect(cluster.masters().get(0), cluster).close();
+        ssh.connect(cluster.masters().getFirst(), cluster).close();
     }
 
     private static void fails(Ssh ssh, Cluster cluster, String words) {
@@ -60,7 +60,7 @@ class DefinedLoginsTest extends WithSshd {
                     List.of("[127.0.0.1]:" + inner.port),
                     List.copyOf(bare.unknownHostKeys(cluster).keySet()));
             Files.copy(known(inner), folder.resolve("later"));
-            var leaving = cluster.leaving().get(0);
+            var leaving = cluster.leaving().getFirst();
             try (var first = bare.connect(leaving, cluster)) {
                 bare.connect(leaving, cluster).close();
                 first.tunnel(Sshd.ADDRESS, inner.port).close();

@@ -118,9 +118,9 @@ class HostKeyMatrixTest {
     private List<String> ask(Server server) throws Exception {
         var settings = new ArrayList<>(List.of("ListenAddress ::1", "MaxStartups 200"));
         if (!server.signed.isEmpty()) {
-            Path key = keys.get(server.keys.get(0));
+            Path key = keys.get(server.keys.getFirst());
             var words = new ArrayList<>(List.of("ssh-keygen", "-q", "-I", "test", "-s"));
-            words.add(keys.get(server.signed.get(0)).toString());
+            words.add(keys.get(server.signed.getFirst()).toString());
             words.addAll(server.signed.subList(1, server.signed.size()));
             words.add(key + ".pub");
             Sshd.run(0, words.toArray(String[]::new));
@@ -128,7 +128,7 @@ class HostKeyMatrixTest {
         }
         try (var sshd = Sshd.start(folder, server.keys, settings.toArray(String[]::new))) {
             for (Case known : server.cases()) {
-                List<Path> written = write(known, server.keys.get(0), sshd.port);
+                List<Path> written = write(known, server.keys.getFirst(), sshd.port);
                 int n = combinations.size();
                 var c = new Combination(server.name, server.stricter, known, "kha" + n, "openssh" + n);
                 combinations.add(c);

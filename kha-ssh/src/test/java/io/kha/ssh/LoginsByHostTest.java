@@ -47,7 +47,7 @@ class LoginsByHostTest extends WithSshd {
     }
 
     private static void connects(Ssh ssh, Cluster cluster) throws InterruptedException {
-        ssh.connect(cluster.masters().get(0), cluster).close();
+        ssh.connect(cluster.masters().getFirst(), cluster).close();
     }
 
     private static String refused(Kind kind, Ssh ssh, Cluster cluster) {

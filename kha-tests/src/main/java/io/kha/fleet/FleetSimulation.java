@@ -35,8 +35,8 @@ public final class FleetSimulation {
                 if (lab != null) {
                     System.out.println(lab.get(30, TimeUnit.MINUTES));
                 }
-                System.out.println("\n== Nights of " + names.get(0) + ", every " + args[3] + " s, and a drill");
-                NightScenario.run(testbed, names.get(0), Duration.ofSeconds(Integer.parseInt(args[3])));
+                System.out.println("\n== Nights of " + names.getFirst() + ", every " + args[3] + " s, and a drill");
+                NightScenario.run(testbed, names.getFirst(), Duration.ofSeconds(Integer.parseInt(args[3])));
                 System.out.println(
                         "\n== An upgrade in waves that tolerates one failure in ten; every fifth cluster has a broken mirror");
                 UpgradeScenario.run(testbed, names);

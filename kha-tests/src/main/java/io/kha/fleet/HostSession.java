@@ -86,7 +86,7 @@ final class HostSession implements AutoCloseable {
             }
             case ADVANCE -> fleet.advance(request.argument(0, Duration.class));
             case JOURNAL -> result = hosts.journal();
-            case DELETE_FILE -> fleet.hosts().get(0).delete(request.argument(0, String.class));
+            case DELETE_FILE -> fleet.hosts().getFirst().delete(request.argument(0, String.class));
             case BREAK_MIRROR ->
                 fleet.failAlways(
                         point -> point.is(Op.Install.class), Fault.exit(100, "E: Failed to fetch: 404 Not Found"));

@@ -11,7 +11,7 @@ public final class TrainingRun {
     private TrainingRun() {}
 
     public static void main(String[] args) throws IOException, InterruptedException {
-        var name = Definitions.names(1).get(0);
+        var name = Definitions.names(1).getFirst();
         var hosts = SimulatedFleet.of(Definitions.cluster(name));
         try (var temporal = new LocalTemporal();
                 var _ = new FleetWorker(temporal.client(), _ -> hosts, Definitions::secret, Definitions.DOWNLOADS, 1)) {

@@ -41,7 +41,7 @@ final class WorkerPool implements AutoCloseable {
     }
 
     synchronized void killOldest() throws IOException {
-        kill(workers.get(0).pid());
+        kill(workers.getFirst().pid());
     }
 
     /** Returns false if no worker has this process id any more. */

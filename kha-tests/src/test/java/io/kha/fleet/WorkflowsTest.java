@@ -133,7 +133,8 @@ class WorkflowsTest {
         assertTrue(history.text().contains("/etc/kubernetes/pki/ca.key"), "the plan is searched too");
         assertFalse(history.hasSecret());
         for (var file : List.of("pki/ca.key", "admin.conf")) {
-            assertTrue(new History(0, 0, machines.hosts().get(0).text("/etc/kubernetes/" + file)).hasSecret(), file);
+            assertTrue(
+                    new History(0, 0, machines.hosts().getFirst().text("/etc/kubernetes/" + file)).hasSecret(), file);
         }
     }
 
@@ -179,7 +180,7 @@ class WorkflowsTest {
         fleet.cluster("stopped").stop();
         workflows.await("stopped", Phase.STOPPED);
         var machines = hosts.get("stopped");
-        assertEquals("", machines.hosts().get(0).holder());
+        assertEquals("", machines.hosts().getFirst().holder());
         assertTrue(machines.log().stream().noneMatch(op -> op.what().startsWith("run kubeadm join")));
         assertFalse(workflows.state("stopped").resume);
         machines.clearFailures();
@@ -207,7 +208,7 @@ class WorkflowsTest {
         awaitRecovery("kept");
         assertFalse(machines.failuresPending());
 
-        var master = machines.hosts().get(0);
+        var master = machines.hosts().getFirst();
         var before = master.text("/etc/kubernetes/pki/apiserver.crt");
         machines.killAt(point -> new Op.Remove("/etc/kubernetes/pki/etcd/server.crt").equals(point.op()));
         machines.advance(Duration.ofDays(340));
@@ -231,7 +232,7 @@ class WorkflowsTest {
         var names = List.of("first", "full", "drifted");
         healthy("first");
         healthy("full").failAt(point -> point.is(Op.Install.class), Fault.diskFull());
-        healthy("drifted").hosts().get(0).delete(SYSCTL);
+        healthy("drifted").hosts().getFirst().delete(SYSCTL);
         var result = Usage.upgrade(fleet, names);
         assertTrue(
                 result.toString().startsWith("stopped in wave 2: 1 upgraded, 0 under way, 1 failed"), result::toString);
@@ -242,8 +243,12 @@ class WorkflowsTest {
         assertEquals(Set.of("drifted"), result.failed.keySet(), result::toString);
         assertTrue(result.failed.get("drifted").contains("pending changes"), result::toString);
         assertEquals(List.of(), hosts.get("drifted").log());
-        assertTrue(
-                hosts.get("full").hosts().get(0).installed("kubelet").version().startsWith("1.37.0"));
+        assertTrue(hosts.get("full")
+                .hosts()
+                .getFirst()
+                .installed("kubelet")
+                .version()
+                .startsWith("1.37.0"));
     }
 
     @Test

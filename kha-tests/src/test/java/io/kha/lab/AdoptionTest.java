@@ -44,7 +44,7 @@ class AdoptionTest extends OnTheLab {
     private static final String EDIT = "kube-scheduler.yaml is edited: --v was set by hand";
 
     private Cluster read() {
-        return kha.adopt(Host.of(cluster.masters().get(0).address()));
+        return kha.adopt(Host.of(cluster.masters().getFirst().address()));
     }
 
     /** The definition as it is now, with what new hosts of the lab need. */
@@ -181,10 +181,10 @@ class AdoptionTest extends OnTheLab {
     @Test
     @Order(4)
     void aSettingChangesAndMastersLeave() {
-        become(kept().with(c -> c.masters(cluster.masters().get(0))
+        become(kept().with(c -> c.masters(cluster.masters().getFirst())
                 .leaving(cluster.masters().subList(1, 3))
                 .kubeadm(k -> k.extraArgs(Kubeadm.Component.SCHEDULER, Map.of("v", "2")))));
-        assertEquals(List.of(cluster.masters().get(0)), read().masters());
+        assertEquals(List.of(cluster.masters().getFirst()), read().masters());
         assertEquals(Map.of("v", "2"), read().kubeadm().extraArgs(Kubeadm.Component.SCHEDULER));
     }
 

@@ -25,7 +25,7 @@ class BrokenClusterTest extends OnTheLab {
     /** What takes a minute to be seen, all at once. */
     @Test
     void kubeletSchedulersAndStandbysThatAreGone() {
-        var worker = cluster.workers().get(0).name();
+        var worker = cluster.workers().getFirst().name();
         var two = masters().subList(0, 2);
         script.ssh(worker, "systemctl stop kubelet");
         masters().forEach(master -> takeAway(master, "kube-scheduler"));

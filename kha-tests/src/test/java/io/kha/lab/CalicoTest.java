@@ -110,7 +110,8 @@ class CalicoTest extends OnTheLab {
         assertEquals(
                 List.of("quay.io/calico/node:v" + NEWER, "quay.io/calico/node:v" + NEWER),
                 items("-n calico-system pods -l k8s-app=calico-node").stream()
-                        .map(pod -> pod.at("spec", "containers").items().get(0).text("image"))
+                        .map(pod ->
+                                pod.at("spec", "containers").items().getFirst().text("image"))
                         .toList());
         enforcesPolicies(next);
     }

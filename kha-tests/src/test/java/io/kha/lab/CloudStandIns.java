@@ -74,14 +74,14 @@ final class CloudStandIns implements AutoCloseable {
     private void work() {
         var connected = "";
         for (; !closed; OnTheLab.pause(Duration.ofSeconds(2))) {
-            var services = script.ssh(two.get(0).name(), KUBECTL + SERVICES).strip();
+            var services = script.ssh(two.getFirst().name(), KUBECTL + SERVICES).strip();
             if (services.contains(":") && !services.equals(connected)) {
                 System.out.println("    the network leads the Services to " + services);
                 connect(services.split(" "));
                 connected = services;
             }
             if (controlling) {
-                System.out.print(script.ssh(two.get(0).name(), KUBECTL + INITIALIZE));
+                System.out.print(script.ssh(two.getFirst().name(), KUBECTL + INITIALIZE));
             }
         }
     }

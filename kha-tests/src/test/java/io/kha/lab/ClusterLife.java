@@ -187,7 +187,7 @@ final class ClusterLife {
     }
 
     private void letAWorkerLeave() {
-        var leaving = cluster.workers().get(0);
+        var leaving = cluster.workers().getFirst();
         var staying = cluster.workers().subList(1, cluster.workers().size());
         var without = cluster.with(c -> c.workers(staying));
         become("a worker left", without.with(c -> c.leaving(List.of(leaving))));
@@ -301,7 +301,7 @@ final class ClusterLife {
     }
 
     private String master() {
-        return cluster.masters().get(0).name();
+        return cluster.masters().getFirst().name();
     }
 
     private <T> T ask(Request<T> request) {

@@ -65,7 +65,9 @@ class CompanyNetworkTest {
     /** True from the middle of kubeadm's upgrade on. */
     private boolean apiServerHas(String version) {
         return new LabScript()
-                .ssh(lab.cluster().masters().get(0).name(), "cat /etc/kubernetes/manifests/kube-apiserver.yaml || true")
+                .ssh(
+                        lab.cluster().masters().getFirst().name(),
+                        "cat /etc/kubernetes/manifests/kube-apiserver.yaml || true")
                 .contains("kube-apiserver:v" + version);
     }
 }

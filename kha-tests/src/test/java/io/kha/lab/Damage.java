@@ -35,7 +35,7 @@ enum Damage {
     WORKER(4) {
         @Override
         void on(OnTheLab test, Random random) {
-            reset(test, test.cluster.workers().get(0).name());
+            reset(test, test.cluster.workers().getFirst().name());
         }
     },
     /** One master is no node any more, and its certificates are gone. */

@@ -149,18 +149,18 @@ class DamagedMastersTest extends OnTheLab {
         var reports = new ArrayList<Report>();
         eventually("the cause is first", Duration.ofMinutes(2), () -> {
             var report = asking.verify(defined);
-            reports.add(0, report);
+            reports.addFirst(report);
             assertFalse((report + " " + report.findings()).contains("restore"), report::toString);
             var line = report.toString().lines().skip(1).findFirst().orElse("");
             boolean first = line.startsWith("  cause: " + String.join(", ", hosts)) && line.contains(cause);
             return first && tolerates(report, tolerance) ? "" : report.toString();
         });
-        System.out.println(reports.get(0));
-        var problem = reports.get(0).diagnostics().stream()
-                .filter(it -> it.hosts().contains(hosts.get(0)) && it.what().contains(cause))
+        System.out.println(reports.getFirst());
+        var problem = reports.getFirst().diagnostics().stream()
+                .filter(it -> it.hosts().contains(hosts.getFirst()) && it.what().contains(cause))
                 .findFirst()
                 .orElseThrow();
-        return problem.remedies().get(0).actions().get(0);
+        return problem.remedies().getFirst().actions().getFirst();
     }
 
     private static boolean tolerates(Report report, int failures) {

@@ -125,7 +125,7 @@ abstract class Disturbed extends OnTheLab {
     /** Of each etcd member whether it was started, and whether it is a learner. */
     private List<String> members() {
         var list = script.ssh(
-                masters().get(0),
+                masters().getFirst(),
                 (docker() ? "docker exec -e ETCDCTL_API=3 kha-etcd " : "ETCDCTL_API=3 ")
                         + "etcdctl --endpoints=https://127.0.0.1:2379 --cacert=/etc/kubernetes/pki/etcd/ca.crt"
                         + " --cert=/etc/kubernetes/pki/etcd/server.crt --key=/etc/kubernetes/pki/etcd/server.key member list");

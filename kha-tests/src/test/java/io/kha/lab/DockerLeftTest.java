@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class DockerLeftTest extends OnTheLab {
     @Test
     void nodesMoveToContainerd() {
-        become(cluster.with(c -> c.masters(cluster.masters().get(0))));
+        become(cluster.with(c -> c.masters(cluster.masters().getFirst())));
         become(cluster);
         var lasting =
                 "sha256sum /etc/kubernetes/manifests/* /etc/kubernetes/pki/*.crt /etc/kha/keepalived.conf /usr/bin/kube*";

@@ -87,9 +87,9 @@ class DrilledClusterTest extends OnTheLab {
         var times = Stream.generate(() -> kha.run(drill).orThrow())
                 .limit(10)
                 .map(report -> report.acts()
-                        .get(0)
+                        .getFirst()
                         .failovers()
-                        .get(0)
+                        .getFirst()
                         .after()
                         .orElseThrow()
                         .toMillis())
@@ -202,7 +202,7 @@ class DrilledClusterTest extends OnTheLab {
                 } else {
                     var report = drilled(drill);
                     assertFalse(report.passed());
-                    var problem = report.acts().get(0).problem();
+                    var problem = report.acts().getFirst().problem();
                     assertTrue(problem.contains("no host took over from " + leader), report::toString);
                 }
             } finally {

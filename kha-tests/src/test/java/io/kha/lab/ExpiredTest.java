@@ -37,7 +37,7 @@ class ExpiredTest extends OnTheLab {
     void oneApplyBringsTheClusterBack() {
         become(cluster);
         var kubeadm = !binaries;
-        var worker = cluster.workers().get(0).name();
+        var worker = cluster.workers().getFirst().name();
         cluster.hosts().forEach(host -> script.ssh(host.name(), "systemctl stop kubelet"));
         if (kubeadm) {
             cluster.hosts().forEach(host -> expireKubelet(host.name()));
@@ -50,7 +50,7 @@ class ExpiredTest extends OnTheLab {
 
         var report = kha.verify(cluster);
         System.out.println(report);
-        var cause = report.findings().get(0);
+        var cause = report.findings().getFirst();
         assertTrue(
                 cause.what().contains("certificates have expired")
                         && cause.remedy().startsWith("apply the plan of kha.renew(cluster)"),

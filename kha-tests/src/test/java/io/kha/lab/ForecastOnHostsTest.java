@@ -47,7 +47,7 @@ class ForecastOnHostsTest extends OnTheLab {
 
     @Test
     void theDrainsDoAsTheForecastSays() {
-        var unequal = cluster.with(c -> c.workers(cluster.workers().get(0))
+        var unequal = cluster.with(c -> c.workers(cluster.workers().getFirst())
                 .pools(Pool.named("small")
                         .hosts(cluster.workers().subList(1, 2))
                         .kubelet(Map.of("systemReserved", Map.of("memory", "2Gi")))));

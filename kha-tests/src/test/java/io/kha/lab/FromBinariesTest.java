@@ -185,7 +185,7 @@ class FromBinariesTest extends OnTheLab {
         var outside = OutsideAuthority.in(folder);
         var text = "a 'b' \"c\" \\ $HOME ${d} `e` %n #";
         var small = with("cluster-name", text)
-                .with(c -> c.masters(units.masters().get(0))
+                .with(c -> c.masters(units.masters().getFirst())
                         .binaries(units.binaries().orElseThrow().ecdsa().environmentFiles()));
         outside.sign(kha.requests(outside.of(small)), 90);
         outside.wrongFilesAreRefused(kha, small);

@@ -33,8 +33,8 @@ class HandoverOnHostsTest extends OnTheLab {
 
     private static final Set<String> STEPS = Set.of("kubernetes/files", "images/loaded");
 
-    private final String bridge = Command.run(
-                    List.of("ip", "-o", "route", "get", cluster.masters().get(0).address()))
+    private final String bridge = Command.run(List.of(
+                    "ip", "-o", "route", "get", cluster.masters().getFirst().address()))
             .orFail("ip route")
             .replaceAll("(?s).* dev (\\S+).*", "$1");
 
@@ -53,7 +53,7 @@ class HandoverOnHostsTest extends OnTheLab {
     @Test
     @Order(2)
     void aBlockedHostGetsItsFilesFromTheController() throws IOException {
-        var worker = cluster.workers().get(0).name();
+        var worker = cluster.workers().getFirst().name();
         onAll("rm /usr/bin/kubectl");
         script.ssh(
                 worker,

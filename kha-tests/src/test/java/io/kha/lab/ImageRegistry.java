@@ -122,7 +122,7 @@ final class ImageRegistry implements AutoCloseable {
         try (exchange) {
             var parts =
                     new ArrayList<>(List.of(exchange.getRequestURI().getPath().split("/")));
-            var last = parts.get(parts.size() - 1);
+            var last = parts.getLast();
             if (parts.size() < 5) {
                 exchange.sendResponseHeaders(200, -1);
             } else if (parts.get(parts.size() - 2).equals("manifests")) {

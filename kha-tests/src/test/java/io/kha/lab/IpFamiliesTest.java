@@ -85,7 +85,7 @@ class IpFamiliesTest extends OnTheLab {
         script.boot(first);
         clean(defined, "healthy", Duration.ofMinutes(3));
         assertNotEquals(first, holder());
-        allAnswer(first, others.get(0));
+        allAnswer(first, others.getFirst());
         var again = kha.plan(defined);
         assertTrue(again.isEmpty(), again::diff);
     }
@@ -137,9 +137,10 @@ class IpFamiliesTest extends OnTheLab {
     }
 
     private void expect(String wanted, List<String> question, List<String> silent) {
-        var answer = question.get(0).equals("exec") ? kubectl(question.toArray(String[]::new)) : Command.run(question);
+        var answer =
+                question.getFirst().equals("exec") ? kubectl(question.toArray(String[]::new)) : Command.run(question);
         if (!answer.ok() || !answer.out().contains(wanted)) {
-            silent.add(question.get(question.size() - 1) + ": " + answer.out().strip());
+            silent.add(question.getLast() + ": " + answer.out().strip());
         }
     }
 

@@ -32,7 +32,7 @@ class JoinedHostTest extends OnTheLab {
     private static final String REPOSITORY = "docker.io/kha";
 
     private final String gateway = URI.create(lab.get("LAB_APT")).getHost();
-    private final String worker = lab.hosts("WORKER").get(0).name();
+    private final String worker = lab.hosts("WORKER").getFirst().name();
     private final Path images = Path.of(lab.get("LAB_IMAGES"));
 
     /** Only masters, to which no image is sent. */
@@ -75,7 +75,7 @@ class JoinedHostTest extends OnTheLab {
             }
             assertEquals(
                     3,
-                    script.ssh(masters().get(0), "su - ops -c 'kubectl get nodes -o name'")
+                    script.ssh(masters().getFirst(), "su - ops -c 'kubectl get nodes -o name'")
                             .lines()
                             .count());
             join(masters);
@@ -106,7 +106,7 @@ class JoinedHostTest extends OnTheLab {
                         "/etc/containerd/certs.d/docker.io/hosts.toml",
                         "/etc/containerd/certs.d/registry.k8s.io/hosts.toml");
         for (var file : files) {
-            copy(file, script.ssh(masters().get(0), "cat " + file));
+            copy(file, script.ssh(masters().getFirst(), "cat " + file));
         }
         copy("/etc/apt/sources.list.d/kubernetes.list", "deb [trusted=yes] " + lab.get("LAB_APT") + " ./\n");
         script.ssh(

@@ -96,7 +96,7 @@ class KubesprayTest extends OnTheLab {
         assertTrue(second.isEmpty() && second.problems().isEmpty(), second::diff);
         assertEquals(3, second.executions());
         assertEquals(found, adopted);
-        assertEquals("worker-1.example.org", adopted.workers().get(0).name());
+        assertEquals("worker-1.example.org", adopted.workers().getFirst().name());
         assertEquals(Endpoint.existing("127.0.0.1", 6443), adopted.endpoint());
         clean(adopted, "healthy", Duration.ofSeconds(40));
         says(script.ssh("master-1", KUBECTL + "get nodes -l example.org/disk=ssd -o name"), "worker-1");

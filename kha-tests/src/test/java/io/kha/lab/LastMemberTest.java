@@ -52,8 +52,7 @@ class LastMemberTest extends OnTheLab {
         kha.apply(plan, Progress.console()).orThrow();
 
         var there = maps();
-        System.out.println(
-                "    confirmed: " + confirmed.size() + " writes, the last " + confirmed.get(confirmed.size() - 1));
+        System.out.println("    confirmed: " + confirmed.size() + " writes, the last " + confirmed.getLast());
         assertEquals(
                 List.of(),
                 confirmed.stream().filter(name -> !there.contains(name)).toList());
@@ -89,12 +88,12 @@ class LastMemberTest extends OnTheLab {
         assertEquals(List.of("restore"), kept.stream().map(KeptSnapshot::before).toList());
         assertEquals(
                 "700 root",
-                script.ssh(kept.get(0).master().name(), "stat -c '%a %U' /var/lib/kha/backups")
+                script.ssh(kept.getFirst().master().name(), "stat -c '%a %U' /var/lib/kha/backups")
                         .strip());
-        assertTrue(kha.copy(cluster, kept.get(0), Backup.at(file("copy"))) > 0);
+        assertTrue(kha.copy(cluster, kept.getFirst(), Backup.at(file("copy"))) > 0);
         persistently("create", "configmap", "after-the-snapshot");
 
-        kha.apply(kha.restore(cluster, kept.get(0)), Progress.console()).orThrow();
+        kha.apply(kha.restore(cluster, kept.getFirst()), Progress.console()).orThrow();
         assertEquals(
                 List.of("before-the-snapshot"),
                 maps().stream().filter(name -> name.endsWith("-snapshot")).toList());

@@ -92,7 +92,7 @@ class Layout2015Test extends OnTheLab {
                 assertEquals(0, load.failures(), load::toString);
             }
         }
-        thePlanWarnsUntilDockerRunsWithoutItsProxy(old, old.workers().get(0).name());
+        thePlanWarnsUntilDockerRunsWithoutItsProxy(old, old.workers().getFirst().name());
     }
 
     private void thePlanWarnsUntilDockerRunsWithoutItsProxy(Cluster old, String node) {

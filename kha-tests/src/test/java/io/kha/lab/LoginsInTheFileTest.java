@@ -26,8 +26,8 @@ class LoginsInTheFileTest extends OnTheLab {
         }
         Files.writeString(file("known_hosts"), known);
         Files.copy(Path.of(lab.get("LAB_KEY")), file("key"));
-        var master = cluster.masters().get(0);
-        var worker = cluster.workers().get(0);
+        var master = cluster.masters().getFirst();
+        var worker = cluster.workers().getFirst();
         var defined = cluster.with(c -> c.ssh(s -> s.forHost(master.name(), h -> h.address(forSsh(master)))
                         .forHost(worker.name(), h -> h.address(forSsh(worker))))
                 .pools(Pool.named("inner").hosts(worker.name()).ssh(s -> s.jump("root@" + forSsh(master)))));

@@ -58,10 +58,10 @@ abstract class LongLivedCluster extends OnTheLab {
                         .endpoint(
                                 single()
                                         ? Endpoint.existing(
-                                                cluster.masters().get(0).address(), 6443)
+                                                cluster.masters().getFirst().address(), 6443)
                                         : cluster.endpoint())
                         .images(i -> i.mirror("kha.lab", site.get("LAB_REGISTRY"))));
-        return withContainerd(completed(first, site), site, containerds().get(0));
+        return withContainerd(completed(first, site), site, containerds().getFirst());
     }
 
     LabSite site() throws IOException {

@@ -94,7 +94,7 @@ abstract class LongLivedStages extends LongLivedCluster {
                             .anyMatch(it -> it.getName().matches(".*master-1/.*etcd.*log.*") && it.getSize() > 1000),
                     () -> zip.stream().toList().toString());
         }
-        var adopted = kha.adopt(cluster.masters().get(0));
+        var adopted = kha.adopt(cluster.masters().getFirst());
         assertEquals(Definition.toYaml(now()), Definition.toYaml(adopted));
         isUpToDate(adopted);
     }

@@ -14,7 +14,7 @@ class LostRoutesTest extends OnTheLab {
     private static final Duration SOON = Duration.ofSeconds(20);
     private static final String UNIT = "kha-pod-routes.service";
 
-    private final String worker = cluster.workers().get(0).name();
+    private final String worker = cluster.workers().getFirst().name();
 
     @BeforeAll
     void start() {

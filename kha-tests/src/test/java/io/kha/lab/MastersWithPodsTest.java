@@ -47,7 +47,7 @@ class MastersWithPodsTest extends OnTheLab {
                         "",
                         kha.plan(newer).errors().stream().map(Object::toString).toList()));
         var before = pods();
-        var service = new InetSocketAddress(cluster.masters().get(0).address(), 30080);
+        var service = new InetSocketAddress(cluster.masters().getFirst().address(), 30080);
         try (var web = new Load(SocketFactory.getDefault(), service, "/")) {
             try {
                 become(newer);

@@ -168,7 +168,7 @@ class MeddledHostsTest extends OnTheLab {
             script.ssh(MASTER, "! " + request);
             var found = verified("network/host-ports");
             says(found, "ERROR", WORKER, "8088/TCP", "delete pod web-");
-            ask(found.get(0).remedy().replaceFirst(".*`kubectl (.*)`", "$1"));
+            ask(found.getFirst().remedy().replaceFirst(".*`kubectl (.*)`", "$1"));
             await(MASTER, request);
             clean(defined(), "healthy with a new pod", Duration.ofMinutes(2));
         } finally {
@@ -262,7 +262,7 @@ class MeddledHostsTest extends OnTheLab {
             assertEquals(
                     List.of(SCHEDULER + " (--bind-address)"),
                     lost.stream().map(Loss::name).toList());
-            says(quoted(lost.get(0).what()), "scheduler", "bind-address", "0.0.0.0");
+            says(quoted(lost.getFirst().what()), "scheduler", "bind-address", "0.0.0.0");
             become(define(upgraded()));
             says(ask("get --raw /version"), "v" + newer);
             says(script.ssh(MASTER, "pgrep -ax kube-apiserver"), encryption, "--event-ttl=3h");

@@ -199,7 +199,7 @@ class MistakesOnHostsTest extends OnTheLab {
     void aLabelWithATypoAndATaintNameThePodThatTheyEnd() {
         var typo = db.labels(Map.of("example.org/role", "bd"));
         assertEquals(List.of("default/page"), lost(shown(base.with(c -> c.pools(typo)))));
-        var tainted = base.pools().get(0).taints("example.org/only=db:NoExecute");
+        var tainted = base.pools().getFirst().taints("example.org/only=db:NoExecute");
         assertEquals(List.of("default/page"), lost(shown(base.with(c -> c.pools(tainted)))));
     }
 

@@ -48,7 +48,7 @@ class NamedLossesTest extends OnTheLab {
     @Test
     void aResetNamesWhatItDestroys_andDestroysNothingElse() {
         apply();
-        var node = cluster.workers().get(0).name();
+        var node = cluster.workers().getFirst().name();
         var image = persistently("-n", "kube-system", "get", "daemonset", "kube-proxy", "-o", "jsonpath={..image}")
                 .strip();
         var objects = OBJECTS.replace("NODE", node).replace("IMAGE", image);

@@ -44,10 +44,10 @@ class NamesTest extends OnTheLab {
         connect();
         become(named);
         assertEquals(MASTER + " " + WORKER, onMaster("get nodes -o jsonpath={.items[*].metadata.name}"));
-        assertEquals(MASTER, kha.status(named).etcd().get(0).name());
+        assertEquals(MASTER, kha.status(named).etcd().getFirst().name());
         var proxy = kubeProxy();
 
-        var old = cluster.workers().get(0).address();
+        var old = cluster.workers().getFirst().address();
         var address = old.replaceFirst("\\d+$", "89");
         script.ssh(
                 "worker-1",

@@ -106,7 +106,7 @@ class OldKubernetesTest extends OnTheLab {
     void theClusterIsBackWithinAMinuteWhenTheHolderOfTheVipLosesPower() {
         var holder = holder();
         var others = old.hosts().stream().filter(h -> !h.name().equals(holder)).toList();
-        var off = Instant.parse(script.ssh(others.get(0).name(), "date -u +%Y-%m-%dT%H:%M:%SZ"));
+        var off = Instant.parse(script.ssh(others.getFirst().name(), "date -u +%Y-%m-%dT%H:%M:%SZ"));
         script.crash(holder);
         try {
             var took = eventually(

@@ -83,7 +83,7 @@ class OnCallTest extends OnTheLab {
 
     @Test
     void aFullDisk() {
-        var master = masters.get(0);
+        var master = masters.getFirst();
         try {
             script.ssh(master, "fallocate -l $(($(df -m --output=avail /var/lib | tail -1) - 16))M /var/lib/filler");
             begins("DEGRADED, can take", master + ": the disk is full", "`du ");

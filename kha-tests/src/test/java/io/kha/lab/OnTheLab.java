@@ -127,9 +127,9 @@ abstract class OnTheLab {
             findings.stream().filter(wanted).forEach(found::add);
             return found.isEmpty() ? "verify has only " + findings : "";
         });
-        System.out.println("    " + found.get(0));
-        assertTrue(!found.get(0).remedy().isBlank(), "it has no remedy: " + found.get(0));
-        return found.get(0);
+        System.out.println("    " + found.getFirst());
+        assertTrue(!found.getFirst().remedy().isBlank(), "it has no remedy: " + found.getFirst());
+        return found.getFirst();
     }
 
     /** Waits until nothing is missing any more; what is missing is the last answer when it fails. */
@@ -227,7 +227,7 @@ abstract class OnTheLab {
             holders.addAll(holders());
             return holders.size() == 1 ? "" : "it is on " + holders;
         });
-        return holders.get(0);
+        return holders.getFirst();
     }
 
     boolean docker() {

@@ -29,7 +29,7 @@ class OpenSshOnHostsTest extends OnTheLab {
                         "IdentityFile " + lab.get("LAB_KEY"),
                         "IdentityAgent none",
                         "UserKnownHostsFile " + lab.get("LAB_KNOWN_HOSTS"),
-                        "Host " + cluster.masters().get(0).address(),
+                        "Host " + cluster.masters().getFirst().address(),
                         "  User dev",
                         "  ControlMaster auto",
                         "  ControlPath " + lab.get("LAB_STATE") + "/openssh-control",
@@ -44,7 +44,7 @@ class OpenSshOnHostsTest extends OnTheLab {
         var transport = OpenSsh.transport(config()).sudoPassword(Secret.of("lab-password"));
         kha.close();
         kha = Kha.over(transport);
-        TransportKit.verify(transport, cluster.masters().get(0));
+        TransportKit.verify(transport, cluster.masters().getFirst());
         become(cluster);
 
         var newer = labAt(Version.parse(lab.get("KHA_LAB_UPGRADES"))).cluster();
@@ -57,7 +57,7 @@ class OpenSshOnHostsTest extends OnTheLab {
         for (var host : newer.hosts()) {
             TransportKit.verify(transport, host);
         }
-        TransportKit.verify(lab.ssh(), newer.workers().get(0));
+        TransportKit.verify(lab.ssh(), newer.workers().getFirst());
         clean(newer, "healthy after the kit", Duration.ofSeconds(30));
         var plan = kha.plan(newer);
         assertTrue(plan.isUpToDate(), plan::diff);

@@ -37,7 +37,7 @@ record OutsideAuthority(Path folder) {
 
     /** Checks that a certificate for another key, an authority that has ended and one that is none are refused by their files. */
     void wrongFilesAreRefused(Kha kha, Cluster cluster) {
-        var leaf = "cluster/" + cluster.workers().get(0).name() + "_proxy.crt";
+        var leaf = "cluster/" + cluster.workers().getFirst().name() + "_proxy.crt";
         sh("cp " + leaf
                 + " good; openssl req -x509 -CA cluster/ca.crt -CAkey cluster/ca.key -key etcd/ca.key -subj /CN=system:kube-proxy -addext extendedKeyUsage=clientAuth -out "
                 + leaf);

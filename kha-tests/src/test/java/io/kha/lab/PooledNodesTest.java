@@ -66,7 +66,7 @@ class PooledNodesTest extends OnTheLab {
 
     private JsonNode get(String node, String below) {
         return YamlTrees.ifReadable(persistently("get", "--raw", "/api/v1/nodes/" + node + below))
-                .get(0);
+                .getFirst();
     }
 
     /** The labels and taints of a node that are not Kubernetes' own, and its kubelet's maxPods. */

@@ -107,6 +107,6 @@ abstract class ProvidedEndpoint extends MadeByTheGuides {
     private String holderAmong(List<String> masters) {
         var holders = holders(masters);
         assertEquals(1, holders.size(), () -> "the VIP is on " + holders);
-        return holders.get(0);
+        return holders.getFirst();
     }
 }

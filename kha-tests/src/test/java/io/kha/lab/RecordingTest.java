@@ -91,7 +91,7 @@ class RecordingTest extends OnTheLab {
 
     /** What the programs say when they refuse, which they do not in a job that goes well. */
     private void refusals() throws Exception {
-        var worker = cluster.workers().get(0);
+        var worker = cluster.workers().getFirst();
         try (var connection = recorder.connect(worker);
                 var lease = connection.lease("by hand", false)) {
             for (var argv : List.of(
@@ -118,7 +118,7 @@ class RecordingTest extends OnTheLab {
             var late = new Batch(List.of(new Op.Remove("/etc/kha-absent")), List.of(), lease.epoch() - 1);
             assertEquals(
                     OpResult.FENCED,
-                    connection.execute(late, Watch.NONE).results().get(0).exit());
+                    connection.execute(late, Watch.NONE).results().getFirst().exit());
         }
         if (!docker()) {
             etcdRefusals();
@@ -127,8 +127,8 @@ class RecordingTest extends OnTheLab {
 
     /** What etcdctl says without its certificate, without an answer, and of a member that has not started. The last is not undone. */
     private void etcdRefusals() throws Exception {
-        var master = cluster.masters().get(0);
-        var peer = "https://" + cluster.workers().get(0).address() + ":2380";
+        var master = cluster.masters().getFirst();
+        var peer = "https://" + cluster.workers().getFirst().address() + ":2380";
         try (var connection = recorder.connect(master);
                 var lease = connection.lease("by hand", false)) {
             for (var argv : List.of(

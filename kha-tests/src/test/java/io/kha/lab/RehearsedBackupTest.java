@@ -182,7 +182,7 @@ class RehearsedBackupTest extends OnTheLab {
             kha.apply(kha.resetCluster(last)).orThrow();
             last = layout.with(c -> c.maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(1)))));
             kha.apply(kha.plan(last)).orThrow();
-            var rehearsal = kha.rehearse(last, kha.snapshots(last).get(0));
+            var rehearsal = kha.rehearse(last, kha.snapshots(last).getFirst());
             System.out.println(rehearsal);
             assertTrue(rehearsal.passed() && rehearsal.objects() > 100);
         }

@@ -31,7 +31,7 @@ class ResetMountsTest extends OnTheLab {
     private static final String MEMBER = "touch /var/lib/kha/etcd-formed; ";
 
     private final Cluster single =
-            cluster.with(c -> c.masters(cluster.masters().get(0)).workers(List.<Host>of()));
+            cluster.with(c -> c.masters(cluster.masters().getFirst()).workers(List.<Host>of()));
 
     private String run(String commands) {
         return script.ssh("master-1", "set -e; " + commands).strip();

@@ -105,7 +105,8 @@ class ResetOfNetworksTest extends OnTheLab {
         var archives = new TreeSet<>(cluster.images().archives());
         archives.add(Path.of(lab.get("LAB_IMAGES"), "busybox.tar"));
         var manifest = NETWORK.formatted(
-                cluster.workers().get(0).address(), cluster.masters().get(0).address());
+                cluster.workers().getFirst().address(),
+                cluster.masters().getFirst().address());
         return cluster.with(c -> c.network(Cni.manifest(PODS, manifest))
                 .images(cluster.images().archives(archives.toArray(Path[]::new))));
     }
@@ -137,7 +138,7 @@ class ResetOfNetworksTest extends OnTheLab {
 
         var bridged = cluster.with(c -> c.network(Cni.bridge(PODS)));
         var errors = kha.plan(bridged).errors();
-        assertTrue(errors.size() == 1 && errors.get(0).remedy().contains("reboot the host"), errors::toString);
+        assertTrue(errors.size() == 1 && errors.getFirst().remedy().contains("reboot the host"), errors::toString);
         script.reboot(WORKER);
         kha.apply(kha.plan(bridged), Progress.console()).orThrow();
         clean(bridged, "healthy", Duration.ofMinutes(2));

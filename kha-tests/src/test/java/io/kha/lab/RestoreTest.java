@@ -103,7 +103,7 @@ class RestoreTest extends OnTheLab {
     }
 
     private void isRestored(Cluster defined, String before) {
-        var master = defined.masters().get(0).name();
+        var master = defined.masters().getFirst().name();
         assertEquals(before, objects(master));
         // New DNS pods answer only if controllers, scheduler, kubelets and every kube-proxy see changes.
         script.ssh(master, KUBECTL + "-n kube-system delete pods -l k8s-app=kube-dns --timeout=200s");

@@ -259,7 +259,7 @@ class RolloutTest extends OnTheLab {
     void anImageThatIsNotThereIsExplained_whileTheOldPodsServe() {
         var said = failure(() -> web.roll("kha.lab/nginx:none"));
         assertTrue(said.contains("the image kha.lab/nginx:none cannot be pulled"), said);
-        assertEquals("hello", get(outside.addresses().get(0), outside.port()));
+        assertEquals("hello", get(outside.addresses().getFirst(), outside.port()));
         web.rollBack();
     }
 

@@ -16,7 +16,7 @@ class RustProgramsTest extends OnTheLab {
     @Test
     void theMainJobIsDone() {
         script.rust();
-        assertTrue(script.ssh(masters().get(0), "stat --version").contains("uutils"));
+        assertTrue(script.ssh(masters().getFirst(), "stat --version").contains("uutils"));
         try (var dev = Kha.over(lab.ssh("dev").sudoPassword(SudoTest.PASSWORD))) {
             dev.apply(dev.plan(cluster), Progress.console()).orThrow();
             clean("healthy", Duration.ofMinutes(3));

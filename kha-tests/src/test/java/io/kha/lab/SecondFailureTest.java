@@ -102,8 +102,8 @@ class SecondFailureTest extends OnTheLab {
             assertEquals(
                     List.of(),
                     failed.stream()
-                            .filter(it -> it.began().isBefore(cuts.get(0).minusSeconds(3))
-                                    || it.began().isAfter(cuts.get(0).plusSeconds(6)))
+                            .filter(it -> it.began().isBefore(cuts.getFirst().minusSeconds(3))
+                                    || it.began().isAfter(cuts.getFirst().plusSeconds(6)))
                             .toList());
         }
     }

@@ -43,7 +43,7 @@ class SecretsTest extends OnTheLab {
         assumeTrue(obstacle.isEmpty(), obstacle);
         Run failed;
         Run good;
-        var worker = cluster.workers().get(0).name();
+        var worker = cluster.workers().getFirst().name();
         String arguments;
         String environments;
         Files.writeString(file("password"), SudoTest.PASSWORD.revealText());
@@ -70,8 +70,8 @@ class SecretsTest extends OnTheLab {
         }
         assertTrue(needles.size() > 2000, "too few secrets were found on the hosts: " + needles.size());
         assertEquals(lab.version().atLeast(1, 29), files.contains(SUPER_ADMIN), files::toString);
-        var net = Set.copyOf(
-                needles.in(script.ssh(masters().get(0), "cat /etc/kubernetes/pki/ca.key /etc/kubernetes/admin.conf")));
+        var net = Set.copyOf(needles.in(
+                script.ssh(masters().getFirst(), "cat /etc/kubernetes/pki/ca.key /etc/kubernetes/admin.conf")));
         assertEquals(Set.of("PEM", "PEM in base64"), net, "the net catches keys where they are");
         var onHosts = needles.size();
         for (var run : List.of(failed, good)) {

@@ -66,7 +66,7 @@ class SignedKubeletsTest extends OnTheLab {
     @Test
     void theCertificatesComeAreRotatedAndGo() {
         apply();
-        var worker = cluster.workers().get(0);
+        var worker = cluster.workers().getFirst();
         assertEquals("60", asked(worker, worker.address(), AUTHORITY));
 
         var signed = cluster.with(c -> c.pki(p -> p.kubeletServingCertificates(true)));

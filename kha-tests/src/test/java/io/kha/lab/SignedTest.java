@@ -45,7 +45,8 @@ class SignedTest {
                     "sed -i 's/$/\\r/' cluster/*.crt; for each in etcd/*_*.crt; do openssl x509 -in $each -outform DER -out der; mv der $each; done");
             kha.apply(kha.plan(outside.of(cluster))).orThrow();
             assertEquals(List.of(), kha.requests(outside.of(cluster)));
-            assertFalse(fleet.hosts().get(0).below("/etc/kubernetes").toString().contains("ca.key"));
+            assertFalse(
+                    fleet.hosts().getFirst().below("/etc/kubernetes").toString().contains("ca.key"));
 
             fleet.advance(Duration.ofDays(85));
             assertTrue(kha.verify(cluster).findings().toString().contains("kha.requests"));

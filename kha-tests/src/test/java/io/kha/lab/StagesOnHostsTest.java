@@ -44,7 +44,7 @@ class StagesOnHostsTest {
         try (var api = Load.onApi(cluster, script.ssh("master-1", "cat /etc/kubernetes/pki/ca.crt"));
                 var web = new Load(
                         SocketFactory.getDefault(),
-                        new InetSocketAddress(cluster.masters().get(0).address(), 30080),
+                        new InetSocketAddress(cluster.masters().getFirst().address(), 30080),
                         "/")) {
             user.write("cluster.yaml", last);
             plans = user.types("kha apply --diff --confirm prod");

@@ -60,7 +60,7 @@ class SudoTest extends OnTheLab {
 
     @Test
     void whoMayNotIsToldWhy() throws InterruptedException {
-        var host = cluster.workers().get(0).name();
+        var host = cluster.workers().getFirst().name();
         script.ssh(
                 host,
                 "id guest >/dev/null 2>&1 || useradd --create-home --shell /bin/bash guest; echo guest:"
@@ -72,7 +72,7 @@ class SudoTest extends OnTheLab {
         script.ssh(host, "echo 'Defaults:ops requiretty' >/etc/sudoers.d/tty && chmod 440 /etc/sudoers.d/tty");
         refused(lab.ssh("ops").sudo(), "sudo requires a terminal: remove requiretty for this user in sudoers");
         script.ssh(host, "rm /etc/sudoers.d/tty");
-        try (var connection = lab.ssh("ops").sudo().connect(cluster.workers().get(0))) {
+        try (var connection = lab.ssh("ops").sudo().connect(cluster.workers().getFirst())) {
             var who = Read.command("id", "-un");
             var answers =
                     connection.execute(Batch.reading(List.of(who)), Watch.NONE).answers();
@@ -82,7 +82,7 @@ class SudoTest extends OnTheLab {
 
     private void refused(Ssh ssh, String why) {
         var e = assertThrows(TransportException.class, () -> {
-            try (var connection = ssh.connect(cluster.workers().get(0))) {
+            try (var connection = ssh.connect(cluster.workers().getFirst())) {
                 connection.execute(Batch.reading(List.of(Read.command("id"))), Watch.NONE);
             }
         });

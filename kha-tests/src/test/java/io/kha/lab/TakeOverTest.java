@@ -21,7 +21,7 @@ class TakeOverTest extends OnTheLab {
 
     @Test
     void aWriterIsPutOut() throws Exception {
-        var host = cluster.workers().get(0);
+        var host = cluster.workers().getFirst();
         List<Op> ops = List.of(new Op.WriteFile("/tmp/late", "0644", "root:root", Content.of("late")));
         try (var first = lab.ssh().connect(host)) {
             var lease = first.lease("first", false);
@@ -45,7 +45,7 @@ class TakeOverTest extends OnTheLab {
                 var late = new Batch(ops, List.of(), lease.epoch());
                 assertEquals(
                         OpResult.FENCED,
-                        again.execute(late, Watch.NONE).results().get(0).exit());
+                        again.execute(late, Watch.NONE).results().getFirst().exit());
                 try (var free = again.lease("third", false)) {
                     assertFalse(free.again());
                 }

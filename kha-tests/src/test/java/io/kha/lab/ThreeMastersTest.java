@@ -141,7 +141,7 @@ class ThreeMastersTest extends LongLivedStages {
     void twoMastersLeave_andJoinAgain() throws IOException {
         var three = now();
         var others = three.masters().subList(1, 3);
-        change(three.with(c -> c.masters(three.masters().get(0)).leaving(others)));
+        change(three.with(c -> c.masters(three.masters().getFirst()).leaving(others)));
         others.forEach(host -> isBare(host.name()));
         change(three);
     }

@@ -33,7 +33,7 @@ class TimedSnapshotsTest extends OnTheLab {
                     + " --cacert=/etc/kubernetes/pki/etcd/ca.crt --cert=/etc/kubernetes/pki/etcd/server.crt"
                     + " --key=/etc/kubernetes/pki/etcd/server.key --endpoints=https://127.0.0.1:2379 --command-timeout=60s \"$@\"; }; ";
 
-    private final Host master = cluster.masters().get(0);
+    private final Host master = cluster.masters().getFirst();
     private final Cluster single = cluster.with(c -> c.masters(master).workers(List.<Host>of()));
     private final Cluster external =
             single.with(c -> c.etcd(cluster.etcd().members(cluster.masters())).maintenance(m -> m.snapshots(TIMER)));
@@ -76,9 +76,9 @@ class TimedSnapshotsTest extends OnTheLab {
         eventually("a timer has taken a snapshot", Duration.ofSeconds(150), () -> {
             pause(Duration.ofSeconds(3));
             var all = taken(defined);
-            return all.get(0).name().compareTo(made) > 0 ? "" : all + onMaster("systemctl list-timers --all");
+            return all.getFirst().name().compareTo(made) > 0 ? "" : all + onMaster("systemctl list-timers --all");
         });
-        var snapshot = taken(defined).get(0);
+        var snapshot = taken(defined).getFirst();
         onMaster(KUBECTL + "delete secret s1 s7 && " + KUBECTL + "create secret generic later");
         var plan = kha.restore(defined, snapshot);
         System.out.println(snapshot + "\n" + plan.summary());

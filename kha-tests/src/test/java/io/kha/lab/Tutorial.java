@@ -65,7 +65,7 @@ final class Tutorial {
                 case "console" -> {
                     for (var part : text.substring("$ ".length()).split("\n\\$ ")) {
                         var lines = part.lines().filter(line -> !line.isBlank()).toList();
-                        actions.add(new Type(lines.get(0), lines.subList(1, lines.size())));
+                        actions.add(new Type(lines.getFirst(), lines.subList(1, lines.size())));
                     }
                 }
                 default -> throw new AssertionError("the proof cannot run " + block.group());

@@ -24,7 +24,7 @@ class TwoCardsTest extends OnTheLab {
 
     @Test
     void podsReachEachOtherByTheNodesAddresses() {
-        var last = masters().get(masters().size() - 1);
+        var last = masters().getLast();
         script.ssh(last, RENAMED);
         eventually("the card has another name", Duration.ofSeconds(30), () -> {
             var address = cluster.host(last).address();

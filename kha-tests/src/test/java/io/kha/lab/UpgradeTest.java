@@ -108,7 +108,7 @@ public class UpgradeTest extends OnTheLab {
         try (var api = Load.onApi(cluster, script.ssh("master-1", "cat /etc/kubernetes/pki/ca.crt"));
                 var web = new Load(
                         SocketFactory.getDefault(),
-                        new InetSocketAddress(cluster.masters().get(0).address(), 30080),
+                        new InetSocketAddress(cluster.masters().getFirst().address(), 30080),
                         "/")) {
             try {
                 become(after(1));

@@ -121,7 +121,7 @@ class JsonFormsTest {
                 DownloadReport.class,
                 List.of("kubeadm"),
                 List.of(),
-                List.of(Diagnostic.of(ErrorCode.ADDON_PROBLEM, warnings.get(0)))));
+                List.of(Diagnostic.of(ErrorCode.ADDON_PROBLEM, warnings.getFirst()))));
         var index = new Index(cluster.kubernetes(), List.of(), List.of(), List.of(), Map.of(), warnings);
         all.add(constructed(Bundle.class, folder, index));
         addWithParts(all, Collections.newSetFromMap(new IdentityHashMap<>()));
@@ -219,7 +219,7 @@ class JsonFormsTest {
         var rows = new TreeMap<String, String[]>();
         Files.readAllLines(Path.of("../docs/reference/json.md")).stream()
                 .filter(line -> line.matches("\\| `[A-Z].*"))
-                .forEach(line -> rows.put(words(line).get(0), line.split("\\|")));
+                .forEach(line -> rows.put(words(line).getFirst(), line.split("\\|")));
         var types = resultTypes();
         assertEquals(new TreeSet<>(types.stream().map(JsonFormsTest::name).toList()), rows.keySet());
         for (var type : types) {
@@ -239,7 +239,7 @@ class JsonFormsTest {
             assertEquals(documented, written, name);
             if (sample instanceof Event || sample instanceof Outcome) {
                 var kind = json.get(sample instanceof Event ? "type" : "outcome");
-                assertEquals(words(rows.get(name)[4]).get(0), kind.asString());
+                assertEquals(words(rows.get(name)[4]).getFirst(), kind.asString());
             }
         }
     }
@@ -281,7 +281,7 @@ class JsonFormsTest {
         assertEquals(JSON.readTree("""
                 {"cluster": "prod", "run": "1", "time": "1970-01-01T00:00:00Z", "took": 1.234567891, "event":
                  {"type": "warned", "host": "m1", "step": "backup", "what": "an alarm", "text": "m1: backup: WARNING: an alarm"}}
-                """), JSON.valueToTree(madeUp().get(0)));
+                """), JSON.valueToTree(madeUp().getFirst()));
     }
 
     @Test
@@ -412,9 +412,9 @@ class JsonFormsTest {
                 assertEquals(began, jackson.read(jackson.write(began), Event.Began.class));
                 var status = ClusterStatus.of(
                         Definition.parse(DEFINITION), Instant.EPOCH, it -> it.unfinished("a", List.of(), "b", "c"));
-                var warning = status.diagnostics().get(0);
-                var fix = warning.remedies().get(0);
-                for (var value : List.of(status, warning, fix, fix.actions().get(0))) {
+                var warning = status.diagnostics().getFirst();
+                var fix = warning.remedies().getFirst();
+                for (var value : List.of(status, warning, fix, fix.actions().getFirst())) {
                     assertEquals(value, jackson.read(jackson.write(value), value.getClass()));
                 }
                 assertEquals("\"******\"", jackson.write(Secret.of(PASSWORD)));

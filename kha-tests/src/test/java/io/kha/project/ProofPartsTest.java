@@ -59,7 +59,9 @@ class ProofPartsTest {
             assertEquals(1, command.size(), part);
             assertEquals(
                     List.of(),
-                    found("\\b(with|with_(?!helm|command|older|release)\\w+|built_by|conformance) ", command.get(0)),
+                    found(
+                            "\\b(with|with_(?!helm|command|older|release)\\w+|built_by|conformance) ",
+                            command.getFirst()),
                     part);
         }
     }
@@ -76,7 +78,7 @@ class ProofPartsTest {
 
     private static List<String> releaseCheck(String text) {
         return List.of(
-                found("(?s)release_check=\\((.*?)\\)", text).get(0).strip().split("\\s+"));
+                found("(?s)release_check=\\((.*?)\\)", text).getFirst().strip().split("\\s+"));
     }
 
     private static List<String> found(String regex, String text) {

@@ -28,7 +28,7 @@ class PublishedTest {
         }
         for (var jar : List.of("bcprov", "bcpkix", "bcutil")) {
             published.put(
-                    jar + "-jdk18on", texts(pom("."), "//bouncycastle.version").get(0));
+                    jar + "-jdk18on", texts(pom("."), "//bouncycastle.version").getFirst());
         }
         published.put(
                 "jackson-annotations",

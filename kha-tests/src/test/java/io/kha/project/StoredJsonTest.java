@@ -102,7 +102,7 @@ class StoredJsonTest {
             assertEquals(it, jackson.read(jackson.write(it), Diagnostic.class));
             for (var fix : it.remedies()) {
                 assertEquals(fix, jackson.read(jackson.write(fix), Fix.class));
-                var action = fix.actions().get(0);
+                var action = fix.actions().getFirst();
                 assertEquals(action, jackson.read(jackson.write(action), Fix.Action.class));
             }
         }
@@ -216,8 +216,8 @@ class StoredJsonTest {
         assertTrue(status.toString().startsWith("prod: 1 of 1 hosts reachable, 1 of 1 nodes Ready"), status::toString);
         assertEquals(List.of("m1"), status.leader(Leader.ETCD).hosts());
         assertEquals(Health.State.UNKNOWN, status.health().state());
-        assertEquals("CN=ca", status.certificates().get(0).subject());
-        assertThrows(IllegalStateException.class, status.certificates().get(0)::certificate);
+        assertEquals("CN=ca", status.certificates().getFirst().subject());
+        assertThrows(IllegalStateException.class, status.certificates().getFirst()::certificate);
 
         var unfinished = ClusterStatus.read(EARLIER.replace("\"unknown\"", """
                 "unfinished": [{"kind": "upgrade", "hosts": ["m1"], "what": "half done", "remedy": "apply"}], "unknown"
@@ -239,7 +239,7 @@ class StoredJsonTest {
         var plan = Plan.read(Definition.parse("""
                 {name: prod, kubernetes: 1.36.2, masters: [10.0.0.11], network: {bridge: 10.244.0.0/16}}
                 """), saved);
-        assertEquals("", plan.highlights().get(0).action());
+        assertEquals("", plan.highlights().getFirst().action());
         assertEquals(
                 JSON.readTree(saved).get("highlights"),
                 JSON.readTree(plan.toJson()).get("highlights"));
@@ -257,7 +257,7 @@ class StoredJsonTest {
         assertEquals(status.toJson(), ClusterStatus.read("\ufeff" + tree).toJson());
 
         var novel = ((ObjectNode) tree.at("/diagnostics/0")).put("code", "novel");
-        assertEquals(status.diagnostics().get(0).withCode(ErrorCode.UNKNOWN), Diagnostic.read(novel.toString()));
+        assertEquals(status.diagnostics().getFirst().withCode(ErrorCode.UNKNOWN), Diagnostic.read(novel.toString()));
     }
 
     @ParameterizedTest

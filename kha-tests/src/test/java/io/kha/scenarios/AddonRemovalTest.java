@@ -135,7 +135,7 @@ class AddonRemovalTest extends WithSnapshots {
     void aDeleteHookIsNamed_andStillFindsItsCustomResourceAndOperator() throws IOException {
         apply(kha.plan(with(chart("operator", CRD), chart("queue", QUEUE, HOOK))));
         var plan = kha.plan(cluster);
-        var loss = plan.destroys().get(0).toString();
+        var loss = plan.destroys().getFirst().toString();
         says("kha cannot tell what its delete hooks do: Job/wipe", loss);
         assertFalse(loss.contains("stay") || plan.diff().contains("delete Queue"), plan::diff);
         inOrder(plan, "release queue", "release operator");

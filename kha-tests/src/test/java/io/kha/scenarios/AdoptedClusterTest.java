@@ -186,7 +186,7 @@ class AdoptedClusterTest {
     void twoMastersAreAdoptedAndUpgraded() {
         var two = cluster.with(c -> c.masters(hosts.subList(0, 2)));
         byHand(two);
-        var found = kha.adopt(hosts.get(0));
+        var found = kha.adopt(hosts.getFirst());
         says(Converged.to(kha, found).problems(), "two members");
         Converged.to(kha, found.with(c -> c.kubernetes("1.36.3").programs(two.programs())));
     }
@@ -196,7 +196,7 @@ class AdoptedClusterTest {
     void aStackedEtcdGetsAnotherAuthority() {
         Converged.to(kha, cluster);
         says(
-                kha.rotate(cluster.with(c -> c.masters(hosts.get(0))), Rotation.TRUST_BOTH, Rotation.Key.ETCD_CA)
+                kha.rotate(cluster.with(c -> c.masters(hosts.getFirst())), Rotation.TRUST_BOTH, Rotation.Key.ETCD_CA)
                         .errors(),
                 "count for the quorum");
         Converged.rotated(kha, fleet, cluster);
@@ -254,7 +254,7 @@ class AdoptedClusterTest {
 
     @Test
     void onlyARestoreChangesTheKindOfEtcd(@TempDir Path folder) {
-        var stacked = cluster.with(c -> c.masters(hosts.get(0)));
+        var stacked = cluster.with(c -> c.masters(hosts.getFirst()));
         var external = stacked.with(c -> c.etcd(Etcd.external()));
         Converged.to(kha, stacked);
         says(kha.plan(external).errors(), "etcd is stacked");

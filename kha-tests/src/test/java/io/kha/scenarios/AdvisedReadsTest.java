@@ -41,7 +41,7 @@ class AdvisedReadsTest extends WithSnapshots {
         says(hosts.get(2).name(), kha.status(cluster).certificates());
 
         var refusal = thrown(() -> kha.backup(cluster, newFile()));
-        var survivor = advised("backup-survivor", refusal).hosts().get(0);
+        var survivor = advised("backup-survivor", refusal).hosts().getFirst();
         assertTrue(kha.backup(cluster, newFile(), survivor) > 0);
         advised("make-reachable", refusal).hosts().forEach(name -> fleet.boot(fleet.host(name)));
         assertTrue(kha.backup(cluster, newFile()) > 0);
@@ -68,7 +68,7 @@ class AdvisedReadsTest extends WithSnapshots {
         build("stacked");
         cluster = cluster.with(c -> c.kubernetes("1.35.7"));
         apply(kha.plan(cluster));
-        var old = kha.snapshots(cluster).get(0);
+        var old = kha.snapshots(cluster).getFirst();
         var path = "/var/lib/kha/backups/" + old.name();
         fleet.program(
                 "df",
@@ -83,6 +83,6 @@ class AdvisedReadsTest extends WithSnapshots {
         apply(kha.plan(newer));
 
         advised("snapshots", thrown(() -> kha.copy(newer, old, newFile())));
-        assertTrue(kha.copy(newer, kha.snapshots(newer).get(0), newFile()) > 0);
+        assertTrue(kha.copy(newer, kha.snapshots(newer).getFirst(), newFile()) > 0);
     }
 }

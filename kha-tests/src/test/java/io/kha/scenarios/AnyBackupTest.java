@@ -157,7 +157,7 @@ class AnyBackupTest {
         apply(c -> c.kubernetes(NEW).maintenance(m -> m.holdWorkers(true)));
         off("m2");
         apply(c -> c.masters(hosts("m1 m3 m4")).leaving(hosts("m2")).workers(hosts("w1 w2")));
-        says(kha.restore(cluster, backup).errors().get(0).remedy(), OLD);
+        says(kha.restore(cluster, backup).errors().getFirst().remedy(), OLD);
         fleet.host("w1").write("/var/lib/kubelet/pods/web/data", "kept");
         fleet.host("m1").write("/etc/kubernetes/cloud.conf", "kept");
 
@@ -185,7 +185,7 @@ class AnyBackupTest {
         apply(c -> c.kubernetes(NEW));
         backUp();
         define(c -> c.kubernetes(OLD));
-        var before = kha.snapshots(cluster).get(0);
+        var before = kha.snapshots(cluster).getFirst();
         int stride = Sample.stride(40);
         // A run repeats some work of the one before, so each gets further.
         for (int effects = 1 + Sample.offset(stride); diesAfter(effects, before); effects += stride) {
@@ -232,7 +232,7 @@ class AnyBackupTest {
 
         assertEquals(
                 hosts("m2"), beforeRestore().stream().map(KeptSnapshot::master).toList());
-        restores(kha.restore(define(c -> c.kubernetes(NEW)), beforeRestore().get(0)), "m1 m2 m3");
+        restores(kha.restore(define(c -> c.kubernetes(NEW)), beforeRestore().getFirst()), "m1 m2 m3");
         assertTrue(fleet.ask("GET", MAPS + "/last", "", "").found());
     }
 
@@ -271,9 +271,9 @@ class AnyBackupTest {
         isAsDefined(false);
         assertEquals(before, files.stream().map(worker::text).toList());
 
-        kha.apply(kha.restore(cluster, beforeRestore().get(0))).orThrow();
+        kha.apply(kha.restore(cluster, beforeRestore().getFirst())).orThrow();
         isAsDefined(true);
-        assertEquals(before.get(0), fleet.host("m1").text(files.get(0)));
+        assertEquals(before.getFirst(), fleet.host("m1").text(files.getFirst()));
         assertEquals(before, files.stream().map(worker::text).toList());
     }
 
@@ -318,7 +318,7 @@ class AnyBackupTest {
         says(
                 kha.restore(cluster.with(c -> c.kubernetes(NEW)), backup)
                         .errors()
-                        .get(0)
+                        .getFirst()
                         .remedy(),
                 "1.33.5");
         var needless = kha.restore(cluster.with(c -> c.kubernetes(OLD)), backup).problems().stream()
@@ -340,7 +340,7 @@ class AnyBackupTest {
                 .kubeadm(k -> k.kubectlUsers("root"))
                 .maintenance(m -> m.snapshots(SnapshotTimer.every(Duration.ofHours(1)))));
         build();
-        var snapshot = kha.snapshots(cluster).get(0);
+        var snapshot = kha.snapshots(cluster).getFirst();
         backUp();
         var ca = fleet.host("w1").text("/etc/kubernetes/pki/ca.crt");
         Stream.of(Rotation.values())

@@ -64,7 +64,11 @@ final class AnyImages implements AutoCloseable {
         if (in.read() != 'G') {
             return;
         }
-        var path = in.lines().takeWhile(line -> !line.isEmpty()).toList().get(0).split(" ", -1)[1];
+        var path = in.lines()
+                .takeWhile(line -> !line.isEmpty())
+                .toList()
+                .getFirst()
+                .split(" ", -1)[1];
         var body = path.contains("missing")
                 ? "{\"errors\":[{\"code\":\"MANIFEST_UNKNOWN\",\"message\":\"manifest unknown\"}]}"
                 : blobs.getOrDefault(path.substring(path.lastIndexOf('/') + 1), index);

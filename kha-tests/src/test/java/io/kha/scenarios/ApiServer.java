@@ -189,7 +189,7 @@ public final class ApiServer implements AutoCloseable {
 
     /** Leaves the apiserver running without its etcd. */
     void endEtcd() throws InterruptedException {
-        processes.get(0).destroyForcibly().waitFor();
+        processes.getFirst().destroyForcibly().waitFor();
     }
 
     /** Ends the apiserver at once. Without its etcd, it would take long to end by itself. */

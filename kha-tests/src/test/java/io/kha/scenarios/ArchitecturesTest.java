@@ -65,7 +65,7 @@ class ArchitecturesTest extends WithSnapshots {
         Converged.stumbling(kha, fleet, kha.plan(cluster), () -> {});
         fleet.forget();
         assertTrue(kha.plan(cluster).isUpToDate());
-        assertEquals(1, fleet.executions().get(hosts.get(0).name()));
+        assertEquals(1, fleet.executions().get(hosts.getFirst().name()));
 
         host(5).write("/etc/default/kubelet", "KUBELET_EXTRA_ARGS=--max-pods=50\n");
         cluster = at("1.35.2");

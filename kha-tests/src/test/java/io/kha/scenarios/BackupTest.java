@@ -154,9 +154,9 @@ class BackupTest {
                         Kubeadm.Component.APISERVER,
                         List.of(new Kubeadm.Volume("/etc/kubernetes/pki/", "/keys", true)))));
         var backup = backedUp();
-        fleet.hosts().get(0).delete(KEYS);
+        fleet.hosts().getFirst().delete(KEYS);
         kha.apply(kha.restore(cluster, backup)).orThrow();
-        assertEquals("the Secrets' keys", fleet.hosts().get(0).text(KEYS));
+        assertEquals("the Secrets' keys", fleet.hosts().getFirst().text(KEYS));
     }
 
     @Test
@@ -178,7 +178,7 @@ class BackupTest {
     @Test
     void aBareHostTakesThePlaceOfALostMaster() {
         var backup = backedUp();
-        fleet.crash(fleet.hosts().get(0));
+        fleet.crash(fleet.hosts().getFirst());
         assertTrue(kha.restore(cluster, backup).errors().toString().contains("a clean host in its place"));
         cluster = cluster.with(c -> c.masters(Hosts.range("10.0.0.2", 3)));
         var plan = kha.restore(cluster, backup);
@@ -239,7 +239,7 @@ class BackupTest {
         assertFalse(Files.readString(secret.file(), StandardCharsets.ISO_8859_1).contains("PRIVATE KEY"));
         fails("is encrypted", () -> kha.restore(cluster, Backup.at(secret.file())));
         fails("check the passphrase", () -> kha.restore(cluster, secret.encrypted(Secret.of("wrong"))));
-        fleet.hosts().get(0).write("/etc/kubernetes/pki/sa.pub", "another");
+        fleet.hosts().getFirst().write("/etc/kubernetes/pki/sa.pub", "another");
         assertTrue(kha.restore(cluster, secret).destroys().toString().contains("other CAs or keys"));
     }
 

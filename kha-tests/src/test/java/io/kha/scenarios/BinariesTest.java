@@ -208,7 +208,7 @@ class BinariesTest {
     @Tag("slow")
     @Test
     void mastersComeGoAndDie() {
-        become(cluster.with(c -> c.masters(hosts.get(0))));
+        become(cluster.with(c -> c.masters(hosts.getFirst())));
         become(cluster);
         fleet.crash(host(0));
         become(cluster.with(c -> c.masters(hosts.subList(2, 5)).leaving(hosts.subList(0, 2))));
@@ -223,7 +223,7 @@ class BinariesTest {
         become(cluster);
         assertEquals(3 * 3 + 4 * 2, restarts().size());
         var all = kha.certificates(cluster);
-        assertTrue(all.get(0).end().isAfter(fleet.clock().instant().plus(Duration.ofDays(300))));
+        assertTrue(all.getFirst().end().isAfter(fleet.clock().instant().plus(Duration.ofDays(300))));
         assertEquals(
                 Set.of("EC"),
                 all.stream()

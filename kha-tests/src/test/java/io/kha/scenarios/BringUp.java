@@ -125,7 +125,7 @@ public final class BringUp {
     public void byHand(Op op) {
         try (var api = fleet.cluster().orElseThrow()) {
             var reply = api.execute(new Batch(List.of(op), List.of(), 1), Watch.NONE);
-            assertTrue(reply.results().get(0).ok(), reply::toString);
+            assertTrue(reply.results().getFirst().ok(), reply::toString);
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }

@@ -108,7 +108,7 @@ class ChangedClusterTest {
     void theEndpointMovesThroughInterruptions() {
         var moved = cluster.with(c -> c.endpoint(Endpoint.vip("10.0.0.81")));
         Converged.stumbling(kha, fleet, kha.plan(moved), () -> {
-            var served = fleet.host(masters.get(0).name())
+            var served = fleet.host(masters.getFirst().name())
                     .text("/etc/kha/keepalived.conf")
                     .contains("10.0.0.80");
             cluster.hosts()
@@ -146,7 +146,7 @@ class ChangedClusterTest {
         var patched = fleet.ask("PATCH", path, "application/merge-patch+json", stored);
         assertTrue(patched.body().contains("certificatesDir"), patched::body);
         Built.withoutInitCopies(fleet);
-        fleet.host(masters.get(0).name()).delete("/etc/kubernetes/kha-init.yaml");
+        fleet.host(masters.getFirst().name()).delete("/etc/kubernetes/kha-init.yaml");
         assertEquals(List.of(), steps(cluster));
         refuses(kha.plan(cluster.with(c -> c.dnsDomain("other.local"))), "dnsDomain");
         assertEquals(
@@ -226,7 +226,7 @@ class ChangedClusterTest {
         refuses(kha.rotate(cluster, Rotation.DISTRUST_OLD), path);
         worker.delete("/var/lib/kha/rotation-nodes");
         kha.apply(kha.rotate(cluster, Rotation.ISSUE_NEW)).orThrow();
-        fleet.crash(fleet.host(masters.get(0).name()));
+        fleet.crash(fleet.host(masters.getFirst().name()));
         var rest = cluster.with(c -> c.masters(masters.subList(1, 4)).leaving(masters.subList(0, 1)));
         kha.apply(kha.plan(rest)).orThrow();
         kha.apply(kha.rotate(rest, Rotation.DISTRUST_OLD)).orThrow();

@@ -38,7 +38,7 @@ class ChangedLoginTest {
             kha.apply(Plan.read(as("bob"), saved)).orThrow();
             var again = kha.plan(as("alice"));
             assertTrue(again.isEmpty() && !again.updatesHistory(), again::diff);
-            assertFalse(kha.history(as("alice")).get(0).definition().contains("ssh"));
+            assertFalse(kha.history(as("alice")).getFirst().definition().contains("ssh"));
         }
     }
 
@@ -69,6 +69,6 @@ class ChangedLoginTest {
         Transport wrapper = host -> SimulatedFleet.of(cluster).connect(host);
         assertThrows(
                 TransportException.class,
-                () -> wrapper.connect(cluster.masters().get(0), cluster));
+                () -> wrapper.connect(cluster.masters().getFirst(), cluster));
     }
 }

@@ -344,7 +344,7 @@ class ChartsTest extends WithSnapshots {
                         .zone("corp.example", "10.1.0.2")));
         apply(kha.plan(given));
         Built.withoutHistory(fleet);
-        var found = kha.adopt(hosts.get(0));
+        var found = kha.adopt(hosts.getFirst());
         var plan = kha.plan(Definition.parse(Definition.toYaml(found)));
         assertTrue(plan.isUpToDate(), plan::diff);
         assertEquals(given.dns(), found.dns());

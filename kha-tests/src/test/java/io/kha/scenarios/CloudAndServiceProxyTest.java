@@ -160,7 +160,7 @@ class CloudAndServiceProxyTest extends WithSnapshots {
         cluster = cluster.with(c -> c.network(CILIUM).masters(hosts.subList(0, 3)));
         build("units");
         var without = cluster.with(c -> c.serviceProxy(ServiceProxy.none()));
-        var founder = hosts.get(0).name();
+        var founder = hosts.getFirst().name();
         fleet.crash(host(0));
         says(
                 "kha does not remove it from a running cluster",
@@ -268,7 +268,7 @@ class CloudAndServiceProxyTest extends WithSnapshots {
                 .forEach(host -> List.of(
                                 "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
                         .forEach(host::delete));
-        var found = kha.adopt(hosts.get(0));
+        var found = kha.adopt(hosts.getFirst());
         assertEquals(ServiceProxy.none(), found.serviceProxy());
         assertEquals(cloud(), found.cloudProvider().orElseThrow());
         assertEquals(Map.of(), found.kubeadm().extraArgs(Kubeadm.Component.KUBELET));

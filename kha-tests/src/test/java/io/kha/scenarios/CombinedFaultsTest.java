@@ -225,7 +225,9 @@ class CombinedFaultsTest {
             var plan = kha.plan(site.definition);
             Disks.makeReadOnly(site.fleet.host("w1"), "/etc");
             var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(plan));
-            var first = CrossingAdvice.in(failed.diagnostics().get(0)).get(0).get(0);
+            var first = CrossingAdvice.in(failed.diagnostics().getFirst())
+                    .getFirst()
+                    .getFirst();
             assertEquals("repair-disk", first.name(), failed::toString);
             assertEquals(named("w1"), first.hosts());
         }
@@ -268,7 +270,8 @@ class CombinedFaultsTest {
     void aForgottenHostIsNamedInTheRemedy() {
         var site = CrossingSite.running(Layout.INIT);
         site.forget(named("w1"));
-        var leave = CrossingAdvice.in(plan(site).diagnostics().get(0)).get(1).get(0);
+        var leave =
+                CrossingAdvice.in(plan(site).diagnostics().getFirst()).get(1).getFirst();
         assertEquals(named("w1"), leave.hosts());
         site.lose(host("m1"));
         assertTrue(plan(site).errors().toString().contains("would cut off"));

@@ -214,7 +214,7 @@ class ConfinedKeysTest {
         var map = "{apiVersion: v1, kind: ConfigMap, metadata: {name: map}}\n";
         var reader = READER.text("base", BASE).text("more", "addons: {install: [{name: a, manifests: '" + url + "'}]}");
         var cluster = reader.manifests(_ -> map).read().with(c -> c.downloads(d -> d.proxy(HttpProxy.at(url))));
-        assertEquals(map, ((Manifests) cluster.addons().all().get(0)).text());
+        assertEquals(map, ((Manifests) cluster.addons().all().getFirst()).text());
         var without = reader.manifests(_ -> null);
         assertEquals(
                 ErrorCode.NOT_ALLOWED,

@@ -34,7 +34,7 @@ record CrossingAdvice(Fix.Action action) {
     }
 
     private String value() {
-        return YamlTrees.ifReadable(argument("value")).get(0).asString();
+        return YamlTrees.ifReadable(argument("value")).getFirst().asString();
     }
 
     List<Host> hosts() {
@@ -124,7 +124,7 @@ record CrossingAdvice(Fix.Action action) {
                 _ -> hosts().stream().filter(site.definition.hosts()::contains).forEach(site.absent::add);
             case "backup-survivor" ->
                 kha -> site.backUp(
-                        to -> kha.backup(site.definition, to, action.hosts().get(0)));
+                        to -> kha.backup(site.definition, to, action.hosts().getFirst()));
             default -> null;
         };
         return Optional.ofNullable(work);

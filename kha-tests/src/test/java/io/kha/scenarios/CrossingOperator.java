@@ -210,7 +210,7 @@ final class CrossingOperator {
             });
         }
         if (!next.isEmpty() && pending.stream().anyMatch(each -> each.command().isPresent())) {
-            var last = next.remove(next.size() - 1); // several problems ask for the same command
+            var last = next.removeLast(); // several problems ask for the same command
             next.add(new Task(Lists.concat(last.advice(), pending), last.command()));
             pending.clear();
         }
@@ -233,7 +233,7 @@ final class CrossingOperator {
         var all = new ArrayList<CrossingAdvice>();
         for (var way : ways) {
             var calls = way.stream().filter(it -> it.command().isPresent()).toList();
-            var last = way.get(way.size() - 1);
+            var last = way.getLast();
             int shared = calls.equals(List.of(last)) ? all.indexOf(last) : -1;
             all.addAll(shared < 0 ? all.size() : shared, way);
         }
@@ -254,8 +254,9 @@ final class CrossingOperator {
         // A host takes a while to come back, so the first command goes without it if kha offers that.
         return ways.stream()
                 .filter(way -> harm(way) < tooHarmful && isPossible(way))
-                .filter(way -> !(unreachable && way.get(0).name().equals("add-hosts outForRepair")))
-                .min(Comparator.comparing(way -> !(commands == 0 && way.get(0).leavesOut())));
+                .filter(way -> !(unreachable && way.getFirst().name().equals("add-hosts outForRepair")))
+                .min(Comparator.comparing(
+                        way -> !(commands == 0 && way.getFirst().leavesOut())));
     }
 
     private boolean isPossible(List<CrossingAdvice> way) {

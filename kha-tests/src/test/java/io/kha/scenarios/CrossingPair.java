@@ -54,7 +54,7 @@ record CrossingPair(Layout layout, CrossingOperation operation, CrossingEvent ev
             var matching = all.stream()
                     .filter(pair -> pattern.equals("all") || pair.toString().matches(pattern))
                     .toList();
-            assertFalse(matching.isEmpty(), pattern + " matches no LAYOUT/OPERATION/EVENT, such as " + all.get(0));
+            assertFalse(matching.isEmpty(), pattern + " matches no LAYOUT/OPERATION/EVENT, such as " + all.getFirst());
             chosen.addAll(matching);
         }
         int percent = Integer.getInteger("kha.crossing.percent", 100);

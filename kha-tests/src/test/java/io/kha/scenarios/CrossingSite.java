@@ -126,7 +126,7 @@ final class CrossingSite {
         var builders = new ArrayList<Cluster.Builder>();
         var _ = layout.cluster(PROGRAMS)
                 .with(c -> builders.add(c.masters(named("m1 m2 m3")).workers(named("w1 w2"))));
-        var cluster = builders.get(0).build(Wording.COMMAND);
+        var cluster = builders.getFirst().build(Wording.COMMAND);
         var site = new CrossingSite(layout, SimulatedFleet.of(HOSTS), cluster);
         site.fleet.hosts().forEach(host -> host.moveTo(address(host.name())));
         FleetParts.of(site.fleet).restarts.time = Duration.ofSeconds(20);
@@ -291,7 +291,7 @@ final class CrossingSite {
     /** The application's owner keeps its PDB as {@link #blocksDrains} says, whenever the API accepts writes. */
     void syncPdb() {
         if (!serves()
-                || ApiServers.in(fleet).all().get(0).etcd().objects.isFull()
+                || ApiServers.in(fleet).all().getFirst().etcd().objects.isFull()
                 || fleet.ask("GET", PDBS + "/web", "", "").found() == blocksDrains) {
             return;
         }

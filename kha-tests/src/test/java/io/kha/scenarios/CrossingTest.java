@@ -79,7 +79,7 @@ class CrossingTest {
                         failed.stream().map(CrossingPair::toString).collect(Collectors.joining(","))));
         for (var pair : failed) {
             message.append('\n')
-                    .append(Files.readAllLines(transcript("failed", pair)).get(0));
+                    .append(Files.readAllLines(transcript("failed", pair)).getFirst());
         }
         assertTrue(failed.isEmpty(), message::toString);
     }
@@ -131,8 +131,8 @@ class CrossingTest {
 
     /** Runs the operation once, and copies the hosts on the way. A point's lot does not depend on other steps, so few edits move it. */
     private static Map<CrossingPair, Stop> stops(List<CrossingPair> pairs) throws IOException {
-        var operation = pairs.get(0).operation();
-        var layout = pairs.get(0).layout();
+        var operation = pairs.getFirst().operation();
+        var layout = pairs.getFirst().layout();
         var site = operation.site(layout);
         operation.prepare(site);
         site.destroying = operation.command().destroys();
@@ -149,7 +149,7 @@ class CrossingTest {
                         "the plan of " + CrossingPair.word(operation) + " lacks steps that it stands for");
             }
             var outcome = CrossingWitness.apply(kha, plan, site, (host, op) -> {
-                var kind = CrossingWitness.words(op).get(0) + " on " + host;
+                var kind = CrossingWitness.words(op).getFirst() + " on " + host;
                 var point = kind + " #" + counts.merge(kind, 1, Integer::sum);
                 var killed = new HashMap<String, CrossingSite>();
                 for (var pair : pairs) {
@@ -215,7 +215,7 @@ class CrossingTest {
     private static Set<String> entries(Predicate<String> keys) throws IOException {
         var ids = new TreeSet<String>();
         YamlTrees.ifReadable(Files.readString(Path.of("src/test/resources/crossing-steps.yaml")))
-                .get(0)
+                .getFirst()
                 .properties()
                 .stream()
                 .filter(entry -> keys.test(entry.getKey()))

@@ -101,7 +101,7 @@ final class CrossingTruth {
         var version = " v" + definition.kubernetes();
         var nodes = new TreeSet<String>();
         YamlTrees.ifReadable(site.fleet.ask("GET", "/api/v1/nodes", "", "").body())
-                .get(0)
+                .getFirst()
                 .path("items")
                 .forEach(node -> nodes.add(node.at("/metadata/name").asString() + " "
                         + node.at("/status/nodeInfo/kubeletVersion").asString()
@@ -113,7 +113,9 @@ final class CrossingTruth {
                 each(servers, server -> server.host() + " " + server.version()),
                 "the apiservers");
         assertEquals(
-                definition.etcdMembers().size(), servers.get(0).etcd().members.size(), "etcd's members");
+                definition.etcdMembers().size(),
+                servers.getFirst().etcd().members.size(),
+                "etcd's members");
         assertTrue(
                 definition.kubeadm().encryptionKeys().isEmpty()
                         || site.fleet.log().stream()

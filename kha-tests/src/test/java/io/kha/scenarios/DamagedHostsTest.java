@@ -183,14 +183,14 @@ class DamagedHostsTest {
     void aLockThatLacksItsMajorityNamesTheLoginsToFix() {
         Stream.of("h2", "h3").forEach(this::refuseLogin);
         var outcome = kha.apply(kha.resetHosts(CLUSTER, "h4"));
-        says(outcome.diagnostics().get(0).remedies().get(0).actions(), "fix-login [h2]", "fix-login [h3]");
+        says(outcome.diagnostics().getFirst().remedies().getFirst().actions(), "fix-login [h2]", "fix-login [h3]");
     }
 
     @Test
     void theRootCauseIsTheFirstDiagnostic() {
         fleet.host("h2").delete(HandEdit.manifest("etcd"));
         fleet.advance(Duration.ofMinutes(2));
-        says(verified(CLUSTER).diagnostics().get(0).headline(), "etcd.yaml is missing or damaged");
+        says(verified(CLUSTER).diagnostics().getFirst().headline(), "etcd.yaml is missing or damaged");
     }
 
     @Test
@@ -340,7 +340,7 @@ class DamagedHostsTest {
         says(kha.plan(grown).errors(), "its join never finished", "quota-backend-bytes");
         var larger = grown.with(c -> c.etcd(Etcd.stacked().extraArgs(Map.of("quota-backend-bytes", "4294967296"))));
         var outcome = kha.apply(kha.plan(larger));
-        assertEquals(Map.of(), EtcdClusters.in(fleet).running().get(0).cluster().alarms, outcome::toString);
+        assertEquals(Map.of(), EtcdClusters.in(fleet).running().getFirst().cluster().alarms, outcome::toString);
     }
 
     @Test
@@ -636,7 +636,7 @@ class DamagedHostsTest {
     }
 
     private static Fix.Action firstAction(Report report) {
-        return report.diagnostics().get(0).remedies().get(0).actions().get(0);
+        return report.diagnostics().getFirst().remedies().getFirst().actions().getFirst();
     }
 
     private void run(String host, String command) {

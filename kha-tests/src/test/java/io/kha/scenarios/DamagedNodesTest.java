@@ -279,7 +279,7 @@ class DamagedNodesTest {
 
     @Test
     void aFailedFirstBuildGoesOnWithAnotherVersion() {
-        var single = CLUSTER.with(c -> c.masters(HOSTS.get(0)).workers(List.of()));
+        var single = CLUSTER.with(c -> c.masters(HOSTS.getFirst()).workers(List.of()));
         var bare = SimulatedFleet.of(single);
         bare.failAt(point -> point.phase().equals("init/wait-control-plane"), Fault.exit(1, "no sandbox image"));
         try (var builder = Built.kha(bare)) {

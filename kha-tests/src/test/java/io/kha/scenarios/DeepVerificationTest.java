@@ -181,7 +181,7 @@ class DeepVerificationTest {
                 Fault.exit(1, "HTTP 503: busy"));
         assertEquals(
                 ErrorCode.API_UNAVAILABLE,
-                finds("deep/pods").diagnostics().get(0).code());
+                finds("deep/pods").diagnostics().getFirst().code());
     }
 
     @Test

@@ -92,7 +92,7 @@ class DefinedFilesTest {
     private SimulatedHost running(Cluster cluster) {
         fleet = Built.fleet(cluster, MASTERS);
         kha = Built.kha(fleet);
-        return fleet.host(MASTERS.get(0).name());
+        return fleet.host(MASTERS.getFirst().name());
     }
 
     @AfterEach
@@ -130,7 +130,7 @@ class DefinedFilesTest {
                 .filter(path -> path.endsWith("tokens.csv"))
                 .toList();
         assertEquals(List.of("hidden-2,ci,1"), tokens.stream().map(master::text).toList());
-        assertEquals("0600", master.file(tokens.get(0)).mode());
+        assertEquals("0600", master.file(tokens.getFirst()).mode());
 
         changed = changed.with(
                 c -> c.kubeadm(k -> k.patches(Map.of("kube-apiserver.yaml", PATCH, "kube-scheduler.yaml", PATCH))));
@@ -181,7 +181,7 @@ class DefinedFilesTest {
                         .maintenance(m -> m.snapshots(timer)));
         kha.apply(kha.plan(given)).orThrow();
 
-        var found = kha.adopt(MASTERS.get(0));
+        var found = kha.adopt(MASTERS.getFirst());
         var plan = kha.plan(found);
         // The snapshots' label names the network, which is not read back.
         assertTrue(plan.errors().isEmpty() && plan.destroys().isEmpty(), plan::diff);

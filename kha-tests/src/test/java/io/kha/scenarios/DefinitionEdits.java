@@ -25,7 +25,7 @@ final class DefinitionEdits {
         for (var key : keys.subList(0, keys.size() - 1)) {
             parent = parent.withObjectProperty(key);
         }
-        var key = keys.get(keys.size() - 1);
+        var key = keys.getLast();
         switch (id) {
             case "set" -> parent.set(key, parse(yaml));
             case "remove" -> parent.remove(key);
@@ -36,7 +36,7 @@ final class DefinitionEdits {
     }
 
     private static JsonNode parse(String yaml) {
-        return YamlTrees.read(yaml).get(0);
+        return YamlTrees.read(yaml).getFirst();
     }
 
     private static void merge(ObjectNode parent, String key, JsonNode value) {

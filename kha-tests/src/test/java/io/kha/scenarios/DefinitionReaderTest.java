@@ -62,7 +62,7 @@ class DefinitionReaderTest {
                 READER.text("new", "kubernetes: 1.37.0").read());
         var error = Diagnostics.errors(READER.text("new", "# more\nworkers: [10.0.0.21, 10.0.0.999]")
                         .validate())
-                .get(0);
+                .getFirst();
         assertEquals(
                 List.of("new", 2, 22, "workers[1]", ErrorCode.INVALID_DEFINITION),
                 List.of(
@@ -72,7 +72,8 @@ class DefinitionReaderTest {
                         error.where(),
                         error.code()));
         assertEquals(
-                2, READER.text("new", "a: b\n  c: d").validate().get(0).line().orElseThrow());
+                2,
+                READER.text("new", "a: b\n  c: d").validate().getFirst().line().orElseThrow());
         assertThrows(IllegalArgumentException.class, () -> READER.text("base", ""));
         assertThrows(IllegalStateException.class, DefinitionReader.confined()::read);
     }
@@ -251,9 +252,9 @@ class DefinitionReaderTest {
         var fleet = SimulatedFleet.of(cluster);
         try (var kha = Built.kha(fleet)) {
             kha.apply(kha.plan(cluster)).orThrow();
-            assertTrue(kha.history(cluster).get(0).definition().contains("file: link"));
+            assertTrue(kha.history(cluster).getFirst().definition().contains("file: link"));
         }
-        var host = fleet.host(cluster.masters().get(0).name());
+        var host = fleet.host(cluster.masters().getFirst().name());
         assertEquals(
                 List.of("hello", "dummy-variable", "dummy-secret"),
                 Stream.of("/etc/a", "/etc/b", "/etc/c").map(host::text).toList());

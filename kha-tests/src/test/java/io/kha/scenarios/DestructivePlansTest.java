@@ -48,7 +48,7 @@ class DestructivePlansTest {
     private final Cluster cluster = Cluster.of(
             "prod",
             c -> c.kubernetes("1.35.6")
-                    .masters(masters.get(0))
+                    .masters(masters.getFirst())
                     .workers(workers)
                     .endpoint(Endpoint.vip("10.0.0.80"))
                     .network(Cni.flannel("10.244.0.0/16"))
@@ -352,7 +352,7 @@ class DestructivePlansTest {
         kha.backup(stacked, backup);
         assertEquals(List.of("etcd-data m1 m1 restore/swapped"), named(kha.restore(stacked, backup)));
         var reset = kha.resetCluster(stacked);
-        assertTrue(reset.destroys().get(0).what().contains("etcd's data"), reset::summary);
+        assertTrue(reset.destroys().getFirst().what().contains("etcd's data"), reset::summary);
         kha.apply(reset).orThrow();
         assertEquals(List.of(), named(kha.restore(stacked, backup)));
     }

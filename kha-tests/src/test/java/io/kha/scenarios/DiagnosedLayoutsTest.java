@@ -35,7 +35,7 @@ class DiagnosedLayoutsTest {
             assertEquals(
                     kha.status(cluster).toString().strip(),
                     archive.get("status.txt").strip());
-            var master = "hosts/" + cluster.masters().get(0).name() + "/";
+            var master = "hosts/" + cluster.masters().getFirst().name() + "/";
             assertTrue(
                     archive.keySet().containsAll(List.of(master + one, master + another)), archive.keySet()::toString);
             archive.forEach(

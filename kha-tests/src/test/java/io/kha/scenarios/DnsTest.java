@@ -70,7 +70,7 @@ class DnsTest {
     private Doc resources() {
         return get(DNS).at("spec", "template", "spec", "containers")
                 .items()
-                .get(0)
+                .getFirst()
                 .at("resources");
     }
 

@@ -95,7 +95,7 @@ class DownloadsTest {
             var plan = kha.plan(cluster, Progress.to(new PrintStream(out, true, StandardCharsets.UTF_8)));
             assertTrue(out.toString(StandardCharsets.UTF_8).contains("downloaded kubelet, 0 MB"), out::toString);
             assertEquals(1, unpinned(plan).size());
-            assertTrue(unpinned(plan).get(0).remedy().contains(KUBELET + ": "));
+            assertTrue(unpinned(plan).getFirst().remedy().contains(KUBELET + ": "));
             assertFalse(unpinned(plan).toString().contains("etcd"));
             kha.apply(plan).orThrow();
             assertEquals(Set.copyOf(site.asked).size(), site.asked.size(), "each file once");
@@ -282,7 +282,7 @@ class DownloadsTest {
             assertTrue(plan.diff().contains("/usr/bin/crictl"));
             assertEquals(
                     "plan on real hosts to see the digests, because a simulation downloads nothing",
-                    unpinned(plan).get(0).remedy());
+                    unpinned(plan).getFirst().remedy());
         }
         assertEquals(List.of(), site.asked);
     }

@@ -97,7 +97,7 @@ class DrillTest {
     @Test
     void thePortsOfPodsAreCheckedBeforeADrillAndNotWhileItWaits() {
         var pod = "{metadata: {name: late}, spec: {nodeName: "
-                + cluster.masters().get(0).name()
+                + cluster.masters().getFirst().name()
                 + ", containers: [{name: c, image: 'a:1', ports: [{containerPort: 1, hostPort: 10250}]}]}}";
         var drill = kha.drill(cluster, d -> d.parts(Drill.ETCD));
         var report = kha.run(

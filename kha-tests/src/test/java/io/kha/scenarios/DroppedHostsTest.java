@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class DroppedHostsTest {
     /** As earlier releases left the masters, which did not refuse such a definition. */
     private static void forgetAllBut(Cluster fewer, SimulatedFleet fleet) {
-        var master = fleet.host(fewer.masters().get(0).name());
+        var master = fleet.host(fewer.masters().getFirst().name());
         var gone = Simulated.cluster().hosts().stream()
                 .filter(host -> !fewer.hosts().contains(host))
                 .map(Host::address)
@@ -58,7 +58,7 @@ class DroppedHostsTest {
                     warnings.stream()
                             .anyMatch(w ->
                                     w.contains(gone.get(0) + " (control plane), " + gone.get(1) + " (control plane), "
-                                                    + cluster.workers().get(0))
+                                                    + cluster.workers().getFirst())
                                             && w.contains(".leaving(..)")),
                     warnings::toString);
             assertTrue(
@@ -87,7 +87,7 @@ class DroppedHostsTest {
             assertTrue(kha.plan(fewer)
                     .problems()
                     .toString()
-                    .contains("not in the definition: " + cluster.workers().get(0)));
+                    .contains("not in the definition: " + cluster.workers().getFirst()));
         }
     }
 }

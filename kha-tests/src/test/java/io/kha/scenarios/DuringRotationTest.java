@@ -227,7 +227,7 @@ class DuringRotationTest {
         replaceFirstMaster();
         apply(kha.plan(cluster)).orThrow();
         rotateFrom(Rotation.ISSUE_NEW);
-        fleet.boot(fleet.host(outdated.masters().get(0).name()));
+        fleet.boot(fleet.host(outdated.masters().getFirst().name()));
         var revived = kha.rotate(outdated, Rotation.ISSUE_NEW);
         assertTrue(!revived.errors().isEmpty(), revived::summary);
         var errors = kha.plan(outdated).errors().toString();
@@ -238,7 +238,7 @@ class DuringRotationTest {
                 List.of("removal[" + m1 + "]"),
                 work.stream().map(it -> it.kind() + it.hosts()).toList());
         var renewal = kha.renew(outdated);
-        advises(renewal.errors(), work.get(0).remedy());
+        advises(renewal.errors(), work.getFirst().remedy());
         assertFalse(renewal.summary().contains("ISSUE_NEW"), renewal::summary);
         assertFalse(kha.verify(outdated).toString().contains("ISSUE_NEW"));
         apply(kha.plan(cluster)).orThrow();
@@ -280,7 +280,7 @@ class DuringRotationTest {
         comesBackStale(outdated);
         dies(m3);
         assertEquals(
-                List.of(m1.name()), kha.status(outdated).unfinished().get(0).hosts());
+                List.of(m1.name()), kha.status(outdated).unfinished().getFirst().hosts());
     }
 
     @Test
@@ -302,7 +302,7 @@ class DuringRotationTest {
         assertEquals(
                 List.of("removal[" + m1 + "]"),
                 work.stream().map(it -> it.kind() + it.hosts()).toList());
-        var remedy = work.get(0).remedy();
+        var remedy = work.getFirst().remedy();
         for (var plan : List.of(kha.plan(outdated), kha.renew(outdated), kha.rotate(outdated, Rotation.TRUST_BOTH))) {
             assertTrue(plan.errors().toString().contains(remedy), plan::summary);
             assertFalse(plan.problems().toString().contains("the stage"), plan::summary);

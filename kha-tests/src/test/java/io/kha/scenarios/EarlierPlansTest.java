@@ -30,7 +30,7 @@ class EarlierPlansTest extends WithSeededHosts {
     private void isReplaced(String name, String why, Plan fresh) {
         var saved = Plan.read(fresh.cluster(), SAVED.resolve(name + ".json"));
         assertEquals(2, saved.format());
-        assertTrue(saved.diff().contains(saved.steps().get(0).id()), saved::diff);
+        assertTrue(saved.diff().contains(saved.steps().getFirst().id()), saved::diff);
         fleet.forget();
         var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(saved));
         assertTrue(failed.failure().said().contains(why), failed::toString);
@@ -114,7 +114,7 @@ class EarlierPlansTest extends WithSeededHosts {
         kha.apply(restore()).orThrow(); // which keeps a snapshot first
         createLaterObject();
         needsItsOwnBackup(
-                "restore-kept", kha.restore(cluster, kha.snapshots(cluster).get(0)));
+                "restore-kept", kha.restore(cluster, kha.snapshots(cluster).getFirst()));
         assertFalse(hasLaterObject());
     }
 

@@ -45,10 +45,10 @@ class EditsByHandTest {
 
     private void paste(Object messages) {
         var file =
-                (ObjectNode) YamlTrees.read(Definition.toYaml(site.definition)).get(0);
+                (ObjectNode) YamlTrees.read(Definition.toYaml(site.definition)).getFirst();
         Matches.of(Pattern.compile("`((kubeadm|etcd|images): [^`]+)`"), messages.toString())
                 .forEach(line ->
-                        Merges.merge(file, (ObjectNode) YamlTrees.read(line).get(0)));
+                        Merges.merge(file, (ObjectNode) YamlTrees.read(line).getFirst()));
         site.definition = Definition.parse(file.toString());
     }
 
@@ -152,7 +152,7 @@ class EditsByHandTest {
 
     @Test
     void anEditAfterThePlanStopsItsApply() {
-        HandEdit.ALL.get(0).make(site.fleet);
+        HandEdit.ALL.getFirst().make(site.fleet);
         var plan = upgrade();
         var late = HandEdit.flag("kube-apiserver", "v", "5");
         late.make(site.fleet);

@@ -221,9 +221,9 @@ class EditsImportedTest {
         var serving = "/etc/kubernetes/pki/apiserver.crt";
         var certificate = host(2).text(serving);
         host(2).write(serving, certificate.replaceFirst("\n.*\n", "\n"));
-        says(kha.adopt(HOSTS.get(0)).warnings(), "the names in " + serving + " are unknown");
+        says(kha.adopt(HOSTS.getFirst()).warnings(), "the names in " + serving + " are unknown");
         host(2).write(serving, certificate);
-        var found = kha.adopt(HOSTS.get(0));
+        var found = kha.adopt(HOSTS.getFirst());
         says(found.warnings(), "kube-scheduler", "--v");
         assertFalse(
                 found.warnings().toString().matches(".*(oidc|/enc|metrics|bind|" + SAN + ").*"),
@@ -323,7 +323,7 @@ class EditsImportedTest {
     @Test
     void whatIsNotImportedIsNamed() {
         var file = "/etc/oidc/ca.crt";
-        var cluster = CLUSTER.with(c -> c.masters(HOSTS.get(0))
+        var cluster = CLUSTER.with(c -> c.masters(HOSTS.getFirst())
                 .kubeadm(k -> k.extraArgs(Component.KUBELET, Map.of("max-pods", "200")))
                 .system(s -> s.file(file, ConfigFile.secret(Secret.of("old\n")))));
         kha.apply(kha.plan(cluster)).orThrow();
@@ -347,7 +347,7 @@ class EditsImportedTest {
     void oneHostsAddressIsNotForAll() {
         var own =
                 Etcd.stacked().extraArgs(Map.of("listen-metrics-urls", "http://127.0.0.1:2381,http://10.0.0.11:2381"));
-        var alone = CLUSTER.with(c -> c.masters(HOSTS.get(0)).etcd(own));
+        var alone = CLUSTER.with(c -> c.masters(HOSTS.getFirst()).etcd(own));
         says(
                 assertThrows(InvalidClusterException.class, () -> alone.with(c -> c.masters(MASTERS))),
                 "etcd.extraArgs.listen-metrics-urls",
@@ -367,7 +367,7 @@ class EditsImportedTest {
         var several = CLUSTER.with(c -> c.kubeadm(k -> k.extraArgs(Component.SCHEDULER, Map.of("leader-elect", "false"))
                 .extraArgs(Component.APISERVER, Map.of("etcd-servers", "https://10.0.0.11:2379"))));
         says(several.warnings(), "without leader election", "only the etcd member on");
-        var alone = several.with(c -> c.masters(HOSTS.get(0))).warnings().toString();
+        var alone = several.with(c -> c.masters(HOSTS.getFirst())).warnings().toString();
         assertFalse(alone.contains("leader") || alone.contains("etcd-servers"), alone);
     }
 

@@ -158,6 +158,6 @@ public final class Effects implements Transport {
         return connection
                 .execute(new Batch(List.of(op), List.of(), epoch), only)
                 .results()
-                .get(0);
+                .getFirst();
     }
 }

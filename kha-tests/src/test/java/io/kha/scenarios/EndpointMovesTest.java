@@ -211,7 +211,7 @@ class EndpointMovesTest {
             says(plan.summary(), "+ master " + HOSTS.get(2).address());
             says(plan.summary(), "endpoint " + FIRST.address() + ":6443 -> " + endpoint.hostPort());
             assertFalse(plan.summary().contains("kubeadm init"), plan::summary);
-            assertEquals("apply", kha.history(three).get(0).operation());
+            assertEquals("apply", kha.history(three).getFirst().operation());
             assertFalse(plan.highlights().toString().contains("drains"), plan::summary);
             runsOnlyWhatItNeeds(fleet, three);
             var outdated = kha.plan(found).problems();

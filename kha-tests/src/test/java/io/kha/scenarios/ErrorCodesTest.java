@@ -163,7 +163,7 @@ class ErrorCodesTest extends WithSeededHosts {
                 json.replace("invalid-definition", "of-a-later-version"))) {
             assertEquals(
                     ErrorCode.UNKNOWN,
-                    Plan.read(cluster, text).diagnostics().get(0).code());
+                    Plan.read(cluster, text).diagnostics().getFirst().code());
         }
     }
 
@@ -250,7 +250,7 @@ class ErrorCodesTest extends WithSeededHosts {
     @Test
     void theResetOfOneEtcdMemberIsUnsafe() {
         running(_ -> {});
-        var plan = kha.resetHosts(cluster, cluster.etcdMembers().get(0).name());
+        var plan = kha.resetHosts(cluster, cluster.etcdMembers().getFirst().name());
         assertEquals(ErrorCode.UNSAFE_CHANGE, Diagnostics.code(plan.diagnostics()));
     }
 

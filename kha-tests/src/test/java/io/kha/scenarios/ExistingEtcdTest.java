@@ -201,7 +201,7 @@ class ExistingEtcdTest {
                 .filter(step -> step.id().equals("kubeadm/etcd-servers"))
                 .findFirst()
                 .orElseThrow();
-        assertEquals(work, first.ops().get(0).what().contains("the apiserver of " + HOSTS.get(1)), plan::diff);
+        assertEquals(work, first.ops().getFirst().what().contains("the apiserver of " + HOSTS.get(1)), plan::diff);
     }
 
     @Test
@@ -267,7 +267,7 @@ class ExistingEtcdTest {
         int stride = Sample.stride(23);
         var passed = new HashSet<String>();
         fleet.failAlways(
-                point -> point.host().equals(HOSTS.get(0).name())
+                point -> point.host().equals(HOSTS.getFirst().name())
                         && (point.op() != null || point.kind() == Point.Kind.PHASE)
                         && passed.add(
                                 point.op() == null ? point.phase() : point.op().describe())
@@ -292,7 +292,7 @@ class ExistingEtcdTest {
                         "/etc/kubernetes/kha-join.yaml",
                         "/etc/kubernetes/kha-existing-etcd")
                 .forEach(fleet.host(host.name())::delete));
-        var found = kha.adopt(HOSTS.get(0));
+        var found = kha.adopt(HOSTS.getFirst());
         assertEquals(Etcd.existing(e -> e.endpoints(OutsideEtcd.urls(MEMBERS))), found.etcd());
         assertEquals(found, Definition.parse(Definition.toYaml(found)));
         says(kha.plan(found.with(c -> c.etcd(OutsideEtcd.at(OTHER_ETCD)))).errors(), "etcd is existing");
@@ -304,7 +304,7 @@ class ExistingEtcdTest {
         Built.withoutHistory(fleet);
         var manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml";
         host(1).write(manifest, host(1).text(manifest).replace("10.0.0.5:", "10.0.0.8:"));
-        says(assertThrows(KhaException.class, () -> kha.adopt(HOSTS.get(0))), "etcd endpoints differ");
+        says(assertThrows(KhaException.class, () -> kha.adopt(HOSTS.getFirst())), "etcd endpoints differ");
     }
 
     @Test

@@ -67,13 +67,13 @@ class ExpiredCertificatesTest {
         assertFalse(worker.unit("kubelet.service").isActive());
 
         var findings = kha.verify(cluster).findings();
-        assertTrue(findings.get(0).what().contains("certificates have expired"), findings::toString);
+        assertTrue(findings.getFirst().what().contains("certificates have expired"), findings::toString);
         assertEquals(
                 1,
                 findings.stream()
                         .filter(finding -> finding.check().equals("pki/ends"))
                         .count());
-        assertTrue(findings.get(0).what().contains("host/answers (" + Fleet.API.name()), findings::toString);
+        assertTrue(findings.getFirst().what().contains("host/answers (" + Fleet.API.name()), findings::toString);
         assertTrue(
                 findings.stream()
                         .noneMatch(finding -> finding.host().equals(Fleet.API.name())
@@ -105,7 +105,7 @@ class ExpiredCertificatesTest {
         kha.apply(kha.plan(cluster, worker.name())).orThrow();
         fleet.advance(Duration.ofDays(50));
         fleet.boot(worker);
-        var cause = kha.verify(cluster).findings().get(0);
+        var cause = kha.verify(cluster).findings().getFirst();
         assertEquals(List.of("pki/ends", worker.name()), List.of(cause.check(), cause.host()));
 
         var plan = Converged.to(kha, cluster);
@@ -158,7 +158,7 @@ class ExpiredCertificatesTest {
     void theFirstMasterMayBeDead(Layout layout) {
         build(layout);
         offForAYear(fleet.hosts());
-        var first = cluster.masters().get(0).name();
+        var first = cluster.masters().getFirst().name();
         fleet.crash(fleet.host(first));
         var refused = assertThrows(KhaException.class, () -> kha.backup(cluster, Backup.at(folder.resolve("backup"))));
         assertTrue(refused.getMessage().contains("certificates have expired"), refused::getMessage);
@@ -188,7 +188,7 @@ class ExpiredCertificatesTest {
                 outcome.orThrow();
                 return;
             }
-            fleet.boot(fleet.host(cut.get(0)));
+            fleet.boot(fleet.host(cut.getFirst()));
             kha.apply(kha.plan(cluster)).orThrow();
             // DNS pods gather on the first node that is back. That is a warning, and the next apply spreads them.
             kha.verify(cluster).orThrow();

@@ -150,7 +150,7 @@ class ExternalEtcdIncidentsTest {
     @Test
     void theRemediesForADeadMasterIncludeALongRepair() {
         off("h3");
-        var remedies = kha.verify(CLUSTER).diagnostics().get(0).remedies();
+        var remedies = kha.verify(CLUSTER).diagnostics().getFirst().remedies();
         says(remedies.get(1).actions(), "add-hosts [h3] {path=outForRepair}");
     }
 

@@ -237,8 +237,8 @@ class FollowedRemediesTest {
                     .map(way -> way.stream()
                             .filter(it -> !it.name().equals("manual"))
                             .toList())
-                    .filter(way -> way.size() == 1 && way.get(0).name().equals(words[0]))
-                    .map(way -> way.get(0).action())
+                    .filter(way -> way.size() == 1 && way.getFirst().name().equals(words[0]))
+                    .map(way -> way.getFirst().action())
                     .findFirst()
                     .orElseThrow(() -> refusal);
             var path = edit.arguments().getOrDefault("path", "");
@@ -358,7 +358,7 @@ class FollowedRemediesTest {
                         .forEach(it -> kha.apply(kha.planStage(it)).orThrow());
             case "rename-host" ->
                 site.definition = Definition.parse(Definition.toJson(site.definition)
-                        .replace('"' + action.hosts().get(0) + '"', '"' + arguments.get("name") + '"'));
+                        .replace('"' + action.hosts().getFirst() + '"', '"' + arguments.get("name") + '"'));
             default -> {
                 if (advice.isPossible(site)) {
                     advice.follow(site, kha);

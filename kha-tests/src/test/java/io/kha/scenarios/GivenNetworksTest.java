@@ -252,7 +252,7 @@ class GivenNetworksTest {
     void duringARepair_verifySaysHowToFinishAStalledRollout() {
         var cluster = built(ONE);
         fleet.ask("DELETE", AGENT, "application/json", "");
-        var out = cluster.with(c -> c.outForRepair(cluster.workers().get(0).name()));
+        var out = cluster.with(c -> c.outForRepair(cluster.workers().getFirst().name()));
         says(kha.verify(out).findings(), "delete the old pods on the other nodes");
         assertFalse(kha.verify(cluster).findings().toString().contains("delete the old pods"));
     }

@@ -185,7 +185,7 @@ class HiddenDriftTest {
         var fleet = Built.fleet(external);
         fleet.host("m1").write(HandEdit.manifest("etcd"), "");
         try (var kha = Built.kha(fleet)) {
-            says(kha.plan(external).errors().get(0), "etcd.yaml defines no etcd", "delete the file");
+            says(kha.plan(external).errors().getFirst(), "etcd.yaml defines no etcd", "delete the file");
         }
     }
 
@@ -195,7 +195,7 @@ class HiddenDriftTest {
         fleet.host("w1").delete(HandEdit.CONFIG);
         try (var kha = Built.kha(fleet)) {
             says(
-                    kha.plan(SINGLE.with(c -> c.kubernetes("1.35.0"))).errors().get(0),
+                    kha.plan(SINGLE.with(c -> c.kubernetes("1.35.0"))).errors().getFirst(),
                     "w1 lacks " + HandEdit.CONFIG,
                     "1.34.3");
         }

@@ -467,7 +467,7 @@ class HighlightsTest {
                         .binaries(Binaries.units()));
         try (var own = Built.kha(SimulatedFleet.of(cluster))) {
             var build = own.plan(cluster);
-            assertEquals("build", build.highlights().get(0).subject(), build::summary);
+            assertEquals("build", build.highlights().getFirst().subject(), build::summary);
             own.apply(build).orThrow();
             begins(
                     own.plan(cluster.with(
@@ -508,6 +508,6 @@ class HighlightsTest {
     void aRefusedPlanHasItsErrorsFirst() throws IOException {
         var lines = plan(BUILT + "dnsDomain: example.local").summary().lines().toList();
         assertTrue(lines.get(1).startsWith("error["), lines::toString);
-        assertEquals("Changed:  + dnsDomain=example.local", lines.get(lines.size() - 1));
+        assertEquals("Changed:  + dnsDomain=example.local", lines.getLast());
     }
 }

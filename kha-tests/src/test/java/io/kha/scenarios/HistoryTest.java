@@ -66,7 +66,7 @@ class HistoryTest extends WithSeededHosts {
     @Test
     void aPlanWarnsIfANewerKhaAppliedLast() throws IOException {
         running(_ -> {});
-        assertEquals(Kha.version(), kha.history(m1).get(0).khaBuild());
+        assertEquals(Kha.version(), kha.history(m1).getFirst().khaBuild());
         assertFalse(kha.plan(cluster).problems().toString().contains("newer than this kha"));
         var json = """
                 {"number": 2, "began": "2026-01-01T00:00:00Z", "author": "ada", "kha": "99.0.0", "commit": "5d1c09ae",
@@ -75,7 +75,7 @@ class HistoryTest extends WithSeededHosts {
         var file = newer.packed().reveal();
         fleet.host("m1").write(HistoryWrites.FILE, "0600", "root:root", file);
 
-        assertEquals("99.0.0", kha.history(m1).get(0).khaVersion());
+        assertEquals("99.0.0", kha.history(m1).getFirst().khaVersion());
         for (var plan : List.of(kha.plan(cluster), kha.resetCluster(cluster))) {
             assertEquals(List.of(), plan.errors());
             assertTrue(plan.summary().contains("kha 99.0.0 (5d1c09ae, 2025-12-24), which is newer"), plan::summary);
@@ -95,7 +95,8 @@ class HistoryTest extends WithSeededHosts {
 
         kha = Kha.over(fleet, o -> o.executor(Runnable::run).author("ada"));
         apply(with(262_144));
-        var newer = "revision 3 was applied by ada at " + kha.history(m1).get(0).time();
+        var newer =
+                "revision 3 was applied by ada at " + kha.history(m1).getFirst().time();
         var earlierFormat = ((ObjectNode) new ObjectMapper().readTree(old.toJson())).put("format", 2);
         earlierFormat.retain("format cluster identity destroys executions absent problems steps".split(" "));
         for (var plan : List.of(old, inMemory, reset, Plan.read(old.cluster(), earlierFormat.toString()))) {
@@ -269,7 +270,7 @@ class HistoryTest extends WithSeededHosts {
                 """;
         var given = Definition.read(write("cluster.yaml", text));
         apply(given);
-        var revision = kha.history(m1).get(0);
+        var revision = kha.history(m1).getFirst();
         assertEquals(
                 Map.of(
                         "addons.install[0].manifests", "the file or folder map.yaml",
@@ -309,7 +310,7 @@ class HistoryTest extends WithSeededHosts {
         assertEquals(plain, kha.adopt(m1));
         var reader = DefinitionReader.confined()
                 .networks("10.0.0.0/24")
-                .text("history", kha.history(m1).get(0).definition());
+                .text("history", kha.history(m1).getFirst().definition());
         var refused = assertThrows(KhaException.class, reader::read);
         assertTrue(refused.getMessage().contains("system.files./etc/motd.file"), refused::getMessage);
 

@@ -62,7 +62,7 @@ class HostsOwnFilesTest {
     private SimulatedHost running(Cluster cluster) {
         fleet = Built.fleet(cluster);
         kha = Built.kha(fleet);
-        return fleet.host(cluster.masters().get(0).name());
+        return fleet.host(cluster.masters().getFirst().name());
     }
 
     @AfterEach
@@ -162,7 +162,7 @@ class HostsOwnFilesTest {
         Converged.to(kha, edited);
 
         var reset = kha.resetCluster(edited);
-        assertTrue(reset.destroys().get(0).what().endsWith("the definition's /etc/own/made"), reset::diff);
+        assertTrue(reset.destroys().getFirst().what().endsWith("the definition's /etc/own/made"), reset::diff);
         stumbling(reset);
         assertEquals(List.of("a\n", "a\n"), List.of(host.text(SSHD), host.text(cloud)));
         assertFalse(host.file("/etc/own/made").exists());
@@ -229,7 +229,7 @@ class HostsOwnFilesTest {
     @ValueSource(booleans = {false, true})
     void dockersOwnFlagIsNotRepeatedInItsFile(boolean proxy) {
         var cluster = withFlanneld();
-        var host = fleet.hosts().get(0);
+        var host = fleet.hosts().getFirst();
         host.write(
                 "/etc/systemd/system/docker.service.d/own.conf",
                 "[Service]\nExecStart=\nExecStart=/usr/sbin/dockerd --userland-proxy=" + proxy + "\n");
@@ -242,7 +242,7 @@ class HostsOwnFilesTest {
     @Test
     void aPlanNamesTheNodesWhosePodsCannotReachThemselves_andRestartsNothing() {
         var cluster = withFlanneld();
-        var host = fleet.hosts().get(0);
+        var host = fleet.hosts().getFirst();
         var path = "/etc/docker/daemon.json";
         assertEquals(List.of(), withProxy(kha.plan(cluster)));
         Converged.to(kha, cluster);
@@ -272,7 +272,7 @@ class HostsOwnFilesTest {
     @Test
     void aResetUndoesABridgeThatDockerHasNotStartedWith() {
         var cluster = withFlanneld();
-        var host = fleet.hosts().get(0);
+        var host = fleet.hosts().getFirst();
         fleet.failAt(
                 point -> point.op() != null && point.op().describe().contains("restart Docker with a new bridge"),
                 Fault.exit(1, "stopped here"));
@@ -289,7 +289,7 @@ class HostsOwnFilesTest {
     @ValueSource(strings = {"", ", \"userland-proxy\": true"})
     void aResetGivesDockerItsOwnBridgeBack(String proxy) {
         var cluster = withFlanneld();
-        var host = fleet.hosts().get(0);
+        var host = fleet.hosts().getFirst();
         var path = "/etc/docker/daemon.json";
         host.write(path, "{\"bip\": \"192.168.9.1/24\", \"mtu\": 1400" + proxy + "}");
         Converged.to(kha, cluster);
@@ -345,8 +345,8 @@ class HostsOwnFilesTest {
                 encrypted(TWO, "one=1", "two=2"),
                 op -> op instanceof Op.Exec exec && exec.argv().contains("set-control-plane"),
                 () -> assertEquals(
-                        keys("one=1"), fleet.hosts().get(0).text("/var/lib/kha/settings/files-before" + KEYS)));
-        assertEquals(List.of(), copies(fleet.hosts().get(0)));
+                        keys("one=1"), fleet.hosts().getFirst().text("/var/lib/kha/settings/files-before" + KEYS)));
+        assertEquals(List.of(), copies(fleet.hosts().getFirst()));
     }
 
     private void reachesOneMaster(Cluster next, Predicate<Op> restart, Runnable check) {
@@ -435,7 +435,7 @@ class HostsOwnFilesTest {
                 .with(c -> c.system(s -> s.repository("own.list", "deb https://mirror.example.org x main")));
         fleet = SimulatedFleet.of(first.hosts());
         kha = Built.kha(fleet);
-        var host = fleet.hosts().get(0);
+        var host = fleet.hosts().getFirst();
         host.write(repository, "# own\n");
         host.write(dropIn, "# own\n");
         Converged.to(kha, first);

@@ -41,7 +41,7 @@ class IncidentReportsTest {
 
     @Test
     void lostMastersThatBootAfterARestoreAreFound(@TempDir Path folder) {
-        var alone = CLUSTER.with(c -> c.masters(HOSTS.get(0)).leaving(LOST));
+        var alone = CLUSTER.with(c -> c.masters(HOSTS.getFirst()).leaving(LOST));
         assertTrue(
                 kha.verify(alone).findings().stream().noneMatch(it -> it.check().equals("etcd/former-members")));
         loseQuorum();
@@ -103,9 +103,9 @@ class IncidentReportsTest {
         fleet.host("h4").delete(HandEdit.CONFIG);
         var all = kha.verify(CLUSTER).diagnostics();
         assertEquals(1, all.size(), all::toString);
-        assertEquals(HandEdit.CONFIG + " is missing or damaged", all.get(0).headline());
-        assertEquals(List.of("[call apply]"), actions(all.get(0)));
-        assertTrue(all.get(0).details().toString().contains("kubelet fails to start"), all::toString);
+        assertEquals(HandEdit.CONFIG + " is missing or damaged", all.getFirst().headline());
+        assertEquals(List.of("[call apply]"), actions(all.getFirst()));
+        assertTrue(all.getFirst().details().toString().contains("kubelet fails to start"), all::toString);
     }
 
     @Test
@@ -118,7 +118,7 @@ class IncidentReportsTest {
         assertEquals(
                 List.of("[command run [h4] {command=journalctl -eu kubelet}, manual manual [h4]]"),
                 actions(all.get(1)));
-        all.stream().skip(2).forEach(it -> assertTrue(actions(it).get(0).startsWith("[command run"), it::toString));
+        all.stream().skip(2).forEach(it -> assertTrue(actions(it).getFirst().startsWith("[command run"), it::toString));
     }
 
     @Test
@@ -136,7 +136,7 @@ class IncidentReportsTest {
                 .toList();
         assertEquals(
                 List.of("h1", "h2", "h3"), due.stream().map(Diagnostic::where).toList());
-        assertEquals(9, due.get(0).details().size());
+        assertEquals(9, due.getFirst().details().size());
     }
 
     private void loseQuorum() {

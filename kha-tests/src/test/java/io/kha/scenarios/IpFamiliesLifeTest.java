@@ -133,7 +133,7 @@ class IpFamiliesLifeTest {
             says(
                     assertThrows(
                                     KhaException.class,
-                                    () -> kha.adopt(made.masters().get(0)))
+                                    () -> kha.adopt(made.masters().getFirst()))
                             .getMessage(),
                     "needs one of each IP family",
                     "node-ip=IPV6,IPV4");
@@ -155,7 +155,7 @@ class IpFamiliesLifeTest {
                 .forEach(host -> List.of(
                                 "/var/lib/kha", "/etc/kubernetes/kha-init.yaml", "/etc/kubernetes/kha-join.yaml")
                         .forEach(host::delete));
-        var found = kha.adopt(made.masters().get(0));
+        var found = kha.adopt(made.masters().getFirst());
         assertEquals(made.hosts(), found.hosts());
         assertEquals(made.dualStack(), found.dualStack());
         assertEquals(made.serviceSubnet(), found.serviceSubnet());

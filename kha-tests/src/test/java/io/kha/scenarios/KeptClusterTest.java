@@ -168,7 +168,7 @@ class KeptClusterTest {
     @Test
     void anOperatorsCordonStays() {
         given(cluster);
-        var node = "/api/v1/nodes/" + workers.get(0).name();
+        var node = "/api/v1/nodes/" + workers.getFirst().name();
         fleet.ask("PATCH", node, "application/merge-patch+json", "{spec: {unschedulable: true}}");
         kha.apply(kha.plan(newer)).orThrow();
         assertTrue(fleet.ask("GET", node, "", "").body().contains("\"unschedulable\":true"));
@@ -196,7 +196,7 @@ class KeptClusterTest {
     void dockerIsLeftOnTheWayTo124() {
         given(cluster.with(c -> c.kubernetes("1.23.17")));
         become(cluster.with(c -> c.kubernetes("1.24.17")));
-        assertEquals(Map.of(), host(masters.get(0)).containers());
+        assertEquals(Map.of(), host(masters.getFirst()).containers());
         assertFalse(fleet.ask("GET", "/api/v1/nodes", "", "").body().contains("docker://"));
     }
 
@@ -225,7 +225,7 @@ class KeptClusterTest {
     void aDeadFounderIsReplacedAndResetWhenItComesBack(String layout) {
         layout(layout);
         given(cluster);
-        var founder = host(masters.get(0));
+        var founder = host(masters.getFirst());
         fleet.crash(founder);
         var replaced = cluster.with(c -> c.masters(masters.subList(1, 4)).leaving(founder.address()));
         assertTrue(become(replaced).diff().contains("neither drained nor reset"));
@@ -250,7 +250,7 @@ class KeptClusterTest {
         fleet.crash(host(masters.get(1)));
         become(newer.with(
                 c -> c.masters(masters.get(0), masters.get(2), masters.get(3)).leaving(List.of(masters.get(1)))));
-        assertTrue(done("delete the node|kubeadm upgrade").get(0).contains("delete the node"));
+        assertTrue(done("delete the node|kubeadm upgrade").getFirst().contains("delete the node"));
     }
 
     @Test
@@ -307,7 +307,7 @@ class KeptClusterTest {
     @Test
     void aSavedResetDoesNotWipeAHostThatHasJoinedAgain() {
         given(cluster);
-        var plan = kha.resetHosts(cluster, workers.get(0).name());
+        var plan = kha.resetHosts(cluster, workers.getFirst().name());
         assertEquals(List.of(), plan.problems());
         var saved = plan.toJson();
         kha.apply(Plan.read(cluster, saved)).orThrow();
@@ -323,7 +323,7 @@ class KeptClusterTest {
     @ValueSource(booleans = {false, true})
     void aSavedResetGoesOnInTheMiddleOfAHost(boolean whole) {
         given(cluster);
-        var worker = workers.get(0).name();
+        var worker = workers.getFirst().name();
         var saved = (whole ? kha.resetCluster(cluster) : kha.resetHosts(cluster, worker)).toJson();
         fleet.failAlways(
                 point -> point.op() instanceof Op.Remove file && file.path().endsWith("/kha/identity"),
@@ -338,7 +338,7 @@ class KeptClusterTest {
     @Test
     void anApplyThatTakesAHostBackEndsItsSavedReset() {
         given(cluster);
-        var saved = kha.resetHosts(cluster, workers.get(0).name()).toJson();
+        var saved = kha.resetHosts(cluster, workers.getFirst().name()).toJson();
         fleet.failAlways(
                 point -> point.op() instanceof Op.Remove file && file.path().endsWith("/kha/identity"),
                 Fault.exit(1, "busy"));
@@ -356,7 +356,7 @@ class KeptClusterTest {
         given(cluster);
         kha.apply(kha.rotate(cluster, Rotation.TRUST_BOTH, Rotation.Key.FRONT_PROXY_CA))
                 .orThrow();
-        var plan = kha.resetHosts(cluster, workers.get(0).name());
+        var plan = kha.resetHosts(cluster, workers.getFirst().name());
         assertEquals(List.of(), plan.errors());
         kha.apply(plan).orThrow();
         kha.apply(kha.plan(cluster)).orThrow();
@@ -366,7 +366,7 @@ class KeptClusterTest {
     @Test
     void anOldDefinitionIsToldOfTheHostsThatItLacks() {
         given(cluster);
-        var old = cluster.with(c -> c.masters(masters.get(0)));
+        var old = cluster.with(c -> c.masters(masters.getFirst()));
         var problems = kha.resetCluster(old).problems().toString();
         assertTrue(problems.contains("they keep running: 10.0.0.2, 10.0.0.3"), problems);
         refuses(kha.plan(old.with(c -> c.kubernetes("1.36.3"))), "add all masters to the definition");
@@ -377,7 +377,7 @@ class KeptClusterTest {
         given(Cluster.of(
                 "prod",
                 c -> c.kubernetes("1.35.6")
-                        .masters(masters.get(0))
+                        .masters(masters.getFirst())
                         .workers(workers.subList(0, 2))
                         .network(cluster.network())
                         .programs(cluster.programs())));
@@ -393,22 +393,23 @@ class KeptClusterTest {
     void hostsAndClustersAreReset(String layout) {
         layout(layout);
         given(cluster);
-        refuses(kha.resetHosts(cluster, masters.get(0).name()), "the host is an etcd member");
+        refuses(kha.resetHosts(cluster, masters.getFirst().name()), "the host is an etcd member");
         kha.apply(Plan.read(
-                        cluster, kha.resetHosts(cluster, workers.get(0).name()).toJson()))
+                        cluster,
+                        kha.resetHosts(cluster, workers.getFirst().name()).toJson()))
                 .orThrow();
         assertEquals(
                 404,
-                fleet.ask("GET", "/api/v1/nodes/" + workers.get(0).name(), "", "")
+                fleet.ask("GET", "/api/v1/nodes/" + workers.getFirst().name(), "", "")
                         .status());
         become(cluster);
-        fleet.cut(host(workers.get(0)));
+        fleet.cut(host(workers.getFirst()));
         refuses(kha.resetCluster(cluster), "resetCluster(cluster, ");
-        fleet.heal(host(workers.get(0)));
+        fleet.heal(host(workers.getFirst()));
         assertTrue(kha.resetCluster(cluster).summary().contains("destroys the cluster"));
         kha.apply(kha.resetCluster(cluster)).orThrow();
         assertTrue(kha.resetCluster(cluster).isEmpty());
-        assertEquals(List.of(), host(masters.get(0)).below("/var/lib/etcd"));
+        assertEquals(List.of(), host(masters.getFirst()).below("/var/lib/etcd"));
         become(newer);
     }
 }

@@ -59,12 +59,12 @@ class KeptSnapshotTest extends WithSnapshots {
                     }
                 })
                 .orThrow();
-        assertEquals("snapshot/upgrade", changed.get(0));
+        assertEquals("snapshot/upgrade", changed.getFirst());
         assertTrue(kha.plan(newer()).isEmpty());
         create("after");
 
-        var snapshot = kha.snapshots(newer()).get(0);
-        assertEquals(hosts.get(0), snapshot.master());
+        var snapshot = kha.snapshots(newer()).getFirst();
+        assertEquals(hosts.getFirst(), snapshot.master());
         var backup = newFile().encrypted(Secret.of("passphrase"));
         kha.copy(newer(), snapshot, backup);
         apply(kha.resetCluster(newer()));
@@ -172,7 +172,7 @@ class KeptSnapshotTest extends WithSnapshots {
                     List.of(hosts.get(1)),
                     left.stream().map(KeptSnapshot::master).toList());
             says("ip-10-0-0-1: snapshots: WARNING", events);
-            assertTrue(other.copy(cluster, left.get(0), newFile()) > 0);
+            assertTrue(other.copy(cluster, left.getFirst(), newFile()) > 0);
         }
         fleet.crash(host(1));
         assertEquals(List.of(), kha.snapshots(cluster));
@@ -206,7 +206,7 @@ class KeptSnapshotTest extends WithSnapshots {
         assertFalse(exists("second"));
         assertEquals(List.of("restore", "rotation"), kept());
 
-        var wanted = kha.snapshots(cluster).get(0);
+        var wanted = kha.snapshots(cluster).getFirst();
         for (int i = 0; i < 3; i++) {
             fleet.advance(Duration.ofMinutes(1));
             apply(kha.restore(cluster, wanted));

@@ -465,7 +465,7 @@ class LeftWorkTest {
             }
             hosts.crash(hosts.host("w1"));
             var outcome = assertInstanceOf(Outcome.Cancelled.class, other.apply(other.plan(cluster, "w1")));
-            assertEquals(ErrorCode.POSTPONED, outcome.diagnostics().get(0).code());
+            assertEquals(ErrorCode.POSTPONED, outcome.diagnostics().getFirst().code());
             says(outcome.reason(), "the release of the former endpoint needs all hosts");
             hosts.boot(hosts.host("w1"));
             says(ids(Converged.to(other, cluster)), "settings/former-vip");
@@ -499,7 +499,7 @@ class LeftWorkTest {
         fleet.advance(Duration.ofDays(345));
         for (int night = 0; night < 2; night++) {
             var outcome = assertInstanceOf(Outcome.Cancelled.class, kha.apply(kha.renew(cluster)));
-            assertEquals(ErrorCode.POSTPONED, outcome.diagnostics().get(0).code());
+            assertEquals(ErrorCode.POSTPONED, outcome.diagnostics().getFirst().code());
             says(outcome.reason(), "m3 lacks");
         }
         kha.apply(kha.plan(cluster)).orThrow();
@@ -514,7 +514,7 @@ class LeftWorkTest {
         fleet.advance(Duration.ofDays(345));
         for (int night = 0; night < 2; night++) {
             var outcome = assertInstanceOf(Outcome.Cancelled.class, kha.apply(kha.renew(out)));
-            assertEquals(ErrorCode.POSTPONED, outcome.diagnostics().get(0).code());
+            assertEquals(ErrorCode.POSTPONED, outcome.diagnostics().getFirst().code());
             says(outcome.reason(), "out for repair: m3");
             fleet.advance(Duration.ofDays(2));
         }

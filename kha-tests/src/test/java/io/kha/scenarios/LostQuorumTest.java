@@ -42,7 +42,7 @@ class LostQuorumTest extends WithSnapshots {
             }
         }
         var lost = layout.equals("stacked") ? ",node/drift ip-10-0-0-1,node/drift ip-10-0-0-2" : "";
-        var cause = found(("etcd/health" + lost).split(",")).get(0);
+        var cause = found(("etcd/health" + lost).split(",")).getFirst();
         says("etcd has no quorum", cause.what());
         says("ip-10-0-0-1, ip-10-0-0-2", cause.what());
         says("no master has an apiserver that answers; so these checks could not be made: api/endpoint", cause.what());
@@ -70,7 +70,7 @@ class LostQuorumTest extends WithSnapshots {
             member.delete("/var/lib/etcd/member");
             fleet.boot(member);
         }
-        var cause = found("etcd/health").get(0);
+        var cause = found("etcd/health").getFirst();
         says("on ip-10-0-0-1, ip-10-0-0-2 the host has no etcd data", cause.what());
         says("not healthy on ip-10-0-0-3", cause.what());
         says("no master has an apiserver that answers", cause.what());

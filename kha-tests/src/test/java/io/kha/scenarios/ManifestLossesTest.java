@@ -226,7 +226,7 @@ class ManifestLossesTest {
         Files.writeString(folder.resolve("shop/templates/object.yaml"), template);
         var helm = Files.writeString(folder.resolve("helm"), "#!/bin/sh\n");
         var all = new ArrayList<>(later);
-        all.add(0, Chart.of("shop", folder.resolve("shop")));
+        all.addFirst(Chart.of("shop", folder.resolve("shop")));
         return PLAIN.with(c -> c.addons(Addons.none().install(all).helm(helm)));
     }
 
@@ -341,7 +341,7 @@ class ManifestLossesTest {
         var here = request("password: short");
         assertEquals(here.size(), request("password: considerably-longer").size());
         assertNotEquals(here.sha256(), request("password: other").sha256());
-        fleet.host(PLAIN.masters().get(0).name()).write("/etc/machine-id", "0123456789abcdef0123456789abcdef\n");
+        fleet.host(PLAIN.masters().getFirst().name()).write("/etc/machine-id", "0123456789abcdef0123456789abcdef\n");
         assertNotEquals(here.sha256(), request("password: short").sha256());
     }
 

@@ -143,7 +143,7 @@ public class ManifestsTest {
                 "the add-on shop is not as defined: ConfigMap shop/web was made from another");
         var second = Converged.to(kha, changed);
         says(second.diff(), "ConfigMap shop/web changes data.color (\"red\" -> \"blue\")");
-        assertEquals(2, second.steps().get(0).ops().size(), second::diff);
+        assertEquals(2, second.steps().getFirst().ops().size(), second::diff);
         assertFalse((first.toJson() + second.toJson() + second.diff() + fleet.log()).contains("hunter"));
 
         assertEquals(

@@ -148,7 +148,7 @@ class NetworkOutageTest {
                 .filter(point -> point.is(Op.Api.class))
                 .map(Point::op)
                 .toList();
-        assertEquals(0, writes.lastIndexOf(writes.get(0)));
+        assertEquals(0, writes.lastIndexOf(writes.getFirst()));
     }
 
     @Test

@@ -45,7 +45,7 @@ class NetworkTrapsTest extends WithSnapshots {
 
     private void has(Cluster planned, String words, String beginning) {
         var found = problems(planned, words);
-        assertTrue(found.size() == 1 && found.get(0).startsWith(beginning), found::toString);
+        assertTrue(found.size() == 1 && found.getFirst().startsWith(beginning), found::toString);
     }
 
     private void lacks(Cluster planned, String words) {
@@ -276,7 +276,7 @@ class NetworkTrapsTest extends WithSnapshots {
         } else {
             says("HTTPS_PROXY", diff);
             Built.withoutHistory(fleet);
-            assertTrue(kha.adopt(hosts.get(0)).kubeadm().hasApiserverProxy());
+            assertTrue(kha.adopt(hosts.getFirst()).kubeadm().hasApiserverProxy());
             says("the proxy's password would be visible in", refusal(() -> {
                 var _ = proxied.with(
                         c -> c.system(s -> s.proxy(PROXY.user("kha").password(Secret.of("hunter2")))));

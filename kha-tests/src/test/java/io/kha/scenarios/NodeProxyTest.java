@@ -129,7 +129,7 @@ class NodeProxyTest {
                             && !known.add(worker.text(ALL)),
                     Fault.exit(1, "never"));
             converge(kha, kha.plan(moved));
-            assertTrue(known.get(0).contains("10.0.0.5:"), known::toString);
+            assertTrue(known.getFirst().contains("10.0.0.5:"), known::toString);
             assertFalse(fleet.host(HOSTS.get(1).name())
                     .file("/etc/kha/apiservers/absent")
                     .exists());
@@ -160,7 +160,7 @@ class NodeProxyTest {
             var refusal = assertThrows(KhaException.class, () -> kha.joinCommand(THREE, Duration.ofHours(1)));
             assertTrue(refusal.getMessage().contains("a proxy on every node"), refusal::getMessage);
             Built.withoutHistory(fleet);
-            assertEquals(THREE.endpoint(), kha.adopt(HOSTS.get(0)).endpoint());
+            assertEquals(THREE.endpoint(), kha.adopt(HOSTS.getFirst()).endpoint());
             assertEquals(List.of(), kha.status(THREE).unknown());
         }
     }
@@ -221,7 +221,7 @@ class NodeProxyTest {
             }
             var backup = Backup.at(folder.resolve("backup"));
             kha.backup(later, backup);
-            fleet.crash(fleet.host(HOSTS.get(0).name()));
+            fleet.crash(fleet.host(HOSTS.getFirst().name()));
             var elsewhere = later.with(c -> c.masters(List.of(SPARE)));
             converge(kha, kha.restore(elsewhere, backup));
             kha.apply(kha.resetCluster(elsewhere)).orThrow();

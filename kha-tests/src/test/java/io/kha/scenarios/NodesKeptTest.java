@@ -179,7 +179,7 @@ class NodesKeptTest {
                         "empty-dir default/LogDaemonSet/agent"),
                 lost(kha.plan(CLUSTER.with(c -> c.pools(DB.taints("gpu=a:NoExecute"))))));
         var plan = kha.plan(CLUSTER.with(c -> c.pools(DB.taints("gpu=a:NoExecute"))));
-        var ends = plan.highlights().get(plan.highlights().size() - 1);
+        var ends = plan.highlights().getLast();
         assertEquals("end pods", ends.subject());
         assertEquals(List.of(W1.name()), ends.hosts());
         var summary = plan.summary();

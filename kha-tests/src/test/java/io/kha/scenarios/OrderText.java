@@ -123,10 +123,10 @@ final class OrderText {
     static List<String> wrapped(String heading, Collection<String> words) {
         var lines = new ArrayList<>(List.of(heading));
         for (var word : words) {
-            if (lines.get(lines.size() - 1).length() + word.length() >= WIDTH) {
+            if (lines.getLast().length() + word.length() >= WIDTH) {
                 lines.add("   ");
             }
-            lines.set(lines.size() - 1, lines.get(lines.size() - 1) + " " + word);
+            lines.set(lines.size() - 1, lines.getLast() + " " + word);
         }
         return lines;
     }

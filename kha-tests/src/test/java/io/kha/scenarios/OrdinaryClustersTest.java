@@ -44,7 +44,7 @@ class OrdinaryClustersTest {
     private final Kha kha = Kha.over(fleet, o -> o.executor(Runnable::run));
 
     OrdinaryClustersTest() {
-        PlainKubeadm.build(fleet, "1.34.3", hosts.get(0), hosts.subList(1, 2), false);
+        PlainKubeadm.build(fleet, "1.34.3", hosts.getFirst(), hosts.subList(1, 2), false);
     }
 
     @AfterEach
@@ -87,7 +87,7 @@ class OrdinaryClustersTest {
     @Test
     void olderKubeletsStayUntilAnUpgradeAndTheirPackagesAreHeld() {
         install(host(1), "1.30.2");
-        says(assertThrows(KhaException.class, () -> kha.adopt(hosts.get(0))), "skew policy");
+        says(assertThrows(KhaException.class, () -> kha.adopt(hosts.getFirst())), "skew policy");
         install(host(0), "1.33.4");
         host(0).install("kubeadm", "1.34.3-1.1");
         install(host(1), "1.31.2");
@@ -96,7 +96,7 @@ class OrdinaryClustersTest {
         var sysconfig = "EnvironmentFile=-/etc/sysconfig/kubelet\n";
         host(1).write("/usr/lib" + DROP_INS + "10-kubeadm.conf", "[Service]\n" + sysconfig);
 
-        var found = kha.adopt(hosts.get(0));
+        var found = kha.adopt(hosts.getFirst());
         says(found.warnings(), "(1.31.2)");
         assertEquals(
                 List.of(),
@@ -139,7 +139,7 @@ class OrdinaryClustersTest {
         host(0).write(dropIn, edited);
         host(1).write(dropIn, edited.replace("--v=2", "--v=2 --provider-id=metal://%H"));
 
-        var found = kha.adopt(hosts.get(0));
+        var found = kha.adopt(hosts.getFirst());
         var kubelet = Kubeadm.Component.KUBELET;
         assertEquals(Map.of("max-pods", "200", "v", "2"), found.kubeadm().extraArgs(kubelet));
         says(found.warnings(), "--resolv-conf in the kubelet's unit");
@@ -154,7 +154,7 @@ class OrdinaryClustersTest {
         var newer = found.with(c -> c.kubernetes("1.35.6"));
         var errors = kha.plan(newer).errors();
         assertEquals(1, errors.size(), errors::toString);
-        assertTrue(errors.get(0).what().endsWith(": --provider-id"), errors::toString);
+        assertTrue(errors.getFirst().what().endsWith(": --provider-id"), errors::toString);
         host(1).write("/etc/default/kubelet", "KUBELET_EXTRA_ARGS=--provider-id=metal://two\n");
         host(1).write(dropIn, edited);
         kha.apply(kha.plan(newer)).orThrow();
@@ -168,7 +168,7 @@ class OrdinaryClustersTest {
     void aKubeadmThatCannotReadTheClustersDocumentsIsReplaced() {
         install(host(1), "1.31.2");
         host(1).install("kubeadm", "1.30.2-1.1");
-        var found = kha.adopt(hosts.get(0));
+        var found = kha.adopt(hosts.getFirst());
         says(converge(found).diff(), "/usr/bin/kubeadm");
         converge(found.with(c -> c.kubeadm(k -> k.kubelet(Map.of("maxPods", 50)))));
         assertTrue(kha.status(found).hosts().get(1).kubelet().orElseThrow().endsWith("1.31.2"));
@@ -201,7 +201,7 @@ class OrdinaryClustersTest {
         }
         host(0).write(MANAGER, host(0).text(MANAGER).replaceAll(".*--cluster-cidr.*\n", ""));
 
-        var found = kha.adopt(hosts.get(0));
+        var found = kha.adopt(hosts.getFirst());
         assertEquals(Cni.existing(), found.network());
         assertEquals(found, Definition.parse(Definition.toYaml(found)));
         converge(found);

@@ -77,12 +77,12 @@ class OtherClustersTest {
             values.put(Drill.class, own.drill(test));
             values.put(Plan.class, own.plan(test.with(c -> c.kubernetes("1.35.7"))));
             own.apply(own.restore(test, made)).orThrow();
-            values.put(KeptSnapshot.class, own.snapshots(test).get(0));
+            values.put(KeptSnapshot.class, own.snapshots(test).getFirst());
         }
-        values.put(Host.class, prod.masters().get(0));
-        values.put(String.class, prod.masters().get(0).name());
-        values.put(String[].class, new String[] {prod.workers().get(0).name()});
-        values.put(Absent.class, Absent.hosts(prod.workers().get(0).name()));
+        values.put(Host.class, prod.masters().getFirst());
+        values.put(String.class, prod.masters().getFirst().name());
+        values.put(String[].class, new String[] {prod.workers().getFirst().name()});
+        values.put(Absent.class, Absent.hosts(prod.workers().getFirst().name()));
         values.put(Consumer.class, (Consumer<Object>) _ -> {});
         values.put(Cancellation.class, Cancellation.create());
         values.put(Duration.class, Duration.ofHours(1));
@@ -121,11 +121,11 @@ class OtherClustersTest {
                 if (!fleet.log().isEmpty() || fleet.executions().getOrDefault(Fleet.API.name(), 0) != requests) {
                     wrong.add(method + " did " + fleet.log() + " in " + fleet.executions());
                 }
-                var ended = assertInstanceOf(
-                        Event.CallEnded.class, events.get(events.size() - 1).event());
-                assertEquals(name + " started", events.get(0).event().toString());
+                var ended =
+                        assertInstanceOf(Event.CallEnded.class, events.getLast().event());
+                assertEquals(name + " started", events.getFirst().event().toString());
                 assertEquals(name, ended.call());
-                assertEquals(finds ? "" : "test", events.get(0).cluster());
+                assertEquals(finds ? "" : "test", events.getFirst().cluster());
                 assertEquals(1, events.stream().map(RunEvent::run).distinct().count());
                 if (result instanceof KhaException e) {
                     assertEquals(
@@ -163,7 +163,7 @@ class OtherClustersTest {
     @ParameterizedTest
     @ValueSource(strings = {"cluster", "identity"})
     void aWorkerOfAnotherClusterIsLeftOut_withoutAFurtherExecution(String note, @TempDir Path folder) {
-        var worker = prod.workers().get(0).name();
+        var worker = prod.workers().getFirst().name();
         fleet.host(worker).write("/var/lib/kha/" + note, "0".repeat(32) + "\n");
         try (var kha = Built.kha(fleet)) {
             int before = fleet.executions().getOrDefault(worker, 0);
@@ -171,9 +171,10 @@ class OtherClustersTest {
             assertEquals(before + 1, fleet.executions().get(worker));
             assertTrue(status.host(worker).unreachableReason().contains("the host belongs to"), status::toString);
             var report = kha.verify(prod);
-            assertEquals("host/identity", report.findings().get(0).check(), report::toString);
+            assertEquals("host/identity", report.findings().getFirst().check(), report::toString);
             assertFalse(report.healthy());
-            assertEquals(ErrorCode.OTHER_CLUSTER, report.diagnostics().get(0).code());
+            assertEquals(
+                    ErrorCode.OTHER_CLUSTER, report.diagnostics().getFirst().code());
             var missing = kha.diagnose(prod, folder.resolve("zip")).missing().toString();
             assertTrue(missing.contains("the host belongs to"), missing);
             assertEquals(
@@ -198,12 +199,12 @@ class OtherClustersTest {
                     masters.subList(0, leftOut),
                     masters.stream().filter(it -> !status.host(it).reachable()).toList());
             assertEquals(leftOut == 1, status.apiVersion().isPresent(), status::toString);
-            assertTrue(status.host(prod.workers().get(0).name()).reachable());
+            assertTrue(status.host(prod.workers().getFirst().name()).reachable());
             assertEquals(
                     ErrorCode.OTHER_CLUSTER,
-                    kha.verify(prod).diagnostics().get(0).code());
+                    kha.verify(prod).diagnostics().getFirst().code());
             var missing = kha.diagnose(prod, folder.resolve("zip")).missing().toString();
-            assertTrue(missing.contains(masters.get(0)), missing);
+            assertTrue(missing.contains(masters.getFirst()), missing);
         }
     }
 

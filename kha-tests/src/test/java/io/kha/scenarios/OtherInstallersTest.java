@@ -236,7 +236,7 @@ class OtherInstallersTest {
 
     /** Adopts the cluster and adds a worker, for which no kubelet restarts or gets another unit. */
     private Cluster adoptedWithOneMoreWorker() {
-        var found = kha.adopt(HOSTS.get(0));
+        var found = kha.adopt(HOSTS.getFirst());
         var running = host(2).running().get(KUBELET);
         var unit = host(2).text(UNIT);
         Converged.to(kha, found);
@@ -261,7 +261,7 @@ class OtherInstallersTest {
                 kha, fleet, kha.plan(upgraded(more)), op -> op.describe().matches(CONVERSION));
         Converged.check(kha, upgraded(more));
         for (int i = 0; i < 4; i++) {
-            assertEquals("/usr/bin/kubelet", kubelet(i).get(0));
+            assertEquals("/usr/bin/kubelet", kubelet(i).getFirst());
             says(kubelet(i), "--v=2", "--runtime-cgroups=/system.slice/containerd.service");
             says(host(i).text("/usr/bin/kubelet"), "v1.36.3");
             var path = "/api/v1/nodes/" + HOSTS.get(i).name() + "/proxy/configz";
@@ -274,7 +274,7 @@ class OtherInstallersTest {
     @Test
     void kubekeysClusterGetsAWorkerAndIsUpgraded() {
         var name = "lb.kubesphere.local";
-        var made = MADE.with(c -> c.masters(HOSTS.get(0))
+        var made = MADE.with(c -> c.masters(HOSTS.getFirst())
                 .endpoint(Endpoint.existing(name, 6443))
                 .kubeadm(k -> k.certificatesDir("/etc/kubernetes/pki")));
         fleet = SimulatedFleet.of(HOSTS);
@@ -291,7 +291,7 @@ class OtherInstallersTest {
                 kha.plan(more.with(c -> c.kubeadm(k -> k.kubelet(Map.of("cpuCFSQuota", false))))).steps().stream()
                         .filter(step -> step.id().equals("adopt/node"))
                         .map(PlannedStep::host);
-        assertEquals(List.of(HOSTS.get(0).name()), converted.toList());
+        assertEquals(List.of(HOSTS.getFirst().name()), converted.toList());
         Converged.to(kha, upgraded(more));
         says(kubelet(0), "/usr/bin/kubelet", "--node-ip=10.0.0.1", "--hostname-override=node1.example.org");
         says(host(0).text("/usr/bin/kubelet"), "v1.36.3");
@@ -304,7 +304,7 @@ class OtherInstallersTest {
     @Test
     void kubespraysProxiesAndFolderOfCertificatesCanBeLeft() {
         givenKubespray();
-        var kept = kha.adopt(HOSTS.get(0));
+        var kept = kha.adopt(HOSTS.getFirst());
         Converged.to(kha, kept);
         kept = kept.with(c -> c.programs(programs("1.35.6")).endpoint(Endpoint.nodeProxy()));
         Converged.to(kha, kept);
@@ -318,7 +318,8 @@ class OtherInstallersTest {
 
     @Test
     void anotherFolderOfCertificatesOutlastsARestoreOntoBareHosts(@TempDir Path folder) {
-        var stacked = MADE.with(c -> c.masters(HOSTS.get(0)).workers(List.of()).etcd(Etcd.stacked()));
+        var stacked =
+                MADE.with(c -> c.masters(HOSTS.getFirst()).workers(List.of()).etcd(Etcd.stacked()));
         fleet = SimulatedFleet.of(stacked);
         kha = Built.kha(fleet);
         kha.apply(kha.plan(stacked)).orThrow();

@@ -85,7 +85,7 @@ class PlanOriginTest extends WithSeededHosts {
         var plan = planWith(c -> c.kubernetes("1.36.2"));
         cluster = plan.cluster().with(c -> c.mastersRunPods(true));
         var earlier = plan.toJson().replace("\"action\" : \"change\",", "");
-        assertEquals("", Plan.read(cluster, earlier).highlights().get(0).action());
+        assertEquals("", Plan.read(cluster, earlier).highlights().getFirst().action());
         refused(earlier, "another definition: only this definition has \"+ mastersRunPods=true\"");
     }
 

@@ -85,7 +85,7 @@ class PoolsTest {
     private JsonNode get(Host node, String below) {
         return YamlTrees.ifReadable(fleet.ask("GET", "/api/v1/nodes/" + node + below, "", "")
                         .body())
-                .get(0);
+                .getFirst();
     }
 
     private Set<String> taints(Host node) {

@@ -116,7 +116,7 @@ class ProvidersTest {
         m3.delete(SUPER_ADMIN);
         Stream.of(m1, m2).forEach(it -> it.write(SUPER_ADMIN, it.text("/etc/kubernetes/admin.conf")));
         kubeVip("m1", SUPER_ADMIN);
-        var found = kha.adopt(HOSTS.get(0));
+        var found = kha.adopt(HOSTS.getFirst());
         says(found.warnings(), "kube-vip on m1", "keeps and renews super-admin.conf");
         kha.apply(kha.plan(found)).orThrow();
         assertTrue(m1.file(SUPER_ADMIN).isFile() && m2.file(SUPER_ADMIN).isFile());
@@ -240,7 +240,7 @@ class ProvidersTest {
     void khasOwnKeepalivedProvidesAnExistingEndpoint() {
         given(THREE.with(c -> c.endpoint(Endpoint.vip("10.0.0.80"))), "10.0.0.80");
         withoutKha();
-        var found = kha.adopt(HOSTS.get(0));
+        var found = kha.adopt(HOSTS.getFirst());
         assertTrue(found.endpoint().vip().isEmpty());
         kha.apply(kha.plan(found)).orThrow();
         tolerates(1, found);
@@ -339,14 +339,14 @@ class ProvidersTest {
         var one = Cluster.of(
                 "prod",
                 c -> c.kubernetes("1.34.3")
-                        .masters(HOSTS.get(0))
+                        .masters(HOSTS.getFirst())
                         .etcd(Etcd.stacked())
                         .programs(THREE.programs())
                         .network(THREE.network()));
         given(one, "10.0.0.80");
         withoutKha();
         fleet.advance(Duration.ofDays(350));
-        var summary = kha.plan(kha.adopt(HOSTS.get(0))).summary();
+        var summary = kha.plan(kha.adopt(HOSTS.getFirst())).summary();
         says(summary, "the only apiserver restarts");
         assertFalse(summary.contains(STAYS), summary);
     }

@@ -254,7 +254,7 @@ class RecordedPlansTest extends WithRecordedPlans {
         given(c -> c.kubeadm(k -> k.encryptionKeys(KEY)));
         record(
                 "from a kept snapshot",
-                kha.restore(cluster, kha.snapshots(cluster).get(0)));
+                kha.restore(cluster, kha.snapshots(cluster).getFirst()));
     }
 
     @Test

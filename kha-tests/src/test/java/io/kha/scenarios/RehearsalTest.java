@@ -185,11 +185,11 @@ class RehearsalTest {
                                 k.extraArgs(Kubeadm.Component.APISERVER, Map.of("encryption-provider-config", path))));
         fleet = SimulatedFleet.of(cluster);
         kha = Built.kha(fleet);
-        fleet.hosts().get(0).write(path, file.formatted("{identity: {}}"));
+        fleet.hosts().getFirst().write(path, file.formatted("{identity: {}}"));
         kha.apply(kha.plan(cluster)).orThrow();
         assertTrue(rehearse(backup()).passed());
 
-        fleet.hosts().get(0).write(path, file.formatted("{'kms': {name: vault}}, {identity: {}}"));
+        fleet.hosts().getFirst().write(path, file.formatted("{'kms': {name: vault}}, {identity: {}}"));
         var bytes = backup();
         says("need a KMS plugin", assertThrows(KhaException.class, () -> rehearse(bytes)));
     }

@@ -126,14 +126,14 @@ class RepairFirstTest {
         var reason = stopped.reason().orElseThrow();
         assertTrue(plan.postponed().contains(reason), reason::toString);
         says(reason, words);
-        assertEquals(ErrorCode.POSTPONED, stopped.diagnostics().get(0).code());
+        assertEquals(ErrorCode.POSTPONED, stopped.diagnostics().getFirst().code());
         assertInstanceOf(Outcome.Cancelled.class, kha.apply(stopped.remaining()));
     }
 
     private void joinsFirst(Cluster wanted) {
         assertFalse(kha.plan(wanted).summary().contains("the API is unavailable while"));
         kha.apply(kha.plan(wanted)).orThrow();
-        says(ran("kubeadm (join|upgrade)|script drain").get(0), "m4", "join");
+        says(ran("kubeadm (join|upgrade)|script drain").getFirst(), "m4", "join");
         var again = kha.plan(wanted);
         assertTrue(again.isUpToDate(), again::diff);
     }
@@ -178,7 +178,7 @@ class RepairFirstTest {
 
         fleet.boot(fleet.host("m1"));
         var back = replaced(OLD, "m1", "m4 m2 m3");
-        kha.apply(kha.restore(back, kha.snapshots(wanted).get(0))).orThrow();
+        kha.apply(kha.restore(back, kha.snapshots(wanted).getFirst())).orThrow();
         says(node("m4"), "v1.36.4");
     }
 
@@ -304,7 +304,7 @@ class RepairFirstTest {
         var wanted = grown(PINNED).with(c -> c.kubernetes("1.37.2"));
         kha.apply(kha.plan(wanted)).orThrow();
         assertEquals("m1 m2 m3 w3 w1 w2 m1 m2 m3 w1 w2", String.join(" ", turns()));
-        says(ran("^m3: .*(script drain|kubeadm upgrade)").get(0), "script drain");
+        says(ran("^m3: .*(script drain|kubeadm upgrade)").getFirst(), "script drain");
         assertEquals(List.of("m1", "w1", "w3"), pinned());
         assertTrue(kha.plan(wanted).isUpToDate());
     }

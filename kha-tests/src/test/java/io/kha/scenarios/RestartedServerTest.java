@@ -67,7 +67,7 @@ class RestartedServerTest {
                 }
                 var op = ObjectOps.create("create", "/api/v1/nodes", "/api/v1/nodes/x", Content.of("{}"));
                 var reply = api.execute(new Batch(List.of(op), List.of(), 1), Watch.NONE);
-                assertTrue(reply.results().get(0).ok(), reply::toString);
+                assertTrue(reply.results().getFirst().ok(), reply::toString);
                 assertEquals(1, server.posts.get());
             }
         }

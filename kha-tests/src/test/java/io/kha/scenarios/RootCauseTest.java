@@ -49,7 +49,7 @@ class RootCauseTest extends WithSnapshots {
         says("steps cannot be decided", plan);
         assertFalse(plan.contains("decided during the apply"), plan);
         var joining = kha.plan(cluster.with(c -> c.masters(hosts.subList(0, 4))));
-        says("runc did not terminate", joining.errors().get(0));
+        says("runc did not terminate", joining.errors().getFirst());
         advisesNoRestore(joining.problems());
         advisesNoRestore(refusal(() -> kha.backup(cluster, newFile())));
     }

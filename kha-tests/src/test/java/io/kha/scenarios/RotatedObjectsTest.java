@@ -202,7 +202,7 @@ class RotatedObjectsTest {
                         create(
                                 PODS,
                                 json("{metadata: {name: %s}, spec: {nodeName: ip-10-0-0-11}}"
-                                        .formatted(due.remove(0))));
+                                        .formatted(due.removeFirst())));
                     }
                     return false;
                 },
@@ -213,7 +213,7 @@ class RotatedObjectsTest {
                 PODS + "/spared",
                 MERGE,
                 json("{metadata: {annotations: {io.kha/reloads-credentials: 'true'}}}"));
-        assertTrue(first().errors().get(0).what().endsWith("started with: default/bare"));
+        assertTrue(first().errors().getFirst().what().endsWith("started with: default/bare"));
         fleet.ask("DELETE", PODS + "/bare", "", "");
         kha.apply(first()).orThrow();
     }
@@ -407,7 +407,7 @@ class RotatedObjectsTest {
                             "PATCH",
                             APPS + kind + "/" + name + "/status",
                             json("{status: {observedGeneration: 2, "
-                                    + Objects.requireNonNull(statuses.get(kind)).remove(0) + "}}"));
+                                    + Objects.requireNonNull(statuses.get(kind)).removeFirst() + "}}"));
             }
         }
 
@@ -430,7 +430,7 @@ class RotatedObjectsTest {
                     method.equals("PATCH") ? MERGE : "application/json",
                     Content.of(body),
                     Map.of());
-            var result = execute(new Batch(List.of(op), List.of(), 1)).results().get(0);
+            var result = execute(new Batch(List.of(op), List.of(), 1)).results().getFirst();
             assertTrue(result.ok(), path + ": " + result.err());
         }
 

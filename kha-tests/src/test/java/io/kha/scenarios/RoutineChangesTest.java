@@ -160,7 +160,7 @@ class RoutineChangesTest {
 
     @Test
     void onlyAnEditedAddonThatIsNotReadyHoldsUpLaterOnes() {
-        var web = applied(with(WEB.formatted(ON_W1))).addons().all().get(0);
+        var web = applied(with(WEB.formatted(ON_W1))).addons().all().getFirst();
         var grown = CLUSTER.with(c -> c.workers(W1, W2, W3).addons(Addons.of(web, Manifests.of("later", MAP))));
         editWeb("{replicas: 5}");
         assertEquals(List.of("manifests-objects/web"), waiting(kha.plan(grown)));
@@ -176,7 +176,7 @@ class RoutineChangesTest {
 
     @Test
     void noAddonIsRemovedWhileItsReplacementWaits() {
-        var web = with(WEB.formatted(ON_W1)).addons().all().get(0);
+        var web = with(WEB.formatted(ON_W1)).addons().all().getFirst();
         applied(CLUSTER.with(c -> c.addons(Addons.of(web, Manifests.of("former", MAP)))));
         editWeb("{template: {spec: {nodeSelector: {kubernetes.io/hostname: mistyped}}}}");
         var next = Manifests.of("next", MAP.replace("old", "new"));

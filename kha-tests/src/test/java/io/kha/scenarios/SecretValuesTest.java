@@ -115,7 +115,7 @@ class SecretValuesTest extends WithSnapshots {
         Function<String, Cluster> with = values -> cluster.with(
                 c -> c.addons(Addons.of(chart.values(values), later).helm(folder.resolve("helm"))));
         var first = with.apply("{colour: teal, port: 8080, tag: '1.10', from: ['{podSubnet}']}");
-        var master = cluster.masters().get(0);
+        var master = cluster.masters().getFirst();
         apply(kha.plan(first));
         assertEquals(first.addons(), kha.adopt(master).addons());
         assertTrue(kha.plan(kha.adopt(master)).isUpToDate());

@@ -58,7 +58,7 @@ class SentContainerdTest extends WithSnapshots {
         var node = fleet.ask("GET", "/api/v1/nodes/" + hosts.get(index).name(), "", "")
                 .body();
         assertFalse(node.contains("\"unschedulable\":true"), node);
-        return host(index).running().get(UNIT).argv().get(0) + " "
+        return host(index).running().get(UNIT).argv().getFirst() + " "
                 + node.replaceAll("(?s).*containerd://([\\d.]+).*", "$1");
     }
 
@@ -192,7 +192,7 @@ class SentContainerdTest extends WithSnapshots {
         assertEquals(List.of(0, 1), hostsOf(kha.plan(withRunc("1.5.3")), "upgrade/containerd"));
 
         // There it starts no pod, so nothing has to be drained.
-        asUbuntu2004(fleet, hosts.get(0).name());
+        asUbuntu2004(fleet, hosts.getFirst().name());
         says(
                 "runc 1.4.3 starts no container on Ubuntu's kernel 5.4",
                 kha.plan(withRunc("1.4.3")).errors());

@@ -121,7 +121,7 @@ class SimulatedClientTest {
             assertEquals(kind, read.getKind());
             assertEquals(item.getMetadata().getUid(), read.getMetadata().getUid());
         }
-        callFor(api, "delete", kind, items.get(items.size() - 1).getMetadata());
+        callFor(api, "delete", kind, items.getLast().getMetadata());
     }
 
     private static Object callFor(Object api, String verb, String kind, V1ObjectMeta object)
@@ -145,7 +145,7 @@ class SimulatedClientTest {
                 .execute();
         assertEquals(
                 "registry.k8s.io/kube-apiserver:v1.36.2",
-                pod.getSpec().getContainers().get(0).getImage());
+                pod.getSpec().getContainers().getFirst().getImage());
     }
 
     @Test

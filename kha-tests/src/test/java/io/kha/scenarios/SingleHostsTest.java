@@ -97,7 +97,7 @@ class SingleHostsTest {
                 List.of(kha.plan(deleted).diagnostics(), kha.verify(deleted).diagnostics())) {
             var fixes = problems.stream()
                     .flatMap(it -> it.remedies().stream())
-                    .filter(it -> it.actions().get(0).id().equals("move-hosts"))
+                    .filter(it -> it.actions().getFirst().id().equals("move-hosts"))
                     .toList();
             assertFalse(fixes.isEmpty(), problems::toString);
             for (var fix : fixes) {

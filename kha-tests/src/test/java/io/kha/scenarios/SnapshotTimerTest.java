@@ -60,7 +60,7 @@ class SnapshotTimerTest extends WithSnapshots {
     void aFewAreKept_andOneIsRestored(String layout) {
         build(layout);
         become(planWith(TIMER));
-        var first = taken().get(0);
+        var first = taken().getFirst();
         assertEquals(cluster.etcdMembers(), List.of(first.master()));
         fleet.advance(HOUR);
         create("before");
@@ -70,9 +70,9 @@ class SnapshotTimerTest extends WithSnapshots {
         assertFalse(taken().contains(first));
         assertEquals(List.of(), findings());
 
-        var newest = taken().get(0);
+        var newest = taken().getFirst();
         var status = kha.status(cluster);
-        assertEquals(newest.taken(), status.etcd().get(0).snapshot().orElseThrow());
+        assertEquals(newest.taken(), status.etcd().getFirst().snapshot().orElseThrow());
         says("0 min old", status);
         become(kha.restore(cluster, newest));
         assertEquals(List.of(true, false), List.of(exists("before"), exists("after")));
@@ -83,7 +83,7 @@ class SnapshotTimerTest extends WithSnapshots {
         build("stacked");
         create("before");
         apply(planWith(TIMER.keep(1)));
-        var snapshot = taken().get(0);
+        var snapshot = taken().getFirst();
         fleet.crash(host(0));
         host(0).delete("/var/lib/etcd/member");
         fleet.boot(host(0));
@@ -112,9 +112,9 @@ class SnapshotTimerTest extends WithSnapshots {
         host(0).fillDisk();
         fleet.advance(HOUR);
         says("60 min old, and the timer's last run has failed: /var/lib/kha/backups/timer has 0 MiB free", findings());
-        assertEquals(Finding.Severity.WARNING, findings().get(0).severity());
+        assertEquals(Finding.Severity.WARNING, findings().getFirst().severity());
         fleet.advance(HOUR.multipliedBy(2));
-        assertEquals(Finding.Severity.ERROR, findings().get(0).severity());
+        assertEquals(Finding.Severity.ERROR, findings().getFirst().severity());
         assertEquals(first, taken());
         host(0).freeDisk();
         host(0).start("kha-snapshot.service");
@@ -150,7 +150,7 @@ class SnapshotTimerTest extends WithSnapshots {
 
         apply(kha.plan(timed));
         var reset = kha.resetCluster(cluster); // whose definition knows nothing of the timer
-        says("the snapshots in /srv/snapshots/kha-prod-" + hosts.get(0).name(), reset.destroys());
+        says("the snapshots in /srv/snapshots/kha-prod-" + hosts.getFirst().name(), reset.destroys());
         apply(reset);
         assertEquals(List.of(), leftOn(0));
         assertFalse(host(0).unit("kha-snapshot.timer").exists());
@@ -163,12 +163,12 @@ class SnapshotTimerTest extends WithSnapshots {
         create("before");
         apply(planWith(TIMER));
         var older = cluster;
-        var before = taken().get(0);
+        var before = taken().getFirst();
         fleet.advance(Duration.ofSeconds(1));
         cluster = cluster.with(c -> c.kubernetes("1.35.7"));
         become(kha.plan(cluster));
         assertEquals(List.of(), kha.restore(cluster, before).errors());
-        assertEquals(List.of(), kha.restore(cluster, taken().get(0)).errors());
+        assertEquals(List.of(), kha.restore(cluster, taken().getFirst()).errors());
 
         var backup = newFile();
         kha.copy(cluster, before, backup);
@@ -183,7 +183,7 @@ class SnapshotTimerTest extends WithSnapshots {
     void oneWhoseKeysAreGone_orOfAnotherCluster_isRefused() {
         build("apart");
         apply(planWith(TIMER));
-        var before = taken().get(0);
+        var before = taken().getFirst();
         for (var stage : Rotation.values()) {
             apply(kha.rotate(cluster, stage, Rotation.Key.SERVICE_ACCOUNTS));
         }
@@ -193,7 +193,7 @@ class SnapshotTimerTest extends WithSnapshots {
                 .filter(kept -> !kept.byTimer())
                 .forEach(kept -> fleet.host(kept.master().name()).delete("/var/lib/kha/backups/" + kept.name()));
         says("have since been rotated", refusal(() -> kha.restore(cluster, before)));
-        var after = taken().get(0);
+        var after = taken().getFirst();
         assertEquals(List.of(), kha.restore(cluster, after).errors());
 
         host(4).write("/var/lib/kha/backups/timer/" + after.name() + "/identity", "a".repeat(32));
@@ -213,7 +213,7 @@ class SnapshotTimerTest extends WithSnapshots {
             assertEquals(
                     1, taken().stream().filter(each -> !earlier.contains(each)).count());
         }
-        cluster = cluster.with(c -> c.masters(hosts.get(0)).leaving(hosts.subList(1, 3)));
+        cluster = cluster.with(c -> c.masters(hosts.getFirst()).leaving(hosts.subList(1, 3)));
         apply(kha.plan(cluster));
         assertEquals(List.of(), leftOn(1));
         assertEquals(List.of(), findings());
@@ -224,8 +224,8 @@ class SnapshotTimerTest extends WithSnapshots {
         build("units");
         var untimed = cluster;
         apply(planWith(TIMER.folder("/srv/snapshots")));
-        var snapshot = taken().get(0);
-        planWith(TIMER.folder("/srv/snapshots/kha-prod-" + hosts.get(0).name()));
+        var snapshot = taken().getFirst();
+        planWith(TIMER.folder("/srv/snapshots/kha-prod-" + hosts.getFirst().name()));
         assertFalse(kha.restore(untimed, snapshot).diff().contains("timer/"));
         apply(kha.restore(cluster, snapshot));
         assertEquals(List.of(snapshot), taken());

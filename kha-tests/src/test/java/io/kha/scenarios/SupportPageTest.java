@@ -84,8 +84,8 @@ class SupportPageTest {
             var lines = block.lines()
                     .map(line -> List.of(line.replaceAll("\\(.*?\\)|\\*\\*", "").split(" *\\| *", -1)))
                     .toList();
-            if (block.startsWith("|") && lines.get(0).contains("shown by")) {
-                lines.stream().skip(2).forEach(line -> rows.add(row(lines.get(0), line)));
+            if (block.startsWith("|") && lines.getFirst().contains("shown by")) {
+                lines.stream().skip(2).forEach(line -> rows.add(row(lines.getFirst(), line)));
             }
         }
         assertFalse(rows.isEmpty());
@@ -354,7 +354,7 @@ class SupportPageTest {
     }
 
     private static String name() {
-        return HOSTS.get(0).name();
+        return HOSTS.getFirst().name();
     }
 
     private static String next(Cluster cluster) {
@@ -365,7 +365,7 @@ class SupportPageTest {
     private static Cluster cluster(String layout, int minor) {
         return Cluster.of("prod", c -> {
             c.kubernetes("1." + minor + ".9")
-                    .masters(HOSTS.get(0))
+                    .masters(HOSTS.getFirst())
                     .endpoint(Endpoint.vip("10.0.0.80"))
                     .network(Cni.flannel(PODS))
                     .programs(PACKAGES);

@@ -181,7 +181,7 @@ class UndoRestoreTest {
         var nothing = kha.undoRestore(cluster);
         says(nothing.problems(), "nothing to undo");
         var warning = nothing.diagnostics().get(nothing.problems().size() - 1);
-        says(warning.remedies().get(0).actions(), "call restore");
+        says(warning.remedies().getFirst().actions(), "call restore");
         var wrong = kha.restore(cluster, backup);
         stopAt("restore-swap", hosts, wrong);
         for (var said : List.of(
@@ -325,7 +325,7 @@ class UndoRestoreTest {
         var backup = backedUp();
         applied(kha.restore(cluster, backup));
         says(
-                kha.undoRestore(cluster.with(c -> c.masters(hosts.get(0)))).errors(),
+                kha.undoRestore(cluster.with(c -> c.masters(hosts.getFirst()))).errors(),
                 "members that the definition lacks: https://10.0.0.2:2380");
         cluster = cluster.with(c -> c.workers(hosts.subList(3, 5)));
         applied(kha.plan(cluster));
@@ -518,7 +518,7 @@ class UndoRestoreTest {
 
     @Test
     void noResetIsAdvisedAfterAnUpgrade() {
-        var first = cluster.with(c -> c.masters(hosts.get(0)).kubeadm(k -> k.encryptionKeys(key('A'))));
+        var first = cluster.with(c -> c.masters(hosts.getFirst()).kubeadm(k -> k.encryptionKeys(key('A'))));
         cluster = first;
         var backup = backedUp();
         var upgraded = first.with(c -> c.kubernetes("1.37.0"));

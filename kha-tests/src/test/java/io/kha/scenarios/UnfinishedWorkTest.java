@@ -30,7 +30,7 @@ class UnfinishedWorkTest extends WithSeededHosts {
     }
 
     private String remedy() {
-        return kha.status(cluster).unfinished().get(0).remedy();
+        return kha.status(cluster).unfinished().getFirst().remedy();
     }
 
     private void ended() {
@@ -78,10 +78,10 @@ class UnfinishedWorkTest extends WithSeededHosts {
                 "set .kubernetes(\"1.36.2\"), and apply the plan of kha.plan(cluster)"
                         + " (if this definition is an old copy, the cluster's history has the current one)",
                 remedy());
-        assertEquals(remedy(), report.findings().get(0).remedy());
+        assertEquals(remedy(), report.findings().getFirst().remedy());
         assertEquals(
                 "Kubernetes 1.36.2 is not rolled out to all nodes yet",
-                kha.status(cluster).unfinished().get(0).what());
+                kha.status(cluster).unfinished().getFirst().what());
         assertEquals(List.of("upgrade[m1, m2, m3, w1]", "apply[]"), unfinished());
 
         cluster = cluster.with(c -> c.kubernetes("1.36.2").maintenance(m -> m.holdWorkers(true)));

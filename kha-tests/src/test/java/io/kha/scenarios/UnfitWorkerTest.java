@@ -145,7 +145,7 @@ class UnfitWorkerTest {
                 "restore(cluster, backup, Absent.hosts(\"" + worker.name() + "\"))");
         assertThrows(
                 IllegalArgumentException.class,
-                () -> kha.restore(cluster, backup, cluster.masters().get(0).name()));
+                () -> kha.restore(cluster, backup, cluster.masters().getFirst().name()));
         applyWithoutTheWorker(kha.restore(cluster, backup, worker.name()));
         worker.freeDisk();
         Converged.to(kha, cluster);

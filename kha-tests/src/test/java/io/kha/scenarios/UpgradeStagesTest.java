@@ -193,7 +193,7 @@ class UpgradeStagesTest {
     void anInterruptedStageIsFinishedFirst(String layout) {
         build(layout, "1.32.3");
         var target = at("1.34.3");
-        var first = kha.stages(target).get(0);
+        var first = kha.stages(target).getFirst();
         var failed = new HashSet<String>();
         fleet.failAlways(
                 point -> point.op() != null && point.op().describe().startsWith("script drain") && failed.add("once"),

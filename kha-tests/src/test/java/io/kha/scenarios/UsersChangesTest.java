@@ -76,7 +76,7 @@ class UsersChangesTest {
     }
 
     private SimulatedHost worker() {
-        return fleet.host(cluster.workers().get(0).name());
+        return fleet.host(cluster.workers().getFirst().name());
     }
 
     private String get(String path) {

@@ -160,7 +160,7 @@ public final class ReleasedHosts {
     }
 
     private void objects(SimulatedFleet fleet) {
-        var etcd = EtcdClusters.in(fleet).running().get(0).cluster();
+        var etcd = EtcdClusters.in(fleet).running().getFirst().cluster();
         for (var each : facts.path("objects")) {
             var object = (ObjectNode) each.path("object").deepCopy();
             etcd.objects.put(

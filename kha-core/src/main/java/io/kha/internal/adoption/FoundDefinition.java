@@ -50,7 +50,7 @@ public final class FoundDefinition {
             List<Host> workers,
             List<NodeFiles> nodes,
             Wording wording) {
-        int port = nodes.get(0).port();
+        int port = nodes.getFirst().port();
         var manager = flags(found, "kube-controller-manager");
         var families = FoundFamilies.of(found);
         var second = families.second(manager);
@@ -60,8 +60,8 @@ public final class FoundDefinition {
                 .workers(workers)
                 .programs(Programs.present())
                 .etcd(etcd(found))
-                .network(network(families.pods().get(0), manager))
-                .serviceSubnet(families.services().get(0))
+                .network(network(families.pods().getFirst(), manager))
+                .serviceSubnet(families.services().getFirst())
                 .dnsDomain(found.network("dnsDomain"))
                 .kubeadm(k -> k.bindPort(port)
                         .certificatesDir(found.certificatesDir())
@@ -81,9 +81,9 @@ public final class FoundDefinition {
         found.runtimes()
                 .forEach(runtime -> builder.runtime(
                         runtime.equals("docker") ? ContainerRuntime.docker() : ContainerRuntime.containerd()));
-        localProxy(found, nodes.get(0), port)
+        localProxy(found, nodes.getFirst(), port)
                 .or(() -> endpoint(asText(found.settings().path("controlPlaneEndpoint")), port))
-                .map(endpoint -> nodes.get(0)
+                .map(endpoint -> nodes.getFirst()
                         .proxy()
                         .filter(proxy -> proxy.hostPort().equals(endpoint.hostPort()))
                         .orElse(endpoint))
@@ -160,7 +160,7 @@ public final class FoundDefinition {
     }
 
     private static Map<String, String> commonFlags(List<NodeFiles> nodes) {
-        var common = nodes.get(0).kubeletFlags();
+        var common = nodes.getFirst().kubeletFlags();
         common.keySet()
                 .removeAll(Set.of("address", "node-ip", "provider-id")); // those of a single node suit no second one
         nodes.forEach(node -> common.entrySet().retainAll(node.kubeletFlags().entrySet()));

@@ -39,7 +39,7 @@ record FoundFamilies(List<String> pods, List<String> services, List<JsonNode> no
                     .detail(", ", "but kha needs both to have the same IP families in the same order")
                     .error(ErrorCode.UNSUPPORTED, "kubeadm-config", "keep managing this cluster with kubeadm"));
         }
-        var order = pods.get(0).contains(":") ? "IPV6,IPV4" : "IPV4,IPV6";
+        var order = pods.getFirst().contains(":") ? "IPV6,IPV4" : "IPV4,IPV6";
         return nodes.stream()
                 .filter(node -> !families(FoundCluster.addresses(node)).equals(families(pods)))
                 .map(node -> Statement.of("the node has the addresses " + FoundCluster.addresses(node))

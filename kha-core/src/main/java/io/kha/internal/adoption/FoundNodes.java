@@ -27,7 +27,7 @@ public final class FoundNodes {
         if (found.runtime().engine() == Engine.CONTAINERD) {
             for (var mirror : shared(nodes, node -> new HostSettings(node.seen()).mirrors())
                     .entrySet()) {
-                if (ExtraArgs.isPortable("", mirror.getValue(), nodes.get(0).seen()) || nodes.size() > 1) {
+                if (ExtraArgs.isPortable("", mirror.getValue(), nodes.getFirst().seen()) || nodes.size() > 1) {
                     var addresses = mirror.getValue().toArray(String[]::new);
                     cluster = ifValid(cluster, c -> c.images(i -> i.mirror(mirror.getKey(), addresses)))
                             .orElse(cluster);
@@ -41,10 +41,10 @@ public final class FoundNodes {
         Map<String, List<String>> names = asking.isEmpty()
                 ? Map.of(
                         found.endpoint().address(),
-                        List.of(nodes.get(0).seen().host().address()))
+                        List.of(nodes.getFirst().seen().host().address()))
                 : shared(asking, node -> new HostSettings(node.seen()).names(withMirrors));
         for (var name : names.entrySet()) {
-            var address = name.getValue().get(0);
+            var address = name.getValue().getFirst();
             if (name.getValue().size() == 1 && !Ip.isLoopback(address)) {
                 cluster = ifValid(cluster, c -> c.system(s -> s.mergeHosts(Map.of(name.getKey(), address))))
                         .orElse(cluster);
@@ -60,12 +60,14 @@ public final class FoundNodes {
                 .removeIf(field -> KubeletFields.isCommon(field.getKey())
                         || FoundPools.OF_ONE_HOST.contains(field.getKey())
                         || !ExtraArgs.isPortable(
-                                field.getKey(), field.getValue(), nodes.get(0).seen()));
+                                field.getKey(),
+                                field.getValue(),
+                                nodes.getFirst().seen()));
         return fields;
     }
 
     private static <V> Map<String, V> shared(List<NodeFiles> nodes, Function<NodeFiles, Map<String, V>> settings) {
-        var shared = new TreeMap<>(settings.apply(nodes.get(0)));
+        var shared = new TreeMap<>(settings.apply(nodes.getFirst()));
         nodes.forEach(node -> shared.entrySet().retainAll(settings.apply(node).entrySet()));
         return shared;
     }

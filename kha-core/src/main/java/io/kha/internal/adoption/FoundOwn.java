@@ -114,7 +114,7 @@ public final class FoundOwn {
         FLAG.matcher(unit).results().forEach(flag -> flags.put(flag.group(1), flag.group(2)));
         var plain = Etcd.external();
         var etcd = (members.equals(found.masters()) ? plain : plain.members(members))
-                .clientPort(urls(found).get(0).getPort())
+                .clientPort(urls(found).getFirst().getPort())
                 .peerPort(number(":(\\d{1,5})$", flags.getOrDefault("listen-peer-urls", ""))
                         .orElse(plain.peerPort()))
                 .dataDir(flags.getOrDefault("data-dir", plain.dataDir()));
@@ -124,7 +124,7 @@ public final class FoundOwn {
                 c.downloads(downloads -> downloads);
             }
         });
-        EtcdArguments.of(own, members.get(0), members, true)
+        EtcdArguments.of(own, members.getFirst(), members, true)
                 .lasting()
                 .forEach(flag -> flags.remove(flag.substring(2, flag.indexOf('='))));
         return own.with(c -> c.etcd(own.etcd().extraArgs(flags)));

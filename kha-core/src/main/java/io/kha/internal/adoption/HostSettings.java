@@ -154,14 +154,14 @@ public record HostSettings(Seen seen) {
     private Map<String, String> edits() {
         var edits = new TreeMap<String, String>();
         new TomlText(LoginFiles.without(configuration())).givenBack().values().forEach((path, value) -> {
-            int first = path.get(0).equals("plugins") && path.size() > 2 ? 2 : 0;
+            int first = path.getFirst().equals("plugins") && path.size() > 2 ? 2 : 0;
             var name = String.join(".", path.subList(first, path.size()));
             var isOwn = value.isEmpty()
                     || OF_KHA.matcher(name + "=" + value).matches()
                     || name.matches("registry\\.mirrors\\..*\\.endpoint")
                     || (name.equals("imports")
                             && TomlText.strings(value).stream().allMatch(it -> it.matches(".*/(config|\\*)\\.toml")));
-            if (!isOwn && !isDefault(path.get(path.size() - 1), value)) {
+            if (!isOwn && !isDefault(path.getLast(), value)) {
                 edits.put(name, value);
             }
         });

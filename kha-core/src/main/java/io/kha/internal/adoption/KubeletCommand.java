@@ -56,7 +56,7 @@ public record KubeletCommand(Seen seen, String unit) {
     /** The command once kha has replaced the unit and kubeadm's drop-in. It keeps that drop-in's variables. */
     KubeletCommand replaced() {
         var starts = DROP_IN.matcher(unit).results().toList();
-        int first = starts.isEmpty() ? unit.length() : starts.get(0).start();
+        int first = starts.isEmpty() ? unit.length() : starts.getFirst().start();
         int later = starts.stream()
                 .filter(start -> start.group(1).compareTo("10-kubeadm.conf") > 0)
                 .mapToInt(MatchResult::start)

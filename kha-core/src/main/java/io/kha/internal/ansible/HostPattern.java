@@ -27,7 +27,7 @@ record HostPattern(List<String> names, Optional<String> port) {
                 .filter(form -> form.matches())
                 .findFirst();
         var names = expand(withPort.map(form -> form.group(1)).orElse(word), limits);
-        if (!NAME.matcher(names.get(0)).matches()) {
+        if (!NAME.matcher(names.getFirst()).matches()) {
             throw new IllegalArgumentException("is not a name or an address");
         }
         return new HostPattern(names, withPort.map(form -> form.group(2)));

@@ -280,7 +280,7 @@ final class InventoryFiles {
                 .skip(1)
                 .map(word -> word.split("=", 2))
                 .forEach(parts -> variables.put(parts[0], IniLines.value(parts[1], limits)));
-        hosts(where, group, words.get(0), variables);
+        hosts(where, group, words.getFirst(), variables);
     }
 
     private void hosts(String where, Groups.Group group, String word, Map<String, Node> variables) {

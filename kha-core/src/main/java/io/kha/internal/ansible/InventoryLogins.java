@@ -44,7 +44,7 @@ public final class InventoryLogins {
 
     private static Optional<String> shared(List<InventoryHost> hosts, Function<InventoryHost, Optional<String>> value) {
         var values = hosts.stream().map(value).distinct().toList();
-        return values.size() == 1 ? values.get(0) : Optional.empty();
+        return values.size() == 1 ? values.getFirst() : Optional.empty();
     }
 
     private static SshLogin with(SshLogin login, Optional<String> user, Optional<String> key) {

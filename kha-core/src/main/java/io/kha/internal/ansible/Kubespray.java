@@ -97,7 +97,7 @@ public final class Kubespray {
         Function<Map<String, String>, Cluster> with = values -> build.apply(c -> set(c, network, values));
         var all = Map.copyOf(taken);
         for (var errors = without("", with).errors; !errors.isEmpty(); ) {
-            var first = errors.get(0);
+            var first = errors.getFirst();
             var best = taken.keySet().stream()
                     .map(name -> without(name, with))
                     .filter(attempt -> !attempt.errors.contains(first))

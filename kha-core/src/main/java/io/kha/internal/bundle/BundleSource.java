@@ -55,7 +55,7 @@ public final class BundleSource implements ReleaseSource {
             return Optional.of(new GivenManifest(
                     url.toString(), text, GivenManifest.of(text).trouble()));
         } catch (KhaException e) {
-            var oneLine = KhaException.about(e.diagnostics().get(0)).getMessage();
+            var oneLine = KhaException.about(e.diagnostics().getFirst()).getMessage();
             return Optional.of(new GivenManifest(url.toString(), "", String.valueOf(oneLine)));
         }
     }

@@ -179,7 +179,7 @@ public final class Gathering {
             var message = Problems.listed(error.headline(), Problems.messages(problems));
             throw lasting.isPresent()
                     ? KhaException.about(error, message, null)
-                    : new DownloadFailedException(error, message, problems.get(0));
+                    : new DownloadFailedException(error, message, problems.getFirst());
         }
     }
 

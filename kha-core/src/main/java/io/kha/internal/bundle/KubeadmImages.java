@@ -34,7 +34,7 @@ final class KubeadmImages {
      */
     static List<String> of(Cluster cluster, List<Path> programs, Path folder) throws IOException, InterruptedException {
         var listed = asked(cluster, programs, folder);
-        var all = listed.isEmpty() && !programs.isEmpty() ? searched(cluster, programs.get(0)) : listed;
+        var all = listed.isEmpty() && !programs.isEmpty() ? searched(cluster, programs.getFirst()) : listed;
         var needed = NeededImages.ofKubeadm(cluster);
         return all.stream()
                 .filter(name -> needed.stream().anyMatch(image -> NeededImages.is(name, image)))

@@ -63,7 +63,7 @@ final class ApiserverCheck implements Check {
 
     private static void policy(String text, Findings findings) {
         GivenDocuments.all(POLICY, "policy", text, findings).ifPresent(documents -> {
-            var policy = documents.isEmpty() ? MissingNode.getInstance() : documents.get(0);
+            var policy = documents.isEmpty() ? MissingNode.getInstance() : documents.getFirst();
             var rules = policy.path("rules");
             if (!asText(policy.path("kind")).equals("Policy")
                     || !asText(policy.path("apiVersion")).equals("audit.k8s.io/v1")

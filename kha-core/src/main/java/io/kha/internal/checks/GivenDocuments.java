@@ -35,19 +35,20 @@ final class GivenDocuments {
     static Optional<JsonNode> configuration(
             String where, String text, String kind, List<String> versions, Findings findings) {
         return all(where, "configuration", text, findings).flatMap(documents -> {
-            var remedy = "give one document with apiVersion " + versions.get(0) + " and kind " + kind;
-            if (documents.size() != 1 || !asText(documents.get(0).path("kind")).equals(kind)) {
+            var remedy = "give one document with apiVersion " + versions.getFirst() + " and kind " + kind;
+            if (documents.size() != 1
+                    || !asText(documents.getFirst().path("kind")).equals(kind)) {
                 findings.error(where, "the text is not one " + kind, remedy);
                 return Optional.empty();
             }
-            var version = asText(documents.get(0).path("apiVersion"));
+            var version = asText(documents.getFirst().path("apiVersion"));
             if (!versions.contains(version)) {
                 findings.error(
                         where,
                         "this version of Kubernetes does not read the apiVersion " + Shown.quoted(version),
                         remedy);
             }
-            return Optional.of(documents.get(0));
+            return Optional.of(documents.getFirst());
         });
     }
 }

@@ -72,7 +72,7 @@ public final class OwnAddresses implements Check {
         if (draft.etcd().isStacked() && named.size() == 1 && !servers.contains(",")) {
             findings.warning(
                     "kubeadm.extraArgs.apiserver.etcd-servers",
-                    "all API servers use only the etcd member on " + named.get(0) + ", and fail with that host",
+                    "all API servers use only the etcd member on " + named.getFirst() + ", and fail with that host",
                     "remove the flag, so that each uses the member on its own master");
         }
     }

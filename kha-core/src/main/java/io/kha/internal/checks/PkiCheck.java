@@ -130,11 +130,11 @@ final class PkiCheck implements Check {
                                 ? "the file contains no certificate"
                                 : "the file has " + all.size() + " certificates, and each would be trusted",
                         remedy);
-            } else if (all.get(0).getBasicConstraints() < 0 || !signs(all.get(0))) {
+            } else if (all.getFirst().getBasicConstraints() < 0 || !signs(all.getFirst())) {
                 findings.error(file, "the certificate is not a CA certificate (CA:TRUE, keyCertSign)", remedy);
             } else {
-                separate(file, keys.putIfAbsent(all.get(0).getPublicKey(), file), findings);
-                valid(file, all.get(0), pki, findings);
+                separate(file, keys.putIfAbsent(all.getFirst().getPublicKey(), file), findings);
+                valid(file, all.getFirst(), pki, findings);
             }
         } catch (BadPemException e) {
             findings.error(file, Shown.plain(String.valueOf(e.getMessage())), remedy);

@@ -39,7 +39,7 @@ final class ProgramCheck implements Check {
                                         .allMatch(name ->
                                                 ProgramFolder.find(each, name).isPresent()))
                                 .findFirst()
-                                .orElse(all.get(0)),
+                                .orElse(all.getFirst()),
                         needed,
                         findings);
             }

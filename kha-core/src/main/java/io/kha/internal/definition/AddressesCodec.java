@@ -17,7 +17,7 @@ final class AddressesCodec implements Codec<List<String>> {
 
     @Override
     public Object write(List<String> addresses, String where, SecretReferences references) {
-        return addresses.size() == 1 ? addresses.get(0) : addresses;
+        return addresses.size() == 1 ? addresses.getFirst() : addresses;
     }
 
     @Override

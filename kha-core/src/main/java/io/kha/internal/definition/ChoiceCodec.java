@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 final class ChoiceCodec<T> implements Codec<T> {
     private record Kind<T, K extends T>(Section<K, K> section, Function<T, Optional<K>> as) {
         String name() {
-            return section.names().get(0);
+            return section.names().getFirst();
         }
 
         T read(Value.Fields fields, ReadContext context) {
@@ -77,7 +77,7 @@ final class ChoiceCodec<T> implements Codec<T> {
         var meant =
                 kinds.stream().filter(k -> given.fields().containsKey(k.name())).toList();
         if (meant.size() == 1) {
-            return Optional.of(read(meant.get(0), given, context));
+            return Optional.of(read(meant.getFirst(), given, context));
         }
         if (meant.size() > 1) {
             context.error(

@@ -65,7 +65,7 @@ record ContentCodec<T>(
     private static String password(byte[] bytes) {
         var text = GivenText.of(bytes);
         var lines = text.lines().filter(line -> !line.isBlank()).toList();
-        return lines.size() == 1 ? lines.get(0) : text.stripTrailing();
+        return lines.size() == 1 ? lines.getFirst() : text.stripTrailing();
     }
 
     /** Google's registries take a whole JSON file as the password, also as {@code base64} prints it. */

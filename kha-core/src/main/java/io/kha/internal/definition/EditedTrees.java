@@ -98,7 +98,7 @@ final class EditedTrees implements SecretReferences {
     /** A part of a tree as a definition has it. Names of paths and contents come from the first of the sources that has one. */
     Object written(Object value, List<Sources> sources) {
         if (value instanceof Path path) {
-            return spelled(path, sources.get(0));
+            return spelled(path, sources.getFirst());
         }
         var content = value instanceof Hidden it ? secrets.get(it.number()) : new Named("", value);
         // A certificate or a policy from a file stays a reference too. A password's origin has a Secret, and so fits no
@@ -113,7 +113,9 @@ final class EditedTrees implements SecretReferences {
                 .findFirst();
         if (reference.isPresent()) {
             var file = reference.get().get("file");
-            return file == null ? reference.get() : Map.of("file", spelled(normalized(Path.of(file)), sources.get(0)));
+            return file == null
+                    ? reference.get()
+                    : Map.of("file", spelled(normalized(Path.of(file)), sources.getFirst()));
         }
         if (content.secret() instanceof Manifest) {
             throw ErrorCode.UNSUPPORTED.exception(

@@ -150,7 +150,7 @@ public final class Edits {
         var file = present.size() == 1
                 && !parent.path().contains(".values")
                 && !key.equals("values")
-                && Stream.of("file", "text", "secret", "env").anyMatch(present.get(0)::has);
+                && Stream.of("file", "text", "secret", "env").anyMatch(present.getFirst()::has);
         if (HOLD.matcher(place.path()).matches()) {
             add(place, was, is, hold(parent, after));
         } else if (file) {

@@ -251,7 +251,7 @@ final class FixEdits {
         if (documents.size() != 1) {
             throw new IllegalArgumentException("the value of the edit " + action.id() + " is not one YAML value");
         }
-        return plain(documents.get(0));
+        return plain(documents.getFirst());
     }
 
     private static Object plain(JsonNode node) {

@@ -119,7 +119,7 @@ final class ForeignKeys {
                     (wholeFile ? "this file seems to be written for a tool other than kha, and its key" : "unknown key")
                             + (names.size() > 1 ? "s " : " ");
             context.error(
-                    keys.get(0).position(),
+                    keys.getFirst().position(),
                     parent.where(),
                     what + String.join(", ", names) + (wholeFile ? " cannot be used as written" : ""),
                     advice.text());

@@ -67,7 +67,7 @@ record HostsCodec(ListCodec<Entry> list) implements Codec<List<Host>> {
                 whole = false;
                 break;
             }
-            if (hosts.isEmpty() || (hosts.size() > 1 && !isReadable(hosts.get(0), example, context))) {
+            if (hosts.isEmpty() || (hosts.size() > 1 && !isReadable(hosts.getFirst(), example, context))) {
                 whole = false;
                 // Keeps the numbers of the items after it.
                 items.add(new Value.Scalar(item.where(), item.position(), "unread", false));

@@ -21,7 +21,7 @@ record KindsCodec<T>(List<Kind<? extends T>> kinds) implements Codec<T> {
         }
 
         String key() {
-            return section.names().get(0);
+            return section.names().getFirst();
         }
 
         Optional<Object> write(Object value, String where, SecretReferences references) {
@@ -49,7 +49,7 @@ record KindsCodec<T>(List<Kind<? extends T>> kinds) implements Codec<T> {
         context.error(
                 value,
                 "the key " + ValueNames.or(keys) + " is missing",
-                "write a mapping with " + (kinds.get(0).section().names().contains("name") ? "name and " : "")
+                "write a mapping with " + (kinds.getFirst().section().names().contains("name") ? "name and " : "")
                         + "one of these keys, as in " + example);
         return Optional.empty();
     }

@@ -25,12 +25,12 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
         if (names.isEmpty() || masters.isEmpty()) {
             return;
         }
-        int named = names.get(names.size() - 1);
-        int hosted = masters.get(masters.size() - 1);
+        int named = names.getLast();
+        int hosted = masters.getLast();
         var other = names.stream().filter(i -> !name(i).equals(name(named))).reduce((_, last) -> last);
         int since = names.get(other.map(names::indexOf).orElse(-1) + 1);
         // The last document that belongs to another cluster.
-        int last = other.map(it -> Math.max(it, masters.get(0) < since ? masters.get(0) : 0))
+        int last = other.map(it -> Math.max(it, masters.getFirst() < since ? masters.getFirst() : 0))
                 .orElse(-1);
         if (other.isPresent()) {
             var theirs = documents.subList(0, last + 1).stream()
@@ -52,9 +52,9 @@ record LayerMistakes(List<Value.Fields> documents, ReadContext context) {
         }
         Stream.of("kubernetes", "network")
                 .flatMap(key -> having(key).stream().limit(1))
-                .filter(first -> first > names.get(0))
+                .filter(first -> first > names.getFirst())
                 .findFirst()
-                .ifPresent(base -> swapped(documents.get(names.get(0)), documents.get(base)));
+                .ifPresent(base -> swapped(documents.get(names.getFirst()), documents.get(base)));
     }
 
     private void swapped(Value.Fields own, Value.Fields base) {

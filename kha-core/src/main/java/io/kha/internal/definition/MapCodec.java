@@ -42,7 +42,7 @@ record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Code
             return Meant.REMOVE;
         }
         var first = given instanceof Value.Items list && !list.items().isEmpty()
-                ? list.items().get(0)
+                ? list.items().getFirst()
                 : given;
         if (first instanceof Value.Fields pair && pair.fields().keySet().equals(Set.of("name", "value"))) {
             return "write a mapping such as {NAME: VALUE}, instead of kubeadm's list of items with name and value";

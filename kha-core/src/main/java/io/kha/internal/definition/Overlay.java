@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 record Overlay(ReadContext context) {
     static Value.Fields of(List<Value.Fields> documents, ReadContext context) {
         var shape = Shape.of(Stream.of(Settings.CLUSTER.schema()));
-        Value all = documents.get(0);
+        Value all = documents.getFirst();
         for (var later : documents.subList(1, documents.size())) {
             all = new Overlay(context).merged(all, later, shape);
         }

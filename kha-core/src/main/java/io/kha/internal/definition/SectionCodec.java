@@ -24,7 +24,7 @@ record SectionCodec<T>(Section<T, T> section, boolean brief) implements Codec<T>
             return Optional.of(section.read(new Value.Fields(value.where(), value.position(), Map.of()), context));
         }
         if (brief && value instanceof Value.Scalar && !Meant.declines(value)) {
-            var alone = Map.of(section.names().get(0), value);
+            var alone = Map.of(section.names().getFirst(), value);
             return Optional.of(section.read(new Value.Fields(value.where(), value.position(), alone), context));
         }
         context.error(
@@ -65,7 +65,9 @@ record SectionCodec<T>(Section<T, T> section, boolean brief) implements Codec<T>
             schema.put("type", List.of("object", "null"));
             return schema;
         }
-        return brief ? Schema.of("anyOf", List.of(section.keys().get(0).schema(), section.schema())) : section.schema();
+        return brief
+                ? Schema.of("anyOf", List.of(section.keys().getFirst().schema(), section.schema()))
+                : section.schema();
     }
 
     @Override

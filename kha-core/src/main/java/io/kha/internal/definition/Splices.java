@@ -42,8 +42,8 @@ final class Splices {
         int step = root.entries.stream()
                 .map(Entry::value)
                 .filter(it -> it.kind == Kind.MAPPING && !it.flow)
-                .map(it -> column(it.entries.get(0).start())
-                        - column(root.entries.get(0).start()))
+                .map(it -> column(it.entries.getFirst().start())
+                        - column(root.entries.getFirst().start()))
                 .findFirst()
                 .orElse(2);
         writer = new NewText(root.flow && text.startsWith("\"", Span.token(text, root.start + 1)), step);
@@ -129,7 +129,7 @@ final class Splices {
             updateFlow(span, removed, added);
             return;
         }
-        int column = column(span.entries.get(0).start());
+        int column = column(span.entries.getFirst().start());
         for (var each : added) {
             var neighbour = span.entries.get(Math.max(0, each.index() - 1));
             int at = each.index() == 0 ? lineStart(neighbour.start()) : below(neighbour);
@@ -186,15 +186,15 @@ final class Splices {
         }
         int last = kept.isEmpty() ? -1 : kept.lastKey();
         if (!front.isEmpty()) {
-            int at = entries.isEmpty() ? span.end - 1 : entries.get(0).start();
-            if (!entries.isEmpty() && isAlone(entries.get(0))) {
+            int at = entries.isEmpty() ? span.end - 1 : entries.getFirst().start();
+            if (!entries.isEmpty() && isAlone(entries.getFirst())) {
                 var lines = indent(at) + String.join(",\n" + indent(at), front);
                 splice(lineStart(at), lineStart(at), lines + (kept.isEmpty() ? "\n" : ",\n"));
             } else {
                 splice(at, at, String.join(", ", front) + (kept.isEmpty() ? "" : ", "));
             }
         }
-        boolean lastComma = !entries.isEmpty() && hasComma(entries.get(entries.size() - 1));
+        boolean lastComma = !entries.isEmpty() && hasComma(entries.getLast());
         kept.forEach((index, more) -> follow(entries.get(index), more, index < last || lastComma));
         for (int index : removed) {
             var entry = entries.get(index);

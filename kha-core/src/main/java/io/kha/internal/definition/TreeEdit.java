@@ -104,7 +104,7 @@ record TreeEdit(Splices text, List<?> leaving) {
     }
 
     private static boolean isFiles(@Nullable Object values) {
-        return (values instanceof List<?> list && !list.isEmpty() ? list.get(0) : values) instanceof Path;
+        return (values instanceof List<?> list && !list.isEmpty() ? list.getFirst() : values) instanceof Path;
     }
 
     /** A new key follows the one that precedes it in the reference of keys, or else goes last. */
@@ -273,7 +273,7 @@ record TreeEdit(Splices text, List<?> leaving) {
                 .map(entry -> new Added(span.entries.size(), "", entry))
                 .toList();
         if (added.isEmpty() && removed.size() == span.entries.size()) { // [] would remove those of the base too
-            added = List.of(new Added(0, "", Map.of(NAME, name(wanted.get(0)))));
+            added = List.of(new Added(0, "", Map.of(NAME, name(wanted.getFirst()))));
         }
         text.update(span, removed, added);
         return true;

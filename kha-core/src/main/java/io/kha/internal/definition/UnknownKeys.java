@@ -106,7 +106,7 @@ final class UnknownKeys {
         }
         before.retainAll(parents);
         if (!before.isEmpty()) {
-            return Optional.of("move " + name + " under " + before.get(before.size() - 1));
+            return Optional.of("move " + name + " under " + before.getLast());
         }
         boolean inLogin = given.where().matches("(.*\\.)?ssh");
         if ((inLogin || takesLogin) && PASSWORD.matcher(name).matches()) {

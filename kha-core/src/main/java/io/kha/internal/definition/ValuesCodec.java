@@ -87,7 +87,7 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
         }
         var text = ChartValues.json(masked).replace(SecretRule.MASK, NormalForm.WITHHELD) + "\n";
         return new Values(
-                mapping(YamlTrees.read(text).get(0)),
+                mapping(YamlTrees.read(text).getFirst()),
                 values.files(),
                 values.text().map(_ -> text));
     }

@@ -70,7 +70,7 @@ final class Whitespace {
         }
         if (!tabbed.isEmpty()) {
             context.error(
-                    new Position(tabbed.get(0), 1),
+                    new Position(tabbed.getFirst(), 1),
                     "",
                     "a tab indents this line" + others(tabbed.subList(1, tabbed.size())),
                     "use two spaces for each level");

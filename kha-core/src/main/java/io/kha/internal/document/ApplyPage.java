@@ -61,7 +61,7 @@ public final class ApplyPage {
     }
 
     private String html(List<RunEvent> events, @Nullable Outcome outcome, boolean simulated) {
-        var event = events.get(0);
+        var event = events.getFirst();
         var failure = outcome instanceof Outcome.Failed failed ? List.of(failed.failure()) : List.<Failure>of();
         var others = all.values().stream()
                 .filter(work -> !work.failure().isEmpty())

@@ -184,7 +184,7 @@ public final class DrillPage {
     }
 
     private static Map<String, ?> line(DrillAct act, Failover failover) {
-        var last = failover.equals(act.failovers().get(act.failovers().size() - 1));
+        var last = failover.equals(act.failovers().getLast());
         var cells = List.of(
                 act.part(),
                 failover.from(),

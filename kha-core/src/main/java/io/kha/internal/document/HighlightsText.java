@@ -49,7 +49,7 @@ public final class HighlightsText {
     /** Without a history, kha knows what the hosts lack, but not whether the user has changed anything. */
     private static String label(List<Highlight> section, List<Highlight> all) {
         boolean unrecorded = all.stream().anyMatch(it -> it.subject().equals("unrecorded"));
-        return switch (section.get(0).kind()) {
+        return switch (section.getFirst().kind()) {
             case Highlight.PURPOSE -> "Purpose:";
             case Highlight.EDIT -> unrecorded ? "To do:" : "Changed:";
             case Highlight.REVERT -> "Reverts:";
@@ -67,7 +67,7 @@ public final class HighlightsText {
 
     /** First the edits of one part of the definition share a line; then the last line takes all that is left. */
     private static List<String> fitted(List<Highlight> section, int room) {
-        if (section.size() <= room || section.get(0).kind().equals(Highlight.EFFECT)) {
+        if (section.size() <= room || section.getFirst().kind().equals(Highlight.EFFECT)) {
             return texts(section);
         }
         // Each of a chart's values may be the one that matters, so the first of them get the spare lines.
@@ -84,7 +84,7 @@ public final class HighlightsText {
     }
 
     private static String shared(List<Highlight> some) {
-        var line = new StringBuilder(some.get(0).toString());
+        var line = new StringBuilder(some.getFirst().toString());
         int shown = 1;
         while (shown < some.size()
                 && !texts(some.subList(0, shown)).contains(some.get(shown).toString())

@@ -78,7 +78,7 @@ public final class ProblemLayout {
 
     /** One block for problems that differ only in their host. If their texts are too many to show, the first is the example. A list of more than {@code most} places is shortened. */
     public static String alike(List<Diagnostic> alike, int most, Optional<Wording> wording) {
-        var first = alike.get(0);
+        var first = alike.getFirst();
         var places = alike.stream().map(ProblemLayout::place).distinct().toList();
         var facts = alike.stream().map(Diagnostic::what).distinct().toList();
         var remedies = new ArrayList<Fix>();
@@ -90,7 +90,7 @@ public final class ProblemLayout {
         }
         boolean few = facts.size() == 1 || (facts.size() <= 3 && first.what().length() <= SHORT);
         var what = what(few ? alike : List.of(first));
-        var example = "  note: this text is for " + places.get(0) + ", and applies to each host listed\n";
+        var example = "  note: this text is for " + places.getFirst() + ", and applies to each host listed\n";
         return block(label(first), named(places, most), what, remedies) + (few && forAll ? "" : example);
     }
 
@@ -112,12 +112,12 @@ public final class ProblemLayout {
         if (fixes.stream().map(Fix::text).distinct().count() <= 1) {
             return fixes.stream().findFirst();
         }
-        var actions = fixes.get(0).actions();
+        var actions = fixes.getFirst().actions();
         var hosts = fixes.stream()
-                .flatMap(it -> it.actions().get(0).hosts().stream())
+                .flatMap(it -> it.actions().getFirst().hosts().stream())
                 .distinct()
                 .toList();
-        if (Remedy.REACH.is(actions.get(0)) && actions.stream().skip(1).allMatch(Remedy.RETRY::is)) {
+        if (Remedy.REACH.is(actions.getFirst()) && actions.stream().skip(1).allMatch(Remedy.RETRY::is)) {
             var then = actions.size() > 1 ? ", then plan again" : "";
             return Optional.of(Fix.of(Remedy.REACH.in(Wording.COMMAND, Lists.few(hosts)) + then, List.of()));
         }
@@ -160,7 +160,7 @@ public final class ProblemLayout {
 
     /** One problem: its headline, its place unless that is empty, the other lines of {@code what}, and its remedies. */
     public static String block(String label, String where, List<String> what, List<Fix> remedies) {
-        return label + ": " + what.get(0) + "\n" + (where.isEmpty() ? "" : "  --> " + where + "\n")
+        return label + ": " + what.getFirst() + "\n" + (where.isEmpty() ? "" : "  --> " + where + "\n")
                 + what.stream().skip(1).map(line -> line + "\n").collect(Collectors.joining())
                 + items("  help: ", remedies);
     }

@@ -80,7 +80,7 @@ final class SimilarSteps {
     }
 
     private static PlannedStep whole(PlannedStep step, Map<List<String>, List<String>> earlier, String remedy) {
-        var as = AS.matcher(step.diff().isEmpty() ? "" : step.diff().get(0));
+        var as = AS.matcher(step.diff().isEmpty() ? "" : step.diff().getFirst());
         if (!as.matches()) {
             return step;
         }

@@ -36,7 +36,7 @@ public final class StepsText {
                     List.of(heading(group.step()), group.step().diff().size()), List.of(group));
             if (all.size() <= FEW) {
                 whole(group, text);
-            } else if (group.equals(all.get(0))) {
+            } else if (group.equals(all.getFirst())) {
                 byDifferences(all, text);
             }
         }
@@ -74,7 +74,7 @@ public final class StepsText {
     }
 
     private static void byDifferences(List<Group> groups, StringBuilder text) {
-        var first = groups.get(0);
+        var first = groups.getFirst();
         whole(first, text);
         var others = new ArrayList<Group>();
         var heading = "  the same on these hosts, except for the lines shown:\n";

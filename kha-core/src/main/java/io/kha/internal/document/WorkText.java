@@ -33,7 +33,7 @@ public final class WorkText {
                     var line = new StringBuilder(
                                     hosts.size() == 1 && !hosts.contains(Fleet.API.name())
                                             ? hosts.iterator().next()
-                                            : places(alike.get(0).getValue()))
+                                            : places(alike.getFirst().getValue()))
                             .append(':');
                     for (var topic : alike) {
                         if (line.length() + topic.getKey().length() + 2 > HighlightsText.WIDTH) {

@@ -53,7 +53,7 @@ final class ChecksumFile {
         if (!any) {
             throw ErrorCode.INVALID_FILE.exception(
                     where + " is not a file of SHA-256 checksums; "
-                            + (lines.isEmpty() ? "it is empty" : "it begins with " + Shown.quoted(lines.get(0))),
+                            + (lines.isEmpty() ? "it is empty" : "it begins with " + Shown.quoted(lines.getFirst())),
                     "check the address, and whether a proxy or a login page answers in its place");
         }
         if (found.size() != 1) {

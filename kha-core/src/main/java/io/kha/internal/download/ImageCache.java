@@ -90,7 +90,7 @@ public final class ImageCache {
             return fromAnyServer(name, server -> {
                 var top = top(server, name);
                 for (var each : images(name, top, architectures).entrySet()) {
-                    var platform = server.platform(name, each.getValue().get(0));
+                    var platform = server.platform(name, each.getValue().getFirst());
                     if (!top.isIndex() && !platform.equals("linux/" + each.getKey())) {
                         throw lacks(each.getKey(), platform);
                     }
@@ -167,7 +167,7 @@ public final class ImageCache {
         var top = top(server, name);
         var all = new TreeMap<String, Pulled>();
         for (var each : images(name, top, architectures).entrySet()) {
-            var pulled = pulled(name, name.digest().orElse(each.getValue().get(0)), each.getKey());
+            var pulled = pulled(name, name.digest().orElse(each.getValue().getFirst()), each.getKey());
             var key = String.valueOf(pulled.file().getFileName());
             try (var _ = store.lock(key, name.toString())) {
                 if (!store.isUntouched(pulled.file())) {
@@ -217,7 +217,7 @@ public final class ImageCache {
         }
         Disk.requireRoom(work, size);
         var file = work.resolve("image.tar");
-        layout.write(name, name.digest().isPresent() ? top : images.get(0), images.get(0), file);
+        layout.write(name, name.digest().isPresent() ? top : images.getFirst(), images.getFirst(), file);
         watcher.progress(shown, size, size);
         return file;
     }

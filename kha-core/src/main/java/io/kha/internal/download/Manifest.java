@@ -89,7 +89,7 @@ final class Manifest {
     }
 
     String config() throws Failed {
-        return digests(List.of(json.path("config"))).get(0);
+        return digests(List.of(json.path("config"))).getFirst();
     }
 
     List<String> layers() throws Failed {

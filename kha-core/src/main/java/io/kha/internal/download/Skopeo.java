@@ -176,7 +176,7 @@ final class Skopeo {
         var last = lines.stream()
                 .filter(line -> line.contains("level=fatal"))
                 .findFirst()
-                .orElse(lines.isEmpty() ? "nothing" : lines.get(0))
+                .orElse(lines.isEmpty() ? "nothing" : lines.getFirst())
                 .replaceFirst("^time=.* level=fatal msg=\"(.*)\"\\s*$", "$1")
                 .replace("\\\"", "\"")
                 .replaceAll("(https?://[^\\s?\"]*)\\?[^\\s\"]*", "$1") // queries have signatures

@@ -88,7 +88,7 @@ final class Counter {
         var op = ApiRequests.of(method, path, object.toString());
         return api.execute(new Batch(List.of(op), List.of(), 1), Watch.NONE)
                 .results()
-                .get(0)
+                .getFirst()
                 .ok();
     }
 

@@ -136,8 +136,8 @@ public final class DrillRun {
     /** The host from which the endpoint is used: a worker, as most users are outside of the control plane. */
     private static Host vantage(Cluster cluster) {
         return cluster.workers().isEmpty()
-                ? cluster.masters().get(cluster.masters().size() - 1)
-                : cluster.workers().get(0);
+                ? cluster.masters().getLast()
+                : cluster.workers().getFirst();
     }
 
     private Consumer<DrillReport.Builder> act(String part, Users users) throws InterruptedException {
@@ -239,7 +239,8 @@ public final class DrillRun {
     /** Nobody takes over from an apiserver, or from a master without a VIP: the others have to answer in its place. */
     private void stopApiserver(String part, Stoppable what, Users users, List<Consumer<DrillAct.Builder>> events)
             throws InterruptedException {
-        var from = leader(Leader.VIP).orElse(drill.cluster().masters().get(0).name());
+        var from =
+                leader(Leader.VIP).orElse(drill.cluster().masters().getFirst().name());
         var at = stop(part, what, from);
         events.add(act -> act.stopped(from, at));
         await(users, FELT, () -> {

@@ -87,7 +87,7 @@ final class Switches {
     Map<String, ErrorCode> putBack() throws InterruptedException {
         var failures = new LinkedHashMap<String, ErrorCode>();
         while (!stopped.isEmpty()) {
-            var last = stopped.get(stopped.size() - 1);
+            var last = stopped.getLast();
             var host = last.host();
             try {
                 if (last.what().kind().equals("host")) {
@@ -104,7 +104,7 @@ final class Switches {
                                         + e.getMessage(),
                         e.code());
             }
-            stopped.remove(stopped.size() - 1); // after an interrupt, the next call tries it again
+            stopped.removeLast(); // after an interrupt, the next call tries it again
         }
         return failures;
     }

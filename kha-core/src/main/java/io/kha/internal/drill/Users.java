@@ -44,7 +44,7 @@ final class Users {
         this.target = target;
         this.read = new Read.Api("https://" + target.cluster().endpoint().hostPort() + Counter.PATH);
         this.opened = target.toApi(through, CONNECTIONS + 1);
-        this.writer = opened.get(0);
+        this.writer = opened.getFirst();
         try {
             counter.create(writer);
         } catch (TransportException e) {

@@ -132,7 +132,7 @@ final class Deadlock {
     }
 
     private Graph.Node next(Host host) {
-        return schedule.from(host).get(0);
+        return schedule.from(host).getFirst();
     }
 
     private Wait wait(Graph.Node node) {
@@ -159,14 +159,14 @@ final class Deadlock {
     private List<Wait> circle() {
         var waits = new ArrayList<Wait>();
         var nodes = new ArrayList<Graph.Node>();
-        var node = next(schedule.open().get(0).host());
+        var node = next(schedule.open().getFirst().host());
         while (!nodes.contains(node)) {
             nodes.add(node);
             waits.add(wait(node));
-            node = next(waits.get(waits.size() - 1).on().host());
+            node = next(waits.getLast().on().host());
         }
         var circle = waits.subList(nodes.indexOf(node), waits.size());
-        for (int i = 0; i < circle.size() && !circle.get(0).everywhere(); i++) {
+        for (int i = 0; i < circle.size() && !circle.getFirst().everywhere(); i++) {
             Collections.rotate(circle, -1);
         }
         return circle;
@@ -175,7 +175,7 @@ final class Deadlock {
     private Problem problem() {
         var circle = circle();
         var told = circle.stream().map(this::told).collect(Collectors.joining("; "));
-        var node = circle.get(0).node();
+        var node = circle.getFirst().node();
         return Problem.error(
                 node.step().id() + " on " + node.host(),
                 "the steps of this recipe wait for each other: " + told,
@@ -204,13 +204,13 @@ final class Deadlock {
                 return remedy(id, step);
             }
         }
-        var first = circle.get(0);
+        var first = circle.getFirst();
         if (!first.everywhere()) {
             var rolling = circle.stream().map(w -> w.node().step().id()).collect(Collectors.toCollection(TreeSet::new));
             return "place these rolling steps on their hosts in the same order: " + rolling;
         }
         var id = first.node().step().id();
-        var wanted = circle.get(circle.size() - 1).on(); // it comes after the first node, or is it
+        var wanted = circle.getLast().on(); // it comes after the first node, or is it
         var place = wanted == first.node()
                 ? ""
                 : "put " + id + " after " + wanted.step().id() + ", or ";

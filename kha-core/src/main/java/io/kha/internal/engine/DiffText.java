@@ -122,7 +122,7 @@ public final class DiffText {
      */
     private static boolean edits(List<String> old, List<String> wanted) {
         var kept = new HashSet<>(wanted);
-        return !wanted.isEmpty() && old.get(0).equals(wanted.get(0))
+        return !wanted.isEmpty() && old.getFirst().equals(wanted.getFirst())
                 || old.stream().filter(kept::contains).count() * 2 >= old.size();
     }
 }

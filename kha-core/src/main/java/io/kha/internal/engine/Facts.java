@@ -147,7 +147,7 @@ final class Facts {
 
     /** The {@link #silence} with its details, unless masking has changed it. */
     Statement whySilent(Host host) {
-        var it = trouble(host).diagnostics().get(0);
+        var it = trouble(host).diagnostics().getFirst();
         return it.what().equals(silence(host)) ? Statement.of(it) : Statement.of(String.valueOf(silence(host)));
     }
 

@@ -136,7 +136,7 @@ final class FirstFailure {
                 f.operation(),
                 f.exit(),
                 f.said(),
-                Help.of(why.diagnostics().get(0)));
+                Help.of(why.diagnostics().getFirst()));
     }
 
     /** Removes the secrets first, because escaping the text could hide them. */

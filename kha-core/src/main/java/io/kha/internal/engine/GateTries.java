@@ -156,7 +156,7 @@ record GateTries(
             var exec = new Op.Exec(argv, null, "gate-" + call.digest().substring(0, 10), limit, Map.of());
             var epoch = connections.epochRetaken(subject);
             var work = survey.execution(subject, () -> new Batch(List.of(exec), List.of(), epoch.run()), Watch.NONE);
-            return () -> work.run().results().get(0);
+            return () -> work.run().results().getFirst();
         }
 
         private OpResult code() throws InterruptedException {

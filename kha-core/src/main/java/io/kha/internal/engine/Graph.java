@@ -199,10 +199,10 @@ final class Graph {
             var own = at(id).stream().filter(node -> node.place().equals(id)).toList();
 
             if (!own.isEmpty()
-                    && own.get(0).step() instanceof MaintenanceStep step
+                    && own.getFirst().step() instanceof MaintenanceStep step
                     && step.gatesFirstHost()
                     && !placement.gate().isEmpty()) {
-                repeat(placement.gate(), own.get(0));
+                repeat(placement.gate(), own.getFirst());
             }
             var last = List.<Node>of();
             int first = 0;

@@ -31,7 +31,7 @@ record Insertions(Graph graph, List<Placement> all, List<String> ids) {
                 .filter(i -> i == anchor || ids.indexOf(all.get(i).gate()) >= place)
                 .boxed()
                 .toList();
-        lastStepsBefore(rolling.isEmpty() ? place : rolling.get(0)).forEach(id -> graph.follow(ids.get(place), id));
+        lastStepsBefore(rolling.isEmpty() ? place : rolling.getFirst()).forEach(id -> graph.follow(ids.get(place), id));
         if (anchor < 0) {
             return; // the recipe was made without it since
         }

@@ -49,7 +49,7 @@ public final class LocalRetries {
     private void pause(Backoff backoff, KhaException failure) throws InterruptedException {
         var pause = backoff.next(clock.get()).orElseThrow(() -> failure);
         if (backoff.isFirstRetry()) {
-            var why = failure.diagnostics().get(0);
+            var why = failure.diagnostics().getFirst();
             var text = "waiting up to " + limit.toSeconds() + " s for the network: " + why.what();
             listener.accept(new Event.Warned(why.where(), Outages.STEP, text));
         }

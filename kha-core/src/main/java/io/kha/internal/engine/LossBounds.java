@@ -38,7 +38,7 @@ final class LossBounds {
         if (unnamed.isEmpty()) {
             return Optional.empty();
         }
-        var first = unnamed.get(0);
+        var first = unnamed.getFirst();
         if (first.kind().equals(Loss.UNKNOWN)) {
             return Optional.of(Refusal.of(
                             ErrorCode.API_UNAVAILABLE,

@@ -62,7 +62,7 @@ final class NodeTurns {
                 .dropWhile(op ->
                         GateCall.is(op) && passed.getOrDefault(node, Set.of()).contains(op))
                 .toList();
-        var next = begins && !inherited.isEmpty() ? inherited.get(0) : new Turn(node, left.get(0));
+        var next = begins && !inherited.isEmpty() ? inherited.getFirst() : new Turn(node, left.getFirst());
         if (GateCall.is(next.op())) {
             if (first) {
                 await(next, node.host());

@@ -119,7 +119,7 @@ final class Outages {
             return;
         }
         if (backoff.isFirstRetry()) {
-            var why = SshErrors.plain(trouble.diagnostics().get(0).what());
+            var why = SshErrors.plain(trouble.diagnostics().getFirst().what());
             listener.accept(new Event.Warned(
                     host.name(), STEP, "waiting up to " + limit.toSeconds() + " s for a connection: " + why));
         }

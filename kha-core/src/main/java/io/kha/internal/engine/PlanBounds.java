@@ -45,7 +45,7 @@ final class PlanBounds {
         }
         var shown = planned.get(step + "@" + host);
         if (shown == null) {
-            return Optional.of(changing.get(0).describe());
+            return Optional.of(changing.getFirst().describe());
         }
         var left = new ArrayList<>(shown.ops());
         for (var op : changing) {

@@ -303,12 +303,14 @@ final class Planner {
                 : Optional.of(Reported.error(
                                 view(null),
                                 where(node),
-                                gates.get(0)
+                                gates.getFirst()
                                         + " (a health check, named as step@host) must run before the next host is changed, but its host "
-                                        + (facts.refuses(gates.get(0).host()) ? "denies access" : "does not answer"),
-                                Remedies.reach(gates.get(0).host()).and(", then ", Remedy.RETRY)))
-                        .map(it ->
-                                facts.coded(facts.trouble(gates.get(0).host()).code(), it));
+                                        + (facts.refuses(gates.getFirst().host())
+                                                ? "denies access"
+                                                : "does not answer"),
+                                Remedies.reach(gates.getFirst().host()).and(", then ", Remedy.RETRY)))
+                        .map(it -> facts.coded(
+                                facts.trouble(gates.getFirst().host()).code(), it));
     }
 
     private void plan(Graph.Node node, Decision decision, boolean open, Overlay overlay) {

@@ -52,7 +52,7 @@ record RunEnd(
         if (failure.none() && !stopped && !schedule.complete()) {
             failure.of(
                     ErrorCode.HOST_LEFT_OUT,
-                    schedule.open().get(0),
+                    schedule.open().getFirst(),
                     "",
                     "the step waits for another step that is not finished on every host",
                     Remedies.thenPlanAgain("make every host of the cluster reachable"));

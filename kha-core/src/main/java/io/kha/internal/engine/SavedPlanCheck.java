@@ -92,7 +92,7 @@ final class SavedPlanCheck {
                 .or(() -> LossBounds.refusal(saved, now.steps()))
                 .map(why -> why.worded(
                                 why.code(), otherBuild(saved) + why.failure().said(), "")
-                        .with(why.diagnostics().get(0)));
+                        .with(why.diagnostics().getFirst()));
     }
 
     /** A plan lacks its definition, but one with steps has that definition's edits since the last apply. */

@@ -117,7 +117,7 @@ final class SecondCheck {
             failure.of(
                     errors.hasCause() ? Remedies.code(errors.text()) : ErrorCode.OPERATION_FAILED,
                     node,
-                    change.ops().get(0).describe(),
+                    change.ops().getFirst().describe(),
                     errors.hasCause() ? said + "\n" + errors.text() : said,
                     errors.hasCause() ? Remedies.of(errors.text()) : remedy);
         };

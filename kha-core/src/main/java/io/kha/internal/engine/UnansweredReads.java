@@ -31,12 +31,12 @@ final class UnansweredReads {
         var reads = new LinkedHashMap<Set<Host>, List<UnknownRead>>();
         byRead.values()
                 .forEach(all -> reads.computeIfAbsent(hosts(all), _ -> new ArrayList<>())
-                        .add(all.get(0)));
+                        .add(all.getFirst()));
         return reads.entrySet().stream()
                 .map(e -> {
                     var problem = problem(e.getKey(), e.getValue());
                     e.getKey().forEach(host -> unfit.about(host, problem));
-                    return facts.coded(e.getValue().get(0).code(), problem);
+                    return facts.coded(e.getValue().getFirst().code(), problem);
                 })
                 .toList();
     }
@@ -52,7 +52,7 @@ final class UnansweredReads {
                 "cannot read "
                         + some(reads.stream().map(u -> ReadName.of(u.read())).toList())
                         + told.map(u -> ": " + u.words()).orElse(""),
-                Remedies.of(told.orElse(reads.get(0))) + ", then plan again");
+                Remedies.of(told.orElse(reads.getFirst())) + ", then plan again");
     }
 
     private static String some(List<String> all) {

@@ -171,7 +171,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
             return symptom.root(
                     Rank.COMPONENT,
                     List.of(),
-                    causes.isEmpty() ? new Brief.Cause(silence, "") : causes.get(0),
+                    causes.isEmpty() ? new Brief.Cause(silence, "") : causes.getFirst(),
                     next,
                     cluster.wording());
         }

@@ -49,6 +49,6 @@ final class MixedInventory {
                 .map(name -> archive.machines().getOrDefault(name, ""))
                 .distinct()
                 .toList();
-        return machines.size() == 1 ? Optional.of(machines.get(0)).filter(one -> !one.isEmpty()) : Optional.empty();
+        return machines.size() == 1 ? Optional.of(machines.getFirst()).filter(one -> !one.isEmpty()) : Optional.empty();
     }
 }

@@ -102,7 +102,7 @@ public final class ChartValues {
             boolean fits = child.isObject() || (child.isArray() && index(keys.get(i + 1)) >= 0);
             parent = fits ? child : set(parent, keys.get(i), JSON.createObjectNode());
         }
-        set(parent, keys.get(keys.size() - 1), value);
+        set(parent, keys.getLast(), value);
     }
 
     private static JsonNode set(JsonNode parent, String key, JsonNode value) {

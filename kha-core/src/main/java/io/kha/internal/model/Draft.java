@@ -205,7 +205,7 @@ public record Draft(
             return Optional.of(endpoint);
         }
         return masters.size() == 1
-                ? Optional.of(Endpoint.existing(masters.get(0).address(), kubeadm.bindPort()))
+                ? Optional.of(Endpoint.existing(masters.getFirst().address(), kubeadm.bindPort()))
                 : Optional.empty();
     }
 

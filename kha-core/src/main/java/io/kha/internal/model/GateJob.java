@@ -23,7 +23,7 @@ public record GateJob(ObjectNode manifest) {
     public static GateJob of(Gate gate) {
         var all = YamlTrees.ifReadable(gate.text());
         return new GateJob(
-                all.size() == 1 && all.get(0) instanceof ObjectNode one ? one : JsonTrees.JSON.createObjectNode());
+                all.size() == 1 && all.getFirst() instanceof ObjectNode one ? one : JsonTrees.JSON.createObjectNode());
     }
 
     public boolean isValid() {

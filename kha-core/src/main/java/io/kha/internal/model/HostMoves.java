@@ -45,7 +45,7 @@ public final class HostMoves {
     }
 
     public void replace(String word, Host replacement) {
-        var host = find("host", List.of(word), before.hosts()).get(0);
+        var host = find("host", List.of(word), before.hosts()).getFirst();
         if (isCalled(host, replacement.name()) || isCalled(host, replacement.address())) {
             throw new IllegalArgumentException(
                     "the replacement of " + host + " needs another name and another address,"

@@ -166,7 +166,7 @@ public final class NeededTraffic {
         }
         if (has(text, "CALICO_IPV[46]POOL_VXLAN\\W+value\\W+(Always|Cross)|encapsulation[:=] ?\"?VXLAN")) {
             amongNodes(UDP, 4789, "Calico's VXLAN", first);
-        } else if (!first.get(0).isV6()
+        } else if (!first.getFirst().isV6()
                 && (has(text, "CALICO_IPV4POOL_IPIP\\W+value\\W+(Always|Cross)")
                         || operator && !has(text, "encapsulation[:=] ?\"?None"))) {
             amongNodes(IPIP, 0, "Calico's tunnel", first);

@@ -162,7 +162,7 @@ public final class NetworkValues {
             family.filter(_ -> asText(given.path("routingMode")).equals("native"))
                     .ifPresent(it -> add("ipv" + version.charAt(3) + "NativeRoutingCIDR", it.podSubnet(), ""));
         }
-        if (families.get(0).isV6()) {
+        if (families.getFirst().isV6()) {
             add("underlayProtocol", "ipv6", "");
         }
         add("hubble.peerService.clusterDomain", draft.dnsDomain(), "dnsDomain");

@@ -65,8 +65,8 @@ public final class ReadyDaemons {
         return wait.names().stream()
                 .map(place -> byPlace.getOrDefault(place, List.of()))
                 .filter(own -> !own.isEmpty() && own.stream().noneMatch(ReadyWorkloads::isReady))
-                .map(own -> "the DaemonSet's pod " + ObjectConditions.name(own.get(0)) + " "
-                        + ReadyWorkloads.trouble(own.get(0)))
+                .map(own -> "the DaemonSet's pod " + ObjectConditions.name(own.getFirst()) + " "
+                        + ReadyWorkloads.trouble(own.getFirst()))
                 .toList();
     }
 }

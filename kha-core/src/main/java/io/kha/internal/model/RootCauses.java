@@ -58,7 +58,7 @@ public final class RootCauses {
 
     /** The lines below a report's first. */
     public List<String> lines(List<Finding> findings) {
-        var lines = groups(findings).stream().map(equal -> line(onAnyHost(equal.get(0)), equal));
+        var lines = groups(findings).stream().map(equal -> line(onAnyHost(equal.getFirst()), equal));
         return Lists.concat(summary(findings).map(Summary::lines).orElse(List.of()), lines.toList());
     }
 
@@ -86,7 +86,7 @@ public final class RootCauses {
                 .limit(1)
                 .filter(root -> isError(root) && root.brief().rank() != Rank.NONE)
                 .filter(root -> root.brief().rank() != Rank.QUORUM) // the findings ahead of it are its causes
-                .forEach(root -> ordered.add(0, ordered.remove(ordered.indexOf(known.get(root.finding())))));
+                .forEach(root -> ordered.addFirst(ordered.remove(ordered.indexOf(known.get(root.finding())))));
         for (var root : roots) {
             int at = ordered.indexOf(known.get(root.finding()));
             IntStream.range(0, at)
@@ -107,8 +107,8 @@ public final class RootCauses {
     /** Empty without an error. */
     public Optional<Summary> summary(List<Finding> findings) {
         var shown = folded(findings);
-        if (!addresses.isEmpty() && !shown.isEmpty() && isError(shown.get(0))) {
-            var first = shown.get(0).brief();
+        if (!addresses.isEmpty() && !shown.isEmpty() && isError(shown.getFirst())) {
+            var first = shown.getFirst().brief();
             var hosts = shown.stream()
                     .map(Symptom::brief)
                     .filter(other -> other.cause().equals(first.cause()))
@@ -202,7 +202,7 @@ public final class RootCauses {
     }
 
     private static String line(Finding common, List<Symptom> equal) {
-        var first = equal.get(0);
+        var first = equal.getFirst();
         var hosts = equal.stream().map(it -> it.finding().host()).distinct().toList();
         var where = hosts.size() > NAMED ? Lists.few(hosts) : String.join(", ", hosts);
         int count = equal.stream().mapToInt(it -> it.brief().consequences()).sum();

@@ -148,7 +148,7 @@ public record Deletion(Seen api, String step) {
         }
         return claims.stream()
                 .filter(claim -> !uids.contains(LiveObjects.uid(claim)) && goes(claim, uids, owners, owners.size()))
-                .map(claim -> claimLoss(claim, "its owner " + owners(claim).get(0) + " is deleted"))
+                .map(claim -> claimLoss(claim, "its owner " + owners(claim).getFirst() + " is deleted"))
                 .toList();
     }
 

@@ -117,7 +117,7 @@ public record LiveObjects(Seen api) {
         if (unknown.isEmpty()) {
             return results;
         }
-        throw unknown.get(0)
+        throw unknown.getFirst()
                 .with(unknown.stream().flatMap(u -> u.reads().stream()).toList());
     }
 

@@ -70,7 +70,7 @@ public final class ManagedFields {
         return entries(object)
                 .filter(managers)
                 .flatMap(entry -> leaves(entry.at("fieldsV1"), List.of()))
-                .map(field -> object.kind().equals("Secret") && field.get(0).equals("f:stringData")
+                .map(field -> object.kind().equals("Secret") && field.getFirst().equals("f:stringData")
                         ? Lists.concat(List.of("f:data"), field.subList(1, field.size()))
                         : field);
     }
@@ -157,7 +157,7 @@ public final class ManagedFields {
         }
         Map<String, List<List<String>>> below = fields.stream()
                 .collect(Collectors.groupingBy(
-                        field -> field.get(0),
+                        field -> field.getFirst(),
                         LinkedHashMap::new,
                         Collectors.mapping(field -> field.subList(1, field.size()), Collectors.toList())));
         var map = JSON.createObjectNode();

@@ -20,6 +20,6 @@ public final class TakenOver {
         var fields = ManagedFields.of(object, first.or(it -> it.text("manager").equals("before-first-apply")));
         return ManagedFields.entries(object).noneMatch(first.and(ManagedFields::isKhas))
                 && (recorded.compareTo(made) > 0
-                        || fields.anyMatch(field -> !field.get(0).matches("f:status|f:metadata|f:secrets")));
+                        || fields.anyMatch(field -> !field.getFirst().matches("f:status|f:metadata|f:secrets")));
     }
 }

@@ -63,7 +63,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
     }
 
     private Host master() {
-        return entry.masters().get(0);
+        return entry.masters().getFirst();
     }
 
     private EditsImport.Result read() throws InterruptedException {
@@ -175,7 +175,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         }
         var formed = Read.file(Notes.ETCD_FORMED);
         var fleet = engine.read(entry, members, _ -> List.of(formed, FoundOwn.UNIT));
-        var member = fleet.seen(fleet.answering(members).stream().findFirst().orElse(members.get(0)));
+        var member = fleet.seen(fleet.answering(members).stream().findFirst().orElse(members.getFirst()));
         return member.get(formed).exists()
                 ? FoundOwn.withEtcd(cluster, members, member.text(FoundOwn.UNIT.path()))
                 : cluster;
@@ -204,7 +204,7 @@ public record AdoptionRun(Engine engine, Cluster entry) {
         var reads = FoundFiles.reads(cluster, noted, ofMaster(FoundFiles.listings(noted)));
         return new FoundFiles(
                         cluster,
-                        nodes.get(0),
+                        nodes.getFirst(),
                         reads,
                         ofMaster(List.copyOf(reads)),
                         path -> DefinedFiles.isSecret(notes, path))

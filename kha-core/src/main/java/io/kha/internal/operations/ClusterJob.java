@@ -125,7 +125,7 @@ public record ClusterJob(
     @Override
     public Help silentAdvice(Host host, List<Host> lostMembers, Fleet fleet, boolean canLeave) {
         var cluster = fleet.cluster();
-        if (name.get(0).equals(APPLY)
+        if (name.getFirst().equals(APPLY)
                 && cluster.etcd().isStacked()
                 && !fleet.answering(cluster.masters()).isEmpty()
                 && lostMembers.contains(host)
@@ -142,7 +142,7 @@ public record ClusterJob(
         var lost = canLeave
                 ? Remedies.ifLost(host, cluster)
                 : Help.alternative("; ", "if it is lost for good, ", Remedy.PLAN, " shows how to continue");
-        return switch (name.get(0)) {
+        return switch (name.getFirst()) {
             case APPLY ->
                 Help.alternative(
                         ", ", "or plan without it: ", Remedy.PLAN_WITHOUT.of(List.of(host)), lost.when(canLeave));
@@ -176,7 +176,7 @@ public record ClusterJob(
 
     @Override
     public Help onceBack() {
-        return name.get(0).equals(RENEW)
+        return name.getFirst().equals(RENEW)
                 ? Help.of(", as its certificates were neither checked nor renewed, then ", Remedy.RENEW.run())
                 : Help.of(", then ", Remedy.RETRY);
     }
@@ -185,14 +185,14 @@ public record ClusterJob(
     @Override
     public Optional<WorkerAdvice> workerAdvice() {
         // In an apply, the advice for a worker that does not answer has named the call already.
-        boolean restores = name.get(0).equals(RESTORE);
+        boolean restores = name.getFirst().equals(RESTORE);
         return Optional.of(new WorkerAdvice(restores ? Remedy.RESTORE_WITHOUT : Remedy.PLAN_WITHOUT, restores))
                 .filter(_ -> Trait.JUDGES_HOSTS.isIn(recipe));
     }
 
     private Optional<Problem> warning(Draft plan) {
         var fleet = plan.fleet();
-        return switch (name.get(0)) {
+        return switch (name.getFirst()) {
             case RESTORE -> RestoreWarnings.ofDroppedWorkers(Restore.by(recipe).orElseThrow(), fleet);
             case RENEW -> MissedRenewal.of(plan, absent);
             case RESET_CLUSTER -> new Ownership(fleet).leftRunning();
@@ -225,7 +225,7 @@ public record ClusterJob(
         Supplier<KhaException> unknown = () -> ErrorCode.INVALID_FILE.exception(
                 "the saved plan is for a kind of operation that this kha does not know ("
                         + Shown.plain(String.join(" ", name)) + "): plan again");
-        return switch (name.get(0)) {
+        return switch (name.getFirst()) {
             case APPLY -> apply(recipe, inventory.get(), absent);
             case RENEW -> renew(arguments, absent);
             case RESET_CLUSTER -> resetCluster(absent);
@@ -264,7 +264,7 @@ public record ClusterJob(
     /** Backups, renewals, resets and restores must work with the definition that the cluster has. */
     @Override
     public List<Problem> problems(Cluster cluster) {
-        return name.get(0).equals(APPLY) && history().has(StepId.KUBEADM_INIT) // the standard recipe
+        return name.getFirst().equals(APPLY) && history().has(StepId.KUBEADM_INIT) // the standard recipe
                 ? cluster.warnings().stream().map(KubeletFieldsCheck::strict).toList()
                 : cluster.warnings();
     }
@@ -339,7 +339,7 @@ public record ClusterJob(
 
     @Override
     public boolean judgesOwners() {
-        return !name.get(0).equals(APPLY) || history().has(StepId.HOST_CLAIM);
+        return !name.getFirst().equals(APPLY) || history().has(StepId.HOST_CLAIM);
     }
 
     @Override

@@ -96,7 +96,7 @@ public record Credentials(Engine engine, Cluster cluster) {
         var master = answering.stream()
                 .filter(each -> fleet.seen(each).get(ready(each)).ok())
                 .findFirst()
-                .orElse(cluster.masters().get(0));
+                .orElse(cluster.masters().getFirst());
         return new Access(Kubeconfig.at(kubeconfig, Names.apiserver(master, cluster)));
     }
 

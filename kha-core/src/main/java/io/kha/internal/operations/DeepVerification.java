@@ -94,10 +94,11 @@ public final class DeepVerification {
         }
         // No drain meets these pods, and whatever has their label is left over, not another run's.
         new HostLocks(target.engine().connections(), cluster).lock(fleet.answering(cluster.masters()));
-        var opened = target.toApi(masters.get(0), 1);
+        var opened = target.toApi(masters.getFirst(), 1);
         try {
             var objects = new ProbeObjects(
-                    opened.get(0), "kha-verify-" + Long.toString(target.now().toEpochMilli(), 36));
+                    opened.getFirst(),
+                    "kha-verify-" + Long.toString(target.now().toEpochMilli(), 36));
             try {
                 objects.delete();
                 var service = objects.createService();
@@ -261,7 +262,7 @@ public final class DeepVerification {
                         CLEANUP,
                         "",
                         left.size() + " of kha's test objects were not deleted within " + STOP.toSeconds()
-                                + " s, such as " + left.get(0),
+                                + " s, such as " + left.getFirst(),
                         "check the kubelets of their nodes; ",
                         remedy);
             }

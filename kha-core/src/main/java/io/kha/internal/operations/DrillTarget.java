@@ -107,7 +107,7 @@ public record DrillTarget(
         var host = engine.connections().separate(through);
         opened.add(host);
         for (int i = 0; i < count; i++) {
-            opened.add(0, provider.connect(cluster, config.get(), List.of(host)));
+            opened.addFirst(provider.connect(cluster, config.get(), List.of(host)));
         }
         return opened;
     }

@@ -73,7 +73,7 @@ public final class Histories {
     }
 
     private static Seen seen(Engine engine, Cluster entry) throws InterruptedException {
-        return read(engine, entry).seen(entry.masters().get(0));
+        return read(engine, entry).seen(entry.masters().getFirst());
     }
 
     /** From the text, because the definition as a whole may need files that are lost. */
@@ -105,7 +105,7 @@ public final class Histories {
         try {
             fleet.seen(fleet.answering(cluster.masters()).stream()
                             .findFirst()
-                            .orElse(cluster.masters().get(0)))
+                            .orElse(cluster.masters().getFirst()))
                     .get(Ownership.CLAIM);
             return fleet;
         } catch (UnknownRead u) {

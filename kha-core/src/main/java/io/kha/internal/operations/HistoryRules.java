@@ -105,7 +105,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                 .findFirst()
                 .map(later -> Refusal.of(
                                 ErrorCode.STALE_PLAN,
-                                History.keepers(fleet).get(0).name(),
+                                History.keepers(fleet).getFirst().name(),
                                 "plan",
                                 Shown.visible("the cluster has changed since the plan was "
                                         + (plan.saved() ? "saved" : "made")

@@ -116,7 +116,8 @@ public final class HostCheckRun {
             }
             own.apply(host)
                     .forEach(link -> lines(fleet, host, Probe.mtu(link), LinkFaults.PORTS)
-                            .ifPresent(mtu -> mtus.put(link.source(), Math.min(65_535, Integer.parseInt(mtu.get(0))))));
+                            .ifPresent(mtu ->
+                                    mtus.put(link.source(), Math.min(65_535, Integer.parseInt(mtu.getFirst())))));
         }
         var hosts =
                 cluster.hosts().stream().filter(host -> !untried.contains(host)).toList();
@@ -190,7 +191,7 @@ public final class HostCheckRun {
         if (!closed.isEmpty()) {
             warn(
                     ErrorCode.NETWORK_PROBLEM,
-                    closed.size() == 1 ? closed.get(0).name() : "",
+                    closed.size() == 1 ? closed.getFirst().name() : "",
                     "connectivity was tested only up to the firewall of " + LinkFaults.names(closed)
                             + ", which kha has yet to open",
                     Remedy.APPLY.as("apply the definition").and(AGAIN));
@@ -236,7 +237,7 @@ public final class HostCheckRun {
         try {
             var answer = fleet.seen(host).get(read);
             var lines = answer.out().lines().toList();
-            if (answer.ok() && !lines.isEmpty() && lines.get(lines.size() - 1).equals(Probe.END)) {
+            if (answer.ok() && !lines.isEmpty() && lines.getLast().equals(Probe.END)) {
                 return Optional.of(lines.subList(0, lines.size() - 1));
             }
             var reason = answer.exit() == CommandAnswer.NO_TIME
@@ -277,7 +278,7 @@ public final class HostCheckRun {
 
     private static List<Link> firstOfEachFamily(List<Link> links) {
         return Lists.grouped(links, Link::source).values().stream()
-                .map(same -> same.get(0))
+                .map(same -> same.getFirst())
                 .toList();
     }
 }

@@ -120,7 +120,7 @@ public final class KubeconfigFile {
         } catch (UnreadableYaml e) {
             throw refusal.apply(NoBreakSpaces.hint(text, e.line()));
         }
-        var read = documents.isEmpty() ? Map.of() : documents.get(0);
+        var read = documents.isEmpty() ? Map.of() : documents.getFirst();
         if (documents.size() > 1
                 || !(read instanceof Map<?, ?> fields)
                 || !(fields.isEmpty()
@@ -183,7 +183,7 @@ public final class KubeconfigFile {
             throw ErrorCode.UNREADABLE_STATE.exception(
                     "the cluster's kubeconfig has " + entries.size() + " " + list + ", and one was expected");
         }
-        return fields(entries.get(0));
+        return fields(entries.getFirst());
     }
 
     private static String shown(Object value) {

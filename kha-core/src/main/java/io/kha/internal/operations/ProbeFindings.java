@@ -170,7 +170,7 @@ final class ProbeFindings {
                     UPSTREAM,
                     "",
                     "pods cannot look up names outside the cluster: its DNS gets no answer from the upstream name servers (asked on "
-                            + withoutUpstream.get(0)
+                            + withoutUpstream.getFirst()
                             + (withoutUpstream.size() > 1 ? " and " + (withoutUpstream.size() - 1) + " more)" : ")"),
                     Help.of("let pods reach the servers in the nodes' resolv.conf")
                             .orAfter(", ", "or name others in ", Remedy.DNS_UPSTREAM)));

@@ -94,7 +94,7 @@ public record ProbeObjects(Connection api, String run) {
             }
         }
         if (!refusals.isEmpty()) {
-            throw refusals.get(0);
+            throw refusals.getFirst();
         }
     }
 
@@ -117,7 +117,7 @@ public record ProbeObjects(Connection api, String run) {
         var op = ApiRequests.of(method, path, body);
         var result = api.execute(new Batch(List.of(op), List.of(), 1), Watch.NONE)
                 .results()
-                .get(0);
+                .getFirst();
         if (!result.ok()) {
             throw ErrorCodes.ofFailed(op, result).exception(op.describe() + ": " + result.err());
         }

@@ -220,7 +220,7 @@ public final class RehearsalRun {
     private OpResult execute(Host master, Op op) throws InterruptedException {
         var locks = new HostLocks(engine.connections(), cluster);
         try {
-            return locks.attempt(master, op).get(0);
+            return locks.attempt(master, op).getFirst();
         } finally {
             locks.release();
         }

@@ -72,6 +72,6 @@ public final class Verification {
 
     private static boolean advisesApply(Symptom symptom) {
         var fixes = symptom.remedies();
-        return !fixes.isEmpty() && fixes.get(0).actions().get(0).id().equals("apply");
+        return !fixes.isEmpty() && fixes.getFirst().actions().getFirst().id().equals("apply");
     }
 }

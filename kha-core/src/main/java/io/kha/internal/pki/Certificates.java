@@ -52,7 +52,7 @@ final class Certificates {
 
     /** The first certificate of a text, which is the server's own in a chain. */
     static X509Certificate first(String pem) {
-        return read(pem).get(0);
+        return read(pem).getFirst();
     }
 
     /** The CA certificates of a text, found by basicConstraints and not by their order. */

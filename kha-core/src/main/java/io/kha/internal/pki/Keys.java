@@ -67,13 +67,13 @@ final class Keys {
         var blocks = Pem.read(pem.revealText()).stream()
                 .filter(b -> !b.label().equals("EC PARAMETERS"))
                 .toList();
-        if (blocks.size() != 1 || !blocks.get(0).label().endsWith("PRIVATE KEY")) {
+        if (blocks.size() != 1 || !blocks.getFirst().label().endsWith("PRIVATE KEY")) {
             throw new BadPemException("expected one private key, found " + blocks);
         }
-        if (blocks.get(0).label().startsWith("ENCRYPTED")) {
+        if (blocks.getFirst().label().startsWith("ENCRYPTED")) {
             throw encrypted();
         }
-        var text = Pem.write(blocks.get(0).label(), blocks.get(0).der());
+        var text = Pem.write(blocks.getFirst().label(), blocks.getFirst().der());
         try (var parser = new PEMParser(new StringReader(text))) {
             var parsed = parser.readObject();
             var converter = new JcaPEMKeyConverter();

@@ -139,7 +139,7 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
                             .toList();
                     return Highlight.of(
                             same.getKey().getKey(),
-                            same.getValue().get(0).id(),
+                            same.getValue().getFirst().id(),
                             "",
                             "",
                             where,

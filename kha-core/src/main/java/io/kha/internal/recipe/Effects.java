@@ -214,7 +214,7 @@ final class Effects {
             var words = List.of(line.split(" ", -1));
             return (words.size() == 1 ? Stream.of("") : words.stream().skip(1))
                     .filter(object -> !UNFELT.contains(object))
-                    .flatMap(object -> scripted(words.get(0), object));
+                    .flatMap(object -> scripted(words.getFirst(), object));
         });
     }
 
@@ -277,7 +277,7 @@ final class Effects {
                                 List.of(act.verb(), where(act), pace(act), remark(act)), _ -> new ArrayList<>())
                         .add(act));
         for (var acts : alike.values()) {
-            var first = acts.get(0);
+            var first = acts.getFirst();
             var objects = acts.stream().map(Act::object).toList();
             var paced = ORDER.contains(first.verb()) || first.verb().equals("defragment");
             all.add(effect(

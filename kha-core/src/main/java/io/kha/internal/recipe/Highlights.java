@@ -124,7 +124,7 @@ public final class Highlights {
 
     /** A host that an unfinished build has not reached is no edit. */
     private static List<Highlight> resumed(History history, NormalForm form) {
-        var first = history.entries().get(history.entries().size() - 1);
+        var first = history.entries().getLast();
         return Lists.concat(
                 List.of(said("unfinished", "continues the unfinished build of " + named(first))),
                 Edits.between(first.form(), form));

@@ -116,8 +116,8 @@ public final class NeededFiles {
                     fleet.cluster().downloads().flatMap(Downloads::bundle).isPresent()
                             ? Problem.error(
                                     "downloads.bundle",
-                                    "the hosts need files for " + lacking.get(0).architecture()
-                                            + ", which the bundle does not have",
+                                    "the hosts need files for "
+                                            + lacking.getFirst().architecture() + ", which the bundle does not have",
                                     "create a bundle for all of the hosts' architectures")
                             : Problem.error(LACKING, "kha has not downloaded " + listed(lacking), "plan again"));
             return problems;

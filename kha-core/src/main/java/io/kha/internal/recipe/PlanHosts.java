@@ -45,7 +45,7 @@ final class PlanHosts {
         if (names.size() > 1) {
             return names.size() + " " + noun + "s";
         }
-        var host = named(names.get(0));
+        var host = named(names.getFirst());
         return host.equals(Fleet.API) ? "the API" : host.name();
     }
 

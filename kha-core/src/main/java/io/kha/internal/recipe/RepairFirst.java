@@ -165,11 +165,11 @@ record RepairFirst(Draft plan, Fleet fleet) {
         var ofMasters = passed.stream()
                 .filter(id -> planned.getOrDefault(id, List.of()).stream().anyMatch(it -> masters.contains(it.host())))
                 .toList();
-        var moves = new ArrayList<>(List.of(Agenda.Move.of(preparing, passed.get(0))));
+        var moves = new ArrayList<>(List.of(Agenda.Move.of(preparing, passed.getFirst())));
         // kubeadm's upgrade needs the master's runtime, and would give its kubelet a stored policy without a drain.
         if (StepId.UPGRADE_CONTROL_PLANE.isAmong(plan.steps())
                 || ofMasters.stream().anyMatch(Trait.REPLACES_RUNTIME::isOf)) {
-            ofMasters.forEach(id -> moves.add(Agenda.Move.ofMasters(id, preparing.get(0))));
+            ofMasters.forEach(id -> moves.add(Agenda.Move.ofMasters(id, preparing.getFirst())));
         }
         return moves;
     }

@@ -117,7 +117,7 @@ record RepairReview(Draft plan, Fleet fleet) {
             problems.add(Reported.error(
                     fleet,
                     WHERE,
-                    drained.get(0) + " would be drained before these repaired nodes are uncordoned: "
+                    drained.getFirst() + " would be drained before these repaired nodes are uncordoned: "
                             + Repairs.ending(fleet),
                     Help.of(
                             "finish their repair first: ",
@@ -130,7 +130,7 @@ record RepairReview(Draft plan, Fleet fleet) {
                 && fleet.cluster().maintenance().beforeDrain().stream()
                         .anyMatch(gate -> gate.kind() == Gate.Kind.COMMAND)) {
             problems.add(Problem.warning(
-                    drained.get(0).name(),
+                    drained.getFirst().name(),
                     "the commands of maintenance.beforeDrain do not run, because kha does not connect to this host",
                     "run the commands on the host yourself before the apply"));
         }

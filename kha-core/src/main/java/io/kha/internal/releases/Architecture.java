@@ -40,7 +40,7 @@ public enum Architecture {
 
     /** This architecture's file, or else another one's: the plan then refuses the hosts that would get it. */
     public Path resolve(Path path) {
-        return has(path) ? in(path) : all(path).get(0);
+        return has(path) ? in(path) : all(path).getFirst();
     }
 
     /** The files that a path stands for; the path itself if it has no placeholder, or none of them exists. */

@@ -192,13 +192,13 @@ public final class Help {
         var lines = new ArrayList<>(List.of(""));
         for (int i = 0; i < parts.size(); i++) {
             var part = parts.get(i);
-            var line = lines.remove(lines.size() - 1);
+            var line = lines.removeLast();
             boolean last = i + 1 == parts.size() || parts.get(i + 1) instanceof Break;
             var shown = part instanceof Break ? List.of("", "") : List.of(words(part, wording));
-            if (last && part instanceof Lines it && !(line + it.lines.get(0)).isEmpty()) {
+            if (last && part instanceof Lines it && !(line + it.lines.getFirst()).isEmpty()) {
                 shown = it.lines;
             }
-            lines.add(line + shown.get(0));
+            lines.add(line + shown.getFirst());
             lines.addAll(shown.subList(1, shown.size()));
         }
         return lines.stream().map(String::stripTrailing).toList();

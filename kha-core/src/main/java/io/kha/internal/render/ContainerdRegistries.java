@@ -79,7 +79,7 @@ public final class ContainerdRegistries {
         } else if (section >= 0) {
             lines.add(section + 1, SETTING);
         } else {
-            lines.addAll(List.of(NOTE, "[plugins." + plugins(configuration).get(0) + ".registry]", SETTING));
+            lines.addAll(List.of(NOTE, "[plugins." + plugins(configuration).getFirst() + ".registry]", SETTING));
         }
         return String.join("\n", lines) + "\n";
     }

@@ -41,7 +41,7 @@ public final class HostsFile {
         var words = words(line);
         var kept = words.stream()
                 .filter(word -> !names.containsKey(word)
-                        || Ip.canonical(names.get(word)).equals(Ip.canonical(words.get(0))))
+                        || Ip.canonical(names.get(word)).equals(Ip.canonical(words.getFirst())))
                 .toList();
         return kept.equals(words) ? line : (kept.size() > 1 ? String.join(" ", kept) + " " : "") + WAS + line;
     }
@@ -55,7 +55,7 @@ public final class HostsFile {
         return text.lines()
                 .map(HostsFile::words)
                 .filter(words -> words.indexOf(name) > 0)
-                .map(words -> Ip.canonical(words.get(0)))
+                .map(words -> Ip.canonical(words.getFirst()))
                 .distinct()
                 .toList();
     }
@@ -65,7 +65,7 @@ public final class HostsFile {
         var own = hosts.stream().map(host -> firstLabel(host.name())).collect(Collectors.toSet());
         return KhaBlock.in(text).others().stream()
                 .map(HostsFile::words)
-                .filter(words -> !words.get(0).matches(DEFAULTS))
+                .filter(words -> !words.getFirst().matches(DEFAULTS))
                 .map(words -> words.subList(1, words.size()))
                 .filter(names -> names.stream().map(HostsFile::firstLabel).noneMatch(own::contains))
                 .flatMap(List::stream)
@@ -78,7 +78,7 @@ public final class HostsFile {
 
     /** The addresses in kha's block. */
     public static List<String> addresses(String text) {
-        return entries(text).map(words -> words.get(0)).toList();
+        return entries(text).map(words -> words.getFirst()).toList();
     }
 
     /** The addresses in kha's block by their hosts' names. */

@@ -132,7 +132,7 @@ public final class Keepalived {
                 .map(IPAddress::toCanonicalString)
                 .filter(address -> !masters.contains(address))
                 .filter(address -> address.contains(":")
-                        == masters.get(0).contains(":")) // keepalived refuses peers of two families
+                        == masters.getFirst().contains(":")) // keepalived refuses peers of two families
                 .distinct()
                 .toList();
     }

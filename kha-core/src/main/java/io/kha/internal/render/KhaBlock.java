@@ -27,8 +27,8 @@ final class KhaBlock {
                 others.add(lines[i]);
             }
         }
-        if (!others.isEmpty() && others.get(others.size() - 1).isEmpty()) {
-            others.remove(others.size() - 1);
+        if (!others.isEmpty() && others.getLast().isEmpty()) {
+            others.removeLast();
         }
     }
 
@@ -61,7 +61,7 @@ final class KhaBlock {
         var all = new ArrayList<>(others);
         if (!lines.isEmpty()) {
             var block = new ArrayList<>(lines);
-            block.add(0, BEGIN);
+            block.addFirst(BEGIN);
             block.add(END);
             all.addAll(place < 0 ? first.applyAsInt(others) : Math.min(place, others.size()), block);
         }

@@ -46,7 +46,7 @@ record NodeShares(boolean allocated, String prefix) {
         said.remove(ALLOCATE);
         said.retainAll(FLAGS);
         var name =
-                Release.of(cluster).sizesByFamily() ? size(IpFamily.of(cluster).get(0)) : SIZE;
+                Release.of(cluster).sizesByFamily() ? size(IpFamily.of(cluster).getFirst()) : SIZE;
         return said.isEmpty() ? Map.of(name, String.valueOf(cluster.network().nodePrefix())) : Map.of();
     }
 
@@ -54,7 +54,7 @@ record NodeShares(boolean allocated, String prefix) {
     static void name(Map<String, String> flags, Cluster cluster) {
         var size = Release.of(cluster).sizesByFamily() ? flags.remove(SIZE) : null;
         if (size != null) {
-            flags.putIfAbsent(size(IpFamily.of(cluster).get(0)), size);
+            flags.putIfAbsent(size(IpFamily.of(cluster).getFirst()), size);
         }
     }
 

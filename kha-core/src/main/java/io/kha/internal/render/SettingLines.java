@@ -47,7 +47,7 @@ public final class SettingLines {
 
     /** What a definition says now. */
     public static SettingLines of(Cluster cluster) {
-        return in(KubeadmDocuments.init(cluster, cluster.masters().get(0), ""), cluster)
+        return in(KubeadmDocuments.init(cluster, cluster.masters().getFirst(), ""), cluster)
                 .orElseThrow();
     }
 

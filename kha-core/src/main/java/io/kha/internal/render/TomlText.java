@@ -66,7 +66,7 @@ public record TomlText(String text) {
     }
 
     private Optional<Line> find(List<String> path) {
-        var last = path.isEmpty() ? "" : path.get(path.size() - 1);
+        var last = path.isEmpty() ? "" : path.getLast();
         return parsed(last).stream().filter(line -> line.path().equals(path)).findFirst();
     }
 

@@ -60,7 +60,7 @@ public final class CommandShell extends ProcessShell {
     public Pipe start(String commandLine) throws InterruptedException {
         var command = client.apply("echo " + MARK + "; " + commandLine);
         var pipe = launch(command);
-        await(pipe, "", limit, command.command().get(0) + " started no command on the host", kinds);
+        await(pipe, "", limit, command.command().getFirst() + " started no command on the host", kinds);
         return pipe;
     }
 

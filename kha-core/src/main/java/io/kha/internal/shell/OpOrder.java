@@ -27,7 +27,7 @@ final class OpOrder {
             default -> List.of();
         };
         return words.size() > 2 && words.get(1).endsWith(verb)
-                ? words.get(words.size() - 1).replaceAll("^kha-|\\.service$", "")
+                ? words.getLast().replaceAll("^kha-|\\.service$", "")
                 : "";
     }
 

@@ -128,7 +128,7 @@ final class Questions {
             }
         }
         if (!again.isEmpty()) {
-            jobs.add(0, "together " + BRIEF_SECONDS + " " + Words.quote(together.toString()));
+            jobs.addFirst("together " + BRIEF_SECONDS + " " + Words.quote(together.toString()));
         }
         start(script, jobs);
         List<String> paths = paths();
@@ -180,7 +180,7 @@ final class Questions {
     }
 
     private static boolean isBrief(Read.Command command) {
-        return BRIEF.contains(ReadName.words(command.argv()).get(0))
+        return BRIEF.contains(ReadName.words(command.argv()).getFirst())
                 && command.timeout().toSeconds() >= BRIEF_SECONDS;
     }
 

@@ -33,7 +33,7 @@ final class Transcript {
     @Nullable
     Section one(String tag) {
         List<Section> all = all(tag);
-        return all.isEmpty() ? null : all.get(0);
+        return all.isEmpty() ? null : all.getFirst();
     }
 
     /** The lines of the only section of a tag that are not empty. */

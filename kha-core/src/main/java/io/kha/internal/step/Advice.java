@@ -32,7 +32,7 @@ public enum Advice implements CommandNote {
                 .mention(String.join(", ", found))
                 .and(Remedy.IGNORE_PREFLIGHT.of(found).as(""));
         var help = this == LARGER_QUOTA
-                ? Help.of(" (", Remedy.ETCD_FLAG.of("", "quota-backend-bytes", found.get(0)), ")")
+                ? Help.of(" (", Remedy.ETCD_FLAG.of("", "quota-backend-bytes", found.getFirst()), ")")
                 : Help.alternative(", ", "or add to the definition ", checks);
         return Optional.of(wording == Wording.JAVA ? help.as("") : help);
     }

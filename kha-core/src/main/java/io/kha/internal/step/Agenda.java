@@ -25,7 +25,7 @@ public record Agenda(List<String> postponed, List<Move> moved) {
     public record Move(String first, String last, String before) {
         /** Moves steps that stand together in their recipe, and users' steps between them. */
         public static Move of(List<String> steps, String before) {
-            return new Move(steps.get(0), steps.get(steps.size() - 1), before);
+            return new Move(steps.getFirst(), steps.getLast(), before);
         }
 
         /** Moves a step only on the masters. */

@@ -53,7 +53,7 @@ public record GateCall(Gate gate, boolean after, Optional<Host> node) {
 
     /** Whether of a node's turn only the gates after its return are left. */
     public static boolean isBack(List<Op> ops) {
-        return !ops.isEmpty() && is(ops.get(0)) && word(ops.get(0), 1).equals(AFTER);
+        return !ops.isEmpty() && is(ops.getFirst()) && word(ops.getFirst(), 1).equals(AFTER);
     }
 
     /** Before the drain of a node that is named, commands are left out: kha does not connect to a host that is out for repair. */

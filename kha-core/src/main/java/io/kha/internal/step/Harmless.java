@@ -91,7 +91,7 @@ public record Harmless(String why, List<String> steps, String op, Pattern patter
     private static List<Harmless> read() {
         try (var in = Objects.requireNonNull(Harmless.class.getResourceAsStream("harmless.yaml"))) {
             var entries = (List<?>) YamlDocuments.read(new String(in.readAllBytes(), StandardCharsets.UTF_8))
-                    .get(0);
+                    .getFirst();
             var shared = entries.stream()
                     .map(entry -> (Map<?, ?>) entry)
                     .flatMap(it -> of(String.valueOf(it.get("why")), texts(it, "steps"), texts(it, "ops")));

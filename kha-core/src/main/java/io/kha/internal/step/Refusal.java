@@ -30,14 +30,14 @@ public record Refusal(Failure failure, List<Diagnostic> diagnostics) {
 
     /** The refusal with this help in place of its remedy. */
     public Refusal helped(Help help, Wording wording) {
-        return with(help.to(diagnostics.get(0), wording));
+        return with(help.to(diagnostics.getFirst(), wording));
     }
 
     /** The refusal with the remedies of a diagnostic. */
     public Refusal with(Diagnostic help) {
         var worded = worded(code(), failure.said(), help.remedy());
         return new Refusal(
-                worded.failure, List.of(worded.diagnostics.get(0).withRemedies(help.remedy(), help.remedies())));
+                worded.failure, List.of(worded.diagnostics.getFirst().withRemedies(help.remedy(), help.remedies())));
     }
 
     public ErrorCode code() {

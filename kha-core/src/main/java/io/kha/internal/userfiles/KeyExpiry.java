@@ -66,7 +66,8 @@ public final class KeyExpiry {
             return Optional.empty(); // the package manager says what is wrong with such a key
         }
         return certificates.stream()
-                .flatMap(keys -> keys.stream().filter(key -> key.signs).map(key -> Math.min(key.end, keys.get(0).end)))
+                .flatMap(keys ->
+                        keys.stream().filter(key -> key.signs).map(key -> Math.min(key.end, keys.getFirst().end)))
                 .max(Comparator.naturalOrder())
                 .filter(end -> end != NEVER)
                 .map(Instant::ofEpochSecond);
@@ -87,7 +88,7 @@ public final class KeyExpiry {
             } else if (tag == SUBKEY && !keys.isEmpty()) {
                 keys.add(new Key(packet));
             } else if (tag == SIGNATURE && !keys.isEmpty()) {
-                signature(packet, id, keys.get(keys.size() - 1));
+                signature(packet, id, keys.getLast());
             }
         }
     }

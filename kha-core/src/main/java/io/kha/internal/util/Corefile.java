@@ -60,7 +60,7 @@ public record Corefile(String text) {
         }
         return servers(zone).equals(servers)
                 ? this
-                : replaced(words.get(1).start(), words.get(words.size() - 1).end(), line);
+                : replaced(words.get(1).start(), words.getLast().end(), line);
     }
 
     /** Removes the block of a zone. */
@@ -68,7 +68,7 @@ public record Corefile(String text) {
         return block(zone)
                 .map(block -> {
                     int end = block.close().end();
-                    return replaced(block.keys().get(0).start(), text.startsWith("\n", end) ? end + 1 : end, "");
+                    return replaced(block.keys().getFirst().start(), text.startsWith("\n", end) ? end + 1 : end, "");
                 })
                 .orElse(this);
     }

@@ -30,7 +30,7 @@ public final class LazySchemas {
 
     public static JsonNode json(String text, Function<String, JsonNode> parser) {
         return read(text, KEY + "\":", at -> endOfBraces(text, at), part -> List.of(parser.apply(part)))
-                .get(0);
+                .getFirst();
     }
 
     /** As {@link YamlTrees#ifReadable}, for a text that Helm or kha has checked. */

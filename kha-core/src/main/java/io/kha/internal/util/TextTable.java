@@ -77,7 +77,7 @@ public final class TextTable {
         var text = new StringBuilder();
         for (var cells : rows) {
             if (cells.size() == 1) {
-                text.append(wrapped(cells.get(0)));
+                text.append(wrapped(cells.getFirst()));
                 continue;
             }
             var line = new StringBuilder();

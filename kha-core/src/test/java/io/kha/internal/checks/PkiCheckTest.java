@@ -153,7 +153,7 @@ class PkiCheckTest {
             }
         }));
         assertEquals(1, found.size());
-        assertEquals(Problem.Severity.WARNING, found.get(0).severity());
+        assertEquals(Problem.Severity.WARNING, found.getFirst().severity());
     }
 
     @Test
@@ -178,7 +178,7 @@ class PkiCheckTest {
     @Test
     void brokenKey_isNotRepeated() throws Exception {
         var lines = pem(KEYS.getPrivate()).lines().toList();
-        var broken = lines.get(0) + "\n" + lines.get(1) + "\n" + lines.get(lines.size() - 1) + "\n";
+        var broken = lines.get(0) + "\n" + lines.get(1) + "\n" + lines.getLast() + "\n";
         var problem = problems(CA, broken);
         assertTrue(problem.startsWith("pki.etcdCa: the private key cannot be read"), problem);
         assertFalse(problem.contains(lines.get(1)));

@@ -116,7 +116,7 @@ class EditsTest {
         var edit = Edits.between(
                         new NormalForm(text, Map.of("addons.shop.values", "1"), Map.of()),
                         new NormalForm(text, Map.of("addons.shop.values", "2"), Map.of()))
-                .get(0);
+                .getFirst();
         assertEquals("change [shop]", edit.action() + " " + edit.components());
     }
 
@@ -127,6 +127,6 @@ class EditsTest {
                 .lines()
                 .toList();
         assertEquals(2, lines.size(), lines::toString);
-        assertTrue(lines.get(0).endsWith("+ worker 10.0.1.3; and 196 more: workers"), lines::toString);
+        assertTrue(lines.getFirst().endsWith("+ worker 10.0.1.3; and 196 more: workers"), lines::toString);
     }
 }

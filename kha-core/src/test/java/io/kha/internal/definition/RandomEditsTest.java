@@ -189,7 +189,7 @@ class RandomEditsTest {
         int layout = random.nextInt(6);
         var text = given;
         if (layout == 5) {
-            text = YamlTrees.read(given).get(0).toPrettyString() + "\n";
+            text = YamlTrees.read(given).getFirst().toPrettyString() + "\n";
         } else if (layout > 1) {
             var root = compose(given);
             children(root).forEach(node -> restyle(node, layout == 2 ? FlowStyle.BLOCK : FlowStyle.FLOW));
@@ -316,7 +316,7 @@ class RandomEditsTest {
             if (!where.isEmpty() && key.get().required() && !fields.has(name)) {
                 fields.removeAll(); // another kind
             }
-            fields.set(name, YamlTrees.read(key.get().example()).get(0));
+            fields.set(name, YamlTrees.read(key.get().example()).getFirst());
             if (!below.isEmpty() && random.nextBoolean()) {
                 return change(fields.get(name), below, at, random);
             }
@@ -372,7 +372,7 @@ class RandomEditsTest {
         }
         if (changes.contains(List.of("workers"))
                 && YamlTrees.read(edited.replace("\ufeff", ""))
-                        .get(0)
+                        .getFirst()
                         .path("workers")
                         .isEmpty()) {
             affected(compose(text), List.of("leaving"), affected); // a name there has lost its address
@@ -413,7 +413,7 @@ class RandomEditsTest {
             lines.add(node.getStartMark().getLine());
         }
         for (var entry : mapping.getValue()) {
-            if (((ScalarNode) entry.getKeyNode()).getValue().equals(path.get(0))) {
+            if (((ScalarNode) entry.getKeyNode()).getValue().equals(path.getFirst())) {
                 // An emptied mapping becomes {} beside its key.
                 if (path.size() == 1 || children(entry.getValueNode()).size() <= 3) {
                     IntStream.range(

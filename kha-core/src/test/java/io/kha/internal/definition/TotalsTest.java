@@ -19,7 +19,7 @@ class TotalsTest {
         var problems = ForeignKeysTest.problems(ONE + "pools:\n" + "- {name: p, hosts: ['w[1:5000]']}\n".repeat(200));
 
         assertEquals(1, problems.size());
-        assertTrue(problems.get(0).toString().contains("pools[2].hosts[0]: the definition lists more than 12000"));
+        assertTrue(problems.getFirst().toString().contains("pools[2].hosts[0]: the definition lists more than 12000"));
     }
 
     @Test
@@ -34,6 +34,6 @@ class TotalsTest {
                 .problems();
 
         assertEquals(1, problems.size());
-        assertTrue(problems.get(0).what().contains("more than 200000 values"));
+        assertTrue(problems.getFirst().what().contains("more than 200000 values"));
     }
 }

@@ -111,7 +111,7 @@ class ChecksumFileTest {
             for (var name : listed) {
                 assertEquals(TextDigest.of(name + seed), digest(text, name), text);
             }
-            refused(() -> digest(text, names.get(0)), "no checksum for");
+            refused(() -> digest(text, names.getFirst()), "no checksum for");
         }
     }
 }

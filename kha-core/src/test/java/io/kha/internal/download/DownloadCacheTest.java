@@ -81,7 +81,7 @@ class DownloadCacheTest {
         var done = ArgumentCaptor.forClass(Long.class);
         verify(watcher, atLeastOnce()).progress(any(), done.capture(), anyLong());
         verify(watcher, times(done.getAllValues().size())).progress(eq("kubelet"), anyLong(), eq(100_000L));
-        assertEquals(0, done.getAllValues().get(0));
+        assertEquals(0, done.getAllValues().getFirst());
         assertEquals(100_000, done.getValue(), "the last");
     }
 

@@ -55,7 +55,7 @@ class GetTest {
             var network = QUICK.login(mirror.at("/"), LOGIN);
             assertEquals("content", read(network, mirror.at("/x/a")));
             assertEquals(List.of(BASIC, BASIC), mirror.headers("authorization"));
-            assertEquals("/c?sig=a%2Fb", store.requests.get(0).path());
+            assertEquals("/c?sig=a%2Fb", store.requests.getFirst().path());
             var message = refused(() -> read(network, mirror.at("/e")), "credentials are not sent after a redirect");
             assertFalse(message.contains("hidden"), message);
             assertEquals("content", read(network, store.at("/c")));
@@ -138,7 +138,7 @@ class GetTest {
                     assertEquals("content", read(network, address));
                     assertEquals(
                             "CONNECT site.test:443 HTTP/1.1",
-                            proxy.requests.get(0).line());
+                            proxy.requests.getFirst().line());
                     assertEquals(List.of(""), proxy.headers("authorization"));
                     var wrong = QUICK.through(proxy(proxy).password(Secret.of("wrong")));
                     refused(() -> read(wrong, address), "the proxy rejects the credentials");
@@ -156,7 +156,7 @@ class GetTest {
             assertEquals("content", read(QUICK.through(proxy(proxy)), URI.create("http://site.test:81/a?b")));
             assertEquals(
                     "GET http://site.test:81/a?b HTTP/1.1",
-                    proxy.requests.get(0).line());
+                    proxy.requests.getFirst().line());
             assertEquals(List.of("site.test:81"), proxy.headers("host"));
             assertEquals(List.of(BASIC), proxy.headers("proxy-authorization"));
         }

@@ -81,7 +81,7 @@ class ImageCacheTest {
                         .images(i -> i.archives(pulled.file())));
         try (var reader = new InventoryReader()) {
             var inventory = reader.read(cluster);
-            assertEquals(List.of(pulled.name()), inventory.archives().get(0).images());
+            assertEquals(List.of(pulled.name()), inventory.archives().getFirst().images());
             assertEquals(Map.of("image " + pulled.name(), machine), inventory.machines());
         }
     }
@@ -115,7 +115,7 @@ class ImageCacheTest {
                 List.of(single, index.images().get("amd64"), index.images().get("arm64"))) {
             var layer = new Manifest(Files.readAllBytes(registry.data(image)))
                     .layers()
-                    .get(0);
+                    .getFirst();
             Files.delete(registry.data(layer));
         }
         var name = registry.name() + "/found:";
@@ -160,7 +160,7 @@ class ImageCacheTest {
                         .get(own));
                 assertEquals(
                         version.contains("@") ? index.digest() : index.images().get(own),
-                        all.get(all.size() - 1).digest());
+                        all.getLast().digest());
             }
         }
         var config = Files.writeString(folder.resolve("config.toml"), """
@@ -218,7 +218,7 @@ class ImageCacheTest {
         refused(() -> cache(wrong).pull(name, AMD64), "refuses access", "and the credentials");
         refused(() -> cache(Network.direct()).pull(name, AMD64), "the registry's certificate is not trusted");
         var image = new Manifest(Files.readAllBytes(registry.data(index.images().get("amd64"))));
-        var layer = registry.data(image.layers().get(0));
+        var layer = registry.data(image.layers().getFirst());
         Files.write(layer, new byte[(int) Files.size(layer)]);
         refused(() -> cache(network).pull(name, AMD64), "has a wrong digest");
         assertEquals(List.of(), kept(folder));

@@ -84,7 +84,7 @@ class RoutesTest {
             assertEquals(TEXT, read(network, url));
             assertEquals(
                     "Basic " + Get.basic("me", Secret.of("hidden")),
-                    proxy.headers("proxy-authorization").get(0));
+                    proxy.headers("proxy-authorization").getFirst());
             assertFalse(network.toString().contains("hidden"));
         }
     }
@@ -101,7 +101,7 @@ class RoutesTest {
                 assertEquals("error[download-refused]: cannot download " + url, lines.get(0));
                 assertEquals("  " + url.getAuthority() + " has no such file (status 404)", lines.get(1));
                 assertEquals(status == 404 ? 3 : 4, lines.size(), lines::toString);
-                assertEquals("  help: check the version and the address", lines.get(lines.size() - 1));
+                assertEquals("  help: check the version and the address", lines.getLast());
             }
         }
     }

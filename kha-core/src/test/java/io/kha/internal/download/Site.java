@@ -177,7 +177,7 @@ final class Site implements AutoCloseable {
             headers.put(parts[0].toLowerCase(Locale.ROOT), parts[1]);
         }
         synchronized (requests) {
-            var request = new Request(requests.size(), lines.get(0), headers, socket);
+            var request = new Request(requests.size(), lines.getFirst(), headers, socket);
             requests.add(request);
             return request;
         }

@@ -99,7 +99,7 @@ class ApiAccessTest {
     @Timeout(20)
     void aCallAsksForADeadMasterOnce_andItsPeersBriefly() {
         admin(bench.fleet, "same", "same", "same");
-        var dead = bench.cluster.masters().get(0);
+        var dead = bench.cluster.masters().getFirst();
         var attempts = new AtomicInteger();
         var tunnels = new AtomicInteger();
         Transport hosts = host -> {
@@ -152,11 +152,9 @@ class ApiAccessTest {
                 hosts, o -> o.executor(Runnable::run).api(api).recipe(recipe).reconnectTimeout(Duration.ZERO))) {
             kha.apply(kha.plan(bench.cluster)).orThrow();
         }
-        assertEquals(3, api.mastersWithKubeconfig.get(0), "what is only read may go through any master that answers");
         assertEquals(
-                2,
-                api.mastersWithKubeconfig.get(api.mastersWithKubeconfig.size() - 1),
-                "m1 answers again, and is not locked");
+                3, api.mastersWithKubeconfig.getFirst(), "what is only read may go through any master that answers");
+        assertEquals(2, api.mastersWithKubeconfig.getLast(), "m1 answers again, and is not locked");
     }
 
     @ParameterizedTest
@@ -192,7 +190,7 @@ class ApiAccessTest {
             kha.apply(plan).orThrow();
         }
         assertEquals(Map.of("prod", Map.of("/a", "prod")), api.objects);
-        assertEquals(3, api.mastersWithKubeconfig.get(api.mastersWithKubeconfig.size() - 1));
+        assertEquals(3, api.mastersWithKubeconfig.getLast());
     }
 
     @Test
@@ -206,7 +204,7 @@ class ApiAccessTest {
             };
             assertEquals(
                     ErrorCode.API_UNAVAILABLE,
-                    kha.apply(plan).diagnostics().get(0).code());
+                    kha.apply(plan).diagnostics().getFirst().code());
         }
         assertEquals(start, bench.fleet.clock().instant());
     }

@@ -235,7 +235,8 @@ class ApplyTest {
                         }
                     })
                     .orThrow();
-            var failure = assertInstanceOf(Outcome.Failed.class, other.get(0)).failure();
+            var failure =
+                    assertInstanceOf(Outcome.Failed.class, other.getFirst()).failure();
             assertEquals("lock", failure.step());
             assertTrue(failure.said().contains("held by kha"), failure.said());
             assertEquals(3, bench.log().size(), "it wrote nothing");

@@ -196,7 +196,8 @@ class EndedEarlyTest {
             var parent = Cancellation.create();
             var outcome = kha.apply(kha.plan(bench.cluster), _ -> {}, parent.orAfter(Duration.ofMillis(500)));
             assertEquals(
-                    ErrorCode.DEADLINE_EXCEEDED, outcome.diagnostics().get(0).code());
+                    ErrorCode.DEADLINE_EXCEEDED,
+                    outcome.diagnostics().getFirst().code());
             answer.complete("");
             var rest = assertInstanceOf(Outcome.Cancelled.class, outcome).remaining();
             assertEquals(1, kha.apply(rest, _ -> {}, parent).orThrow().changes());

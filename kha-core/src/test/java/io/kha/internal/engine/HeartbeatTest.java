@@ -226,6 +226,6 @@ class HeartbeatTest {
                 var kha = Kha.over(down, o -> o.recipe(planner.recipe()))) {
             kha.apply(planner.plan(bench.cluster), events::add);
         }
-        assertTrue(events.get(0).toString().endsWith("for a connection: Connection timed out"), events::toString);
+        assertTrue(events.getFirst().toString().endsWith("for a connection: Connection timed out"), events::toString);
     }
 }

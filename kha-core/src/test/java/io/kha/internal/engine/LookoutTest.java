@@ -156,7 +156,7 @@ class LookoutTest implements Transport {
     void aFailingSchedulerDoesNotStopTheRestartOfAnApiserver() {
         logs = ends("kube-scheduler", "Error: unknown flag: --nope");
         failure(new StaticPods(bench.cluster)
-                .restartApiserver(bench.cluster.masters().get(0)));
+                .restartApiserver(bench.cluster.masters().getFirst()));
         assertEquals(List.of(), stopped);
         assertEquals(Duration.ofMinutes(10), waited);
     }
@@ -263,11 +263,11 @@ class LookoutTest implements Transport {
         @Override
         public Reply execute(Batch batch, Watch watch) throws InterruptedException {
             if (batch.ops().isEmpty()) {
-                return batch.reads().size() == 1 && LastErrors.is(batch.reads().get(0))
-                        ? logged((Read.Command) batch.reads().get(0))
+                return batch.reads().size() == 1 && LastErrors.is(batch.reads().getFirst())
+                        ? logged((Read.Command) batch.reads().getFirst())
                         : simulated.execute(batch, watch);
             }
-            if (batch.ops().get(0) instanceof Op.Exec exec && exec.argv().containsAll(HostLogs.STOP)) {
+            if (batch.ops().getFirst() instanceof Op.Exec exec && exec.argv().containsAll(HostLogs.STOP)) {
                 stopped.add(exec.argv().get(HostLogs.STOP.size()));
                 return new Reply(List.of(new OpResult(0, "", "")), Map.of());
             }

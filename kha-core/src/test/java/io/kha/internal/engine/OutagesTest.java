@@ -55,7 +55,7 @@ class OutagesTest {
                     throw new TransportException(kind, host.name(), "the VPN is down");
                 }
                 open.add(super.connect(host, cluster));
-                return open.get(open.size() - 1);
+                return open.getLast();
             }
         };
         return Kha.over(link, o -> options.accept(o.executor(Runnable::run).recipe(Recipe.of(steps))));
@@ -87,7 +87,7 @@ class OutagesTest {
     private static ErrorCode code(Outcome outcome) {
         return assertInstanceOf(Outcome.Failed.class, outcome)
                 .diagnostics()
-                .get(0)
+                .getFirst()
                 .code();
     }
 

@@ -155,7 +155,7 @@ class PlanTest {
         try (var kha = bench.kha(on("m1", telling()), on("m1", unbounded))) {
             var plan = kha.plan(bench.cluster);
             assertEquals(1, plan.problems().size());
-            assertTrue(plan.problems().get(0).toString().contains("earlier steps change this first"), plan.diff());
+            assertTrue(plan.problems().getFirst().toString().contains("earlier steps change this first"), plan.diff());
             assertThrows(KhaException.class, () -> kha.apply(plan));
         }
         assertEquals(List.of(), bench.log());
@@ -199,7 +199,7 @@ class PlanTest {
                 bench.kha(on("m1", telling()), on("m1", bounded(noted, noted)), everywhere(file("/opt/a", "a")))) {
             var plan = kha.plan(bench.cluster);
             assertEquals(1, plan.problems().size(), plan.diff());
-            var problem = plan.problems().get(0);
+            var problem = plan.problems().getFirst();
             assertEquals("note/answer on m1", problem.where());
             assertTrue(problem.what().contains("cannot read the output of `answer`: earlier steps"), problem::what);
             assertTrue(plan.steps().stream().anyMatch(s -> s.id().equals("file/opt/a")), "the others are planned");
@@ -241,8 +241,8 @@ class PlanTest {
         try (var kha = bench.kha(on("m1", greedy), everywhere(file("/opt/a", "a")))) {
             var plan = kha.plan(bench.cluster);
             assertEquals(1, plan.problems().size(), plan.diff());
-            assertEquals("asks/ever on m1", plan.problems().get(0).where());
-            assertTrue(plan.problems().get(0).what().contains("/opt/"), plan.diff());
+            assertEquals("asks/ever on m1", plan.problems().getFirst().where());
+            assertTrue(plan.problems().getFirst().what().contains("/opt/"), plan.diff());
             assertThrows(KhaException.class, () -> kha.apply(plan));
         }
         assertEquals(List.of(), bench.log());

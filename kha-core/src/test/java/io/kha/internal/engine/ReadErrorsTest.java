@@ -31,7 +31,7 @@ class ReadErrorsTest {
         try (var kha = Kha.over(Local.machine(), o -> o.recipe(recipe))) {
             var problems = kha.plan(bench.cluster).errors();
             assertEquals(1, problems.size());
-            var problem = problems.get(0);
+            var problem = problems.getFirst();
             assertTrue(problem.what().endsWith("Too many levels of symbolic links"), problem.what());
             assertEquals("find out on m1 why kha's user cannot read this, then plan again", problem.remedy());
         }

@@ -94,6 +94,6 @@ class RunEventTest {
                 List.of(begin, begin.plus(WORK), begin.plus(WORK), begin.plus(WORK), begin.plus(WORK)),
                 first.stream().map(RunEvent::time).toList());
         assertEquals(WORK, first.get(4).took());
-        assertEquals("707070707070707-4", told.get(told.size() - 1).run());
+        assertEquals("707070707070707-4", told.getLast().run());
     }
 }

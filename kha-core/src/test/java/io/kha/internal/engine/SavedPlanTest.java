@@ -439,7 +439,7 @@ class SavedPlanTest {
         }
         tree.get("highlights").forEach(it -> ((ObjectNode) it).remove(List.of("action", "components")));
         var read = Plan.read(bench.cluster, tree.toString());
-        assertEquals(code, read.diagnostics().get(0).code().id());
+        assertEquals(code, read.diagnostics().getFirst().code().id());
         assertEquals(List.of(read.problems().get(1)), read.postponed());
         assertEquals(tree, JSON.readTree(read.toJson()));
         var incomplete = tree.put("format", 5).toString();

@@ -82,14 +82,14 @@ class SentChangesTest {
     void aHostThatDiesIsTheCauseAndNotItsOperation() {
         bench.fleet.failAt(p -> p.is(Op.WriteFile.class), Fault.powerCut());
         try (var kha = bench.kha(steps)) {
-            var why = failed(kha).diagnostics().get(0);
+            var why = failed(kha).diagnostics().getFirst();
             assertEquals(List.of("m1"), why.hosts());
             assertTrue(why.headline().startsWith("m1: no route"), why::toJson);
-            assertTrue(why.details().get(0).contains("write /opt/a"), why::toJson);
+            assertTrue(why.details().getFirst().contains("write /opt/a"), why::toJson);
             assertTrue(why.remedy().startsWith("make m1 reachable, then plan again"), why::toJson);
             assertEquals(
                     "[manual make-reachable [m1], call retry {plan=new}]",
-                    why.remedies().get(0).actions().toString());
+                    why.remedies().getFirst().actions().toString());
         }
     }
 

@@ -57,7 +57,7 @@ class TextOfHostsTest {
                         seen.text("/opt/said"), "it says " + seen.text("/opt/said"), "mend " + seen.text("/opt/said")));
         try (var kha = bench.kha(on("m1", reason), on("m1", refusal))) {
             var plan = kha.plan(bench.cluster);
-            assertEquals("it says " + SHOWN, plan.steps().get(0).reason());
+            assertEquals("it says " + SHOWN, plan.steps().getFirst().reason());
             harmless(plan.diff());
             plan.problems().forEach(p -> harmless(p.toString()));
             var saved = Plan.read(bench.cluster, plan.toJson());
@@ -94,7 +94,7 @@ class TextOfHostsTest {
             var found = kha.verify(bench.cluster).findings().stream()
                     .filter(f -> f.check().equals("own/check"))
                     .toList();
-            assertEquals("says " + SHOWN, found.get(0).what());
+            assertEquals("says " + SHOWN, found.getFirst().what());
             harmless(found.toString());
         }
     }

@@ -139,7 +139,7 @@ class VerifierTest {
                             "own/pods m2: look there",
                             "own/pods m3: look there"),
                     remedies);
-            var first = kha.verify(bench.cluster).findings().get(0).what();
+            var first = kha.verify(bench.cluster).findings().getFirst().what();
             assertTrue(
                     first.contains("this may also explain what these checks found: ")
                             && first.endsWith("own/pods (no pod)"),

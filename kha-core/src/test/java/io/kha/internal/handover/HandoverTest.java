@@ -128,7 +128,7 @@ class HandoverTest {
     void nobodyWaitsForAHostWhoseConnectionBroke() throws Exception {
         assertThrows(
                 IOException.class,
-                () -> new Share(handover, hosts.get(0), _ -> {}, () -> {}).obtain(OP, new Getting(8) {
+                () -> new Share(handover, hosts.getFirst(), _ -> {}, () -> {}).obtain(OP, new Getting(8) {
                     @Override
                     public void stream(Link link) throws IOException {
                         throw new IOException("broken");

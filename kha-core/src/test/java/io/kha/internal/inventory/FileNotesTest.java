@@ -36,7 +36,7 @@ class FileNotesTest {
         try (var notes = Files.list(folder.resolve("digests"))) {
             var all = notes.toList();
             assertEquals(1, all.size());
-            return all.get(0);
+            return all.getFirst();
         }
     }
 

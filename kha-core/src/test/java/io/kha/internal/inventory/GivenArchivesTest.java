@@ -222,9 +222,10 @@ class GivenArchivesTest {
                     + " kube-proxy:v1.36.2, coredns, ";
             assertEquals(
                     pulled + kubernetes + flannel,
-                    kha.plan(cluster).problems().get(0).what());
+                    kha.plan(cluster).problems().getFirst().what());
             var mirrored = cluster.with(c -> c.images(i -> i.repository("registry.example.org/k8s")));
-            assertEquals(pulled + flannel, kha.plan(mirrored).problems().get(0).what());
+            assertEquals(
+                    pulled + flannel, kha.plan(mirrored).problems().getFirst().what());
             var all = mirrored.with(c -> c.network(Cni.flannel("10.244.0.0/16")
                     .image("registry.example.org/flannel:1")
                     .pluginImage("registry.example.org/plugin:1")));
@@ -232,7 +233,7 @@ class GivenArchivesTest {
 
             kha.apply(kha.plan(cluster)).orThrow();
             assertEquals(List.of(), kha.plan(cluster).problems());
-            var containerd = fleet.hosts().get(0).text("/etc/containerd/config.toml");
+            var containerd = fleet.hosts().getFirst().text("/etc/containerd/config.toml");
             assertTrue(containerd.contains("sandbox_image = \"registry.k8s.io/pause:3.10.2\"\n"), containerd);
         }
     }

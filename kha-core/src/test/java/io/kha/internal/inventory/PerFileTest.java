@@ -26,7 +26,7 @@ class PerFileTest {
 
     @Test
     void aFailureIsNotKept() {
-        var values = new PerFile<>(2, _ -> read.get(0));
+        var values = new PerFile<>(2, _ -> read.getFirst());
         assertThrows(IndexOutOfBoundsException.class, () -> values.get(file("a")));
         read.add("digest");
         assertEquals("digest", values.get(file("a")));

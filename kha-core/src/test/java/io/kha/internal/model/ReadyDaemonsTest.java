@@ -38,14 +38,14 @@ class ReadyDaemonsTest {
         var pods = YamlTrees.read("items:\n" + pod("back", "True") + pod("stuck", "False") + pod("broken", "False"));
         assertEquals(
                 List.of("the DaemonSet's pod a/csi-x on stuck is not ready"),
-                ReadyWorkloads.lacking(waits(1).get(0), pods.get(0)));
+                ReadyWorkloads.lacking(waits(1).getFirst(), pods.getFirst()));
     }
 
     @Test
     void onlyRecentCrashesCount() {
         var pod = YamlTrees.read(
                         "status: {containerStatuses: [{restartCount: 9, lastState: {terminated: {finishedAt: '2026-01-01T10:00:00Z'}}}]}")
-                .get(0);
+                .getFirst();
         assertTrue(ReadyDaemons.keepsCrashing(pod, Instant.parse("2026-01-01T10:06:00Z")));
         assertFalse(ReadyDaemons.keepsCrashing(pod, Instant.parse("2026-01-01T11:00:00Z")));
     }

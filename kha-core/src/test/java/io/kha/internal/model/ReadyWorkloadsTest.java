@@ -21,7 +21,7 @@ class ReadyWorkloadsTest {
 
     private static List<String> lacking(int before, String item) {
         var wait = ReadyWorkloads.waits(new TreeMap<>(Map.of("shop/StatefulSet/db", before)), Duration.ZERO)
-                .get(0);
+                .getFirst();
         return ObjectConditions.lacking(wait, json("{'items': [" + item + "]}")).orElseThrow();
     }
 
@@ -41,7 +41,7 @@ class ReadyWorkloadsTest {
     private static String explained(String pod, String events) {
         return ReadyWorkloads.explained(
                         List.of(DB), path -> json("{'items': [" + (path.endsWith("/pods") ? pod : events) + "]}"))
-                .get(0);
+                .getFirst();
     }
 
     @Test

@@ -10,7 +10,7 @@ class ManagedFieldsTest {
     @Test
     void anItemThatNamesItsWholeKeyGoesBeforeOneThatLeavesAPartToItsDefault() {
         var routes = new Doc(YamlTrees.read("[{host: a, to: 1}, {host: a, zone: east, to: 2}]")
-                .get(0));
+                .getFirst());
         assertEquals(
                 "2",
                 ManagedFields.at(routes, List.of("k:{\"host\":\"a\",\"zone\":\"east\"}", "f:to"))

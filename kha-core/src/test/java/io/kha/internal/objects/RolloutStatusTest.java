@@ -21,7 +21,7 @@ class RolloutStatusTest {
             """)
     void eachKindHasItsCounts(String kind, String spec, String status, String lack, boolean serves) {
         var workload = YamlTrees.read("{spec: {%s}, status: {%s}}".formatted(spec, status));
-        var rollout = new RolloutStatus(kind, new Doc(workload.get(0)));
+        var rollout = new RolloutStatus(kind, new Doc(workload.getFirst()));
 
         assertEquals(lack, rollout.lack().orElse(""));
         assertEquals(serves, rollout.serves());

@@ -185,7 +185,7 @@ class HostCheckRunTest {
         assertEquals(
                 List.of("WARNING network/ports", "WARNING network/mtu"),
                 found.stream().map(each -> each.severity() + " " + each.check()).toList());
-        assertTrue(found.get(0).remedy().contains("no Service or pod has taken this port"), found::toString);
+        assertTrue(found.getFirst().remedy().contains("no Service or pod has taken this port"), found::toString);
     }
 
     @Test
@@ -262,16 +262,16 @@ class HostCheckRunTest {
     @Test
     void aDiskIsJudgedByItsSlowWrites() {
         assertEquals(List.of(), disk(2, "0.5"));
-        var slow = disk(3, "0.0151").get(0);
+        var slow = disk(3, "0.0151").getFirst();
         assertEquals(Finding.Severity.WARNING, slow.severity());
         assertTrue(slow.what().contains("/var/lib/etcd takes 16 ms"), slow.what());
-        assertEquals(Finding.Severity.ERROR, disk(21, "0.2").get(0).severity());
-        assertEquals(Finding.Severity.ERROR, disk(1, "1+0").get(0).severity());
+        assertEquals(Finding.Severity.ERROR, disk(21, "0.2").getFirst().severity());
+        assertEquals(Finding.Severity.ERROR, disk(1, "1+0").getFirst().severity());
     }
 
     private static List<Finding> disk(int slow, String seconds) {
         var times = Lists.concat(Collections.nCopies(slow, seconds), Collections.nCopies(200 - slow, "8.1e-05"));
-        return DiskTimes.judge(CLUSTER.masters().get(0), DiskTimes.folder(CLUSTER), times).stream()
+        return DiskTimes.judge(CLUSTER.masters().getFirst(), DiskTimes.folder(CLUSTER), times).stream()
                 .toList();
     }
 

@@ -92,7 +92,7 @@ class HostTextsTest {
         fleet.crash(fleet.host("ip-10-0-0-2"));
         var archive = archive(100_000);
         assertEquals(1, missing.size(), missing::toString);
-        assertTrue(missing.get(0).startsWith("ip-10-0-0-2 is left out: "), missing::toString);
+        assertTrue(missing.getFirst().startsWith("ip-10-0-0-2 is left out: "), missing::toString);
         assertTrue(archive.containsKey("hosts/ip-10-0-0-3/disks.txt"));
     }
 }

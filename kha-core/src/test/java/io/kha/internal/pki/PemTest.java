@@ -47,7 +47,7 @@ class PemTest {
     void filesInBinaryFormAreTaken() {
         for (var pem :
                 List.of(ca.certificate(), ca.key().revealText(), leaf.key().revealText())) {
-            assertEquals(pem, new String(DerText.pem(Pem.read(pem).get(0).der()), StandardCharsets.US_ASCII));
+            assertEquals(pem, new String(DerText.pem(Pem.read(pem).getFirst().der()), StandardCharsets.US_ASCII));
             var text = pem.getBytes(StandardCharsets.US_ASCII);
             assertSame(text, DerText.pem(text));
         }
@@ -73,7 +73,7 @@ class PemTest {
 
     @Test
     void bytesAfterACertificateAreRefused() {
-        var der = Pem.read(ca.certificate()).get(0).der();
+        var der = Pem.read(ca.certificate()).getFirst().der();
         var longer = java.util.Arrays.copyOf(der, der.length + 1);
         assertThrows(BadPemException.class, () -> Certificates.read(Pem.write("CERTIFICATE", longer)));
     }

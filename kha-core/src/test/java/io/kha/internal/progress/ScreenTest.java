@@ -144,7 +144,7 @@ class ScreenTest {
         IntStream.range(50, 97).forEach(i -> tell(i, new Event.Began("n" + (150 - i), "a/step", "run it")));
         var shown = terminal.shown().lines().toList();
         assertEquals("       n100  00:46  run it", shown.get(2));
-        assertEquals("       and 37 more hosts", shown.get(shown.size() - 1));
+        assertEquals("       and 37 more hosts", shown.getLast());
         screen.end();
         assertEquals("", terminal.shown());
     }

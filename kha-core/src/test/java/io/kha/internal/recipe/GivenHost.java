@@ -254,7 +254,7 @@ final class GivenHost {
             return new CommandAnswer(0, String.join("\n", names), "");
         }
         if (read instanceof Read.Command c) {
-            CommandAnswer found = new CommandAnswer(127, "", c.argv().get(0) + ": not found");
+            CommandAnswer found = new CommandAnswer(127, "", c.argv().getFirst() + ": not found");
             for (var entry : commands.entrySet()) {
                 found = matches(entry.getKey(), c) ? entry.getValue() : found;
             }

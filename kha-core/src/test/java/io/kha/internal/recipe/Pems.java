@@ -40,7 +40,7 @@ final class Pems {
     CertificateAuthority authority(String name) {
         return authorities.computeIfAbsent(
                 name,
-                n -> new Issuer(random, () -> keys.remove(0))
+                n -> new Issuer(random, () -> keys.removeFirst())
                         .authority(n.substring(n.indexOf(' ') + 1), Duration.ofDays(3650), NOW));
     }
 

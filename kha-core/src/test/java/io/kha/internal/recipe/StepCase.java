@@ -91,7 +91,7 @@ final class StepCase {
         }
         var on = said.has("on")
                 ? cluster.host(said.get("on").asString())
-                : cluster.hosts().get(0);
+                : cluster.hosts().getFirst();
         decide(cluster, inventory, on);
     }
 

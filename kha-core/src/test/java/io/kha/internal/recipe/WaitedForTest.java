@@ -27,7 +27,7 @@ class WaitedForTest {
                     .programs(Programs.present()));
 
     private Suspects ofRenewal(boolean expired) {
-        var script = new StaticPods(cluster).renew(cluster.masters().get(0), Release.of(cluster), expired, false);
+        var script = new StaticPods(cluster).renew(cluster.masters().getFirst(), Release.of(cluster), expired, false);
         return WaitedFor.by(script.detached(Duration.ofMinutes(1), Map.of()), cluster);
     }
 
@@ -40,13 +40,13 @@ class WaitedForTest {
         return of(HostScript.of("uncordon")
                 .awaiting(programs)
                 .with(List.of("m1"))
-                .restarting(cluster.masters().get(0), cluster));
+                .restarting(cluster.masters().getFirst(), cluster));
     }
 
     private List<String> ofApiserversRestart() {
         return WaitedFor.by(
                         new StaticPods(cluster)
-                                .restartApiserver(cluster.masters().get(0)),
+                                .restartApiserver(cluster.masters().getFirst()),
                         cluster)
                 .programs();
     }

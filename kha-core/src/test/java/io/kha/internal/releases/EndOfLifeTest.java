@@ -22,7 +22,9 @@ class EndOfLifeTest {
         return ClusterStatus.of(
                 CLUSTER,
                 at,
-                all -> all.host(CLUSTER.masters().get(0).name()).apiserver(true).apiserverVersion(running));
+                all -> all.host(CLUSTER.masters().getFirst().name())
+                        .apiserver(true)
+                        .apiserverVersion(running));
     }
 
     @Test

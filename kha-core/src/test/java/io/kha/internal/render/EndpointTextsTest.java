@@ -163,7 +163,7 @@ class EndpointTextsTest {
             }
         }
         assumeTrue(!up.isEmpty(), "this machine has no network interface besides the loopback");
-        return up.get(0);
+        return up.getFirst();
     }
 
     private Cluster healthPort(int port) {

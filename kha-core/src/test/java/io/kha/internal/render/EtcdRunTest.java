@@ -100,7 +100,7 @@ class EtcdRunTest {
         }
         var arguments = EtcdArguments.of(cluster, member, cluster.etcdMembers(), false);
         Files.writeString(home.resolve("env"), EtcdUnit.environment(arguments));
-        var contained = member.equals(cluster.masters().get(0));
+        var contained = member.equals(cluster.masters().getFirst());
         var flags = (contained ? arguments.all() : arguments.lasting())
                 .stream()
                         .map(a -> a.replace(PkiFiles.ETCD_FOLDER, home.toString()))

@@ -349,9 +349,7 @@ class InjectionTest {
             var local = script.replace("/run/", "") // its lock goes into the test's folder
                     .replace(BridgeCni.PATH, bridge.toString());
             var calls = shell.ran(local, "/bin/sh");
-            assertEquals(
-                    List.of("-force", "-batch", "-"),
-                    calls.get(calls.size() - 1).subList(2, 5));
+            assertEquals(List.of("-force", "-batch", "-"), calls.getLast().subList(2, 5));
             var routes = script.substring(script.indexOf("\nroute replace"));
             assertTrue(routes.matches("\n(route replace [0-9a-f.:/]+ via [0-9a-f.:]+ proto 107\n)+ROUTES\n"), script);
         }

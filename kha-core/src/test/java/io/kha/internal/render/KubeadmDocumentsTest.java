@@ -99,7 +99,7 @@ class KubeadmDocumentsTest {
     @Test
     void nobodyCanJoinWithTheTokenOfInit() {
         var init = Samples.read(KubeadmDocuments.init(Samples.cluster("1.36.2"), Samples.M1, "systemd"))
-                .get(0);
+                .getFirst();
         assertEquals(
                 List.of(Map.of("ttl", "1s", "groups", List.of("system:bootstrappers:kha:nobody"))),
                 init.get("bootstrapTokens"));
@@ -143,12 +143,12 @@ class KubeadmDocumentsTest {
     void mastersJoinAsSuch() {
         var cluster = Samples.cluster("1.36.2");
         var master = Samples.read(KubeadmDocuments.join(cluster, Samples.M2, "/run/kha/discovery.conf"))
-                .get(0);
+                .getFirst();
         assertEquals(
                 Map.of("localAPIEndpoint", Map.of("advertiseAddress", "10.0.0.12", "bindPort", 6443)),
                 master.get("controlPlane"));
         var worker = Samples.read(KubeadmDocuments.join(cluster, Samples.W1, "/run/kha/discovery.conf"))
-                .get(0);
+                .getFirst();
         assertNull(worker.get("controlPlane"));
     }
 
@@ -178,7 +178,7 @@ class KubeadmDocumentsTest {
                 "\\");
         for (var text : hostile) {
             var written = Yaml.write(new Tree().set("value", text));
-            assertEquals(Map.of("value", text), Samples.read(written).get(0), written);
+            assertEquals(Map.of("value", text), Samples.read(written).getFirst(), written);
         }
     }
 

@@ -47,7 +47,8 @@ class KubeadmSettingsTest {
         var changed = KubeadmSettings.withEtcdEndpoints(stored, wanted).orElseThrow();
         var external =
                 KubeadmSettings.byKind(changed).get("ClusterConfiguration").at("/etcd/external");
-        assertEquals("[\"" + wanted.get(0) + "\"]", external.path("endpoints").toString());
+        assertEquals(
+                "[\"" + wanted.getFirst() + "\"]", external.path("endpoints").toString());
         assertEquals("[\"" + expected + "\"]", external.path("httpEndpoints").toString());
         assertTrue(KubeadmSettings.withEtcdEndpoints(changed, wanted).isEmpty());
     }

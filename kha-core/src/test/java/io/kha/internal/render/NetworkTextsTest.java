@@ -50,12 +50,12 @@ class NetworkTextsTest {
 
     @Test
     void nodesKeepTheirShareOfTheNetwork() {
-        var before = PodSubnets.assign(bridged, IpFamily.of(bridged).get(0), Map.of());
+        var before = PodSubnets.assign(bridged, IpFamily.of(bridged).getFirst(), Map.of());
         assertEquals(4, new HashSet<>(before.values()).size());
         assertEquals("10.244.11.0/24", before.get(Samples.M1));
         var w2 = Host.of("w2", "10.1.0.11"); // would like m1's share
         var grown = bridged.with(c -> c.workers(w2, Samples.W1));
-        var after = PodSubnets.assign(grown, IpFamily.of(grown).get(0), before);
+        var after = PodSubnets.assign(grown, IpFamily.of(grown).getFirst(), before);
         before.forEach((host, share) -> assertEquals(share, after.get(host)));
         assertEquals("10.244.14.0/24", after.get(w2), "the next that is free after .11, .12 and .13");
     }
@@ -63,15 +63,15 @@ class NetworkTextsTest {
     @Test
     void theBridgeHasTheNodesShare() {
         var conflist = Samples.read(BridgeCni.conflist(List.of("10.244.11.0/24"), Optional.empty()))
-                .get(0);
+                .getFirst();
         assertEquals("kha", conflist.get("name"));
         assertTrue(conflist.toString().contains("ranges=[[{subnet=10.244.11.0/24}]]"), conflist.toString());
     }
 
     @Test
     void theProgramListsTheRoutes() throws Exception {
-        var shares = PodSubnets.assign(bridged, IpFamily.of(bridged).get(0), Map.of());
-        var script = PodRoutes.script(Map.of(IpFamily.of(bridged).get(0), shares));
+        var shares = PodSubnets.assign(bridged, IpFamily.of(bridged).getFirst(), Map.of());
+        var script = PodRoutes.script(Map.of(IpFamily.of(bridged).getFirst(), shares));
         assertTrue(script.contains("\nroute replace 10.244.12.0/24 via 10.0.0.12 proto 107\n"), script);
         Tool.of("sh").accepts("-n", "-c", script);
     }

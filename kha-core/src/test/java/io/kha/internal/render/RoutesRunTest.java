@@ -27,14 +27,14 @@ class RoutesRunTest {
         Tool.of("iptables");
         var namespace = new Namespace();
         var cluster = Samples.cluster("1.36.2").with(c -> c.network(Cni.bridge("10.244.0.0/16")));
-        var all = PodSubnets.assign(cluster, IpFamily.of(cluster).get(0), Map.of());
+        var all = PodSubnets.assign(cluster, IpFamily.of(cluster).getFirst(), Map.of());
         var fewer = new HashMap<>(all);
         fewer.remove(Samples.W1);
         Files.writeString(
-                folder.resolve("all"), ofFirstMaster(Map.of(IpFamily.of(cluster).get(0), all)));
+                folder.resolve("all"), ofFirstMaster(Map.of(IpFamily.of(cluster).getFirst(), all)));
         Files.writeString(
                 folder.resolve("fewer"),
-                ofFirstMaster(Map.of(IpFamily.of(cluster).get(0), fewer)));
+                ofFirstMaster(Map.of(IpFamily.of(cluster).getFirst(), fewer)));
         var output = namespace.run(folder, """
                 mount -t tmpfs none /run
                 ip link add eth0 type veth peer name other
@@ -153,8 +153,8 @@ class RoutesRunTest {
         Files.writeString(
                 program,
                 ofFirstMaster(Map.of(
-                        IpFamily.of(cluster).get(0),
-                        PodSubnets.assign(cluster, IpFamily.of(cluster).get(0), Map.of()))));
+                        IpFamily.of(cluster).getFirst(),
+                        PodSubnets.assign(cluster, IpFamily.of(cluster).getFirst(), Map.of()))));
         var command = PodRoutes.unit()
                 .replaceFirst("(?s).*ExecStart=([^\n]*).*", "$1")
                 .replace(PodRoutes.SCRIPT, program.toString());

@@ -125,7 +125,7 @@ class ScriptCommandsTest {
     @ParameterizedTest
     @MethodSource("io.kha.testing.SimulatedFleet#portraits")
     void aMasterHasEveryProgram(String portrait) {
-        var host = SimulatedFleet.of(cluster).hosts().get(0);
+        var host = SimulatedFleet.of(cluster).hosts().getFirst();
         host.portrait(portrait);
         var family = host.hasProgram("rpm") ? "rhel" : "debian";
         NeededPackages.byFamily(cluster).get(family).forEach((name, condition) -> {

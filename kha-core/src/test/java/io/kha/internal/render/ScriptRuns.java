@@ -152,14 +152,14 @@ final class ScriptRuns {
             return calls.isEmpty() ? 1 : 0;
         }
         var rest = patterns.subList(1, patterns.size());
-        if (patterns.get(0).equals("...")) {
+        if (patterns.getFirst().equals("...")) {
             int best = 0;
             for (int skipped = 0; skipped <= calls.size(); skipped++) {
                 best = Math.max(best, reached(rest, calls.subList(skipped, calls.size())));
             }
             return 1 + best;
         }
-        return !calls.isEmpty() && ScriptCase.fits(patterns.get(0), calls.get(0))
+        return !calls.isEmpty() && ScriptCase.fits(patterns.getFirst(), calls.getFirst())
                 ? 1 + reached(rest, calls.subList(1, calls.size()))
                 : 0;
     }

@@ -73,7 +73,7 @@ final class ShellCommands {
             return;
         }
         words.add(word);
-        if (words.size() == 3 && words.get(0).equals("case")) {
+        if (words.size() == 3 && words.getFirst().equals("case")) {
             words.clear();
             pattern();
         }

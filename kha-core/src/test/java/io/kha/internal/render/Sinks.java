@@ -49,7 +49,7 @@ final class Sinks {
 
     private Map<String, Object> all(Cluster cluster, Set<String> names) {
         var sinks = new LinkedHashMap<String, Object>();
-        var master = cluster.masters().get(0);
+        var master = cluster.masters().getFirst();
         if (names == null || names.contains("init")) {
             sinks.put("init", yaml(KubeadmDocuments.init(cluster, master, "systemd")));
         }

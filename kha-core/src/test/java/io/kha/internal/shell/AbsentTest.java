@@ -35,9 +35,9 @@ class AbsentTest {
         var wanted = new HashMap<Read<?>, Object>();
         for (String name : List.of("none", "none/none", "file/none", "dangling/none", ": No such file", "a b/c")) {
             reads.add(new Read.Certificates(folder + "/" + name));
-            wanted.put(reads.get(reads.size() - 1), "");
+            wanted.put(reads.getLast(), "");
             reads.add(Read.text(folder + "/" + name));
-            wanted.put(reads.get(reads.size() - 1), FileState.ABSENT);
+            wanted.put(reads.getLast(), FileState.ABSENT);
         }
         for (String name : List.of("loop/x", "loop/x: No such file/y", "n".repeat(300), "n".repeat(300) + "/x")) {
             reads.add(new Read.Certificates(folder + "/" + name));

@@ -53,7 +53,7 @@ class BriefCommandsTest {
         assertTrue(all.get(0).out().startsWith("PPid"));
         assertEquals(all.get(0), all.get(4));
         assertEquals(new CommandAnswer(0, "\na\0b", ""), all.get(1));
-        assertEquals(answers(shell, missing).get(0), all.get(2));
+        assertEquals(answers(shell, missing).getFirst(), all.get(2));
         assertEquals("alone\n", all.get(3).out());
     }
 
@@ -62,7 +62,7 @@ class BriefCommandsTest {
     void muchOutputOfOneTakesNothingFromTheNext(List<String> shell) throws Exception {
         for (var large : List.of(cat("large", "x".repeat(300_000)), Read.command("cat", "/x".repeat(3000)))) {
             assertEquals(
-                    List.of(answers(shell, large).get(0), new CommandAnswer(0, "Linux\n", "")),
+                    List.of(answers(shell, large).getFirst(), new CommandAnswer(0, "Linux\n", "")),
                     answers(shell, large, LAST));
         }
     }

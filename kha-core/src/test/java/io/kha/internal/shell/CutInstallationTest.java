@@ -39,7 +39,7 @@ class CutInstallationTest {
                 .replaceAll("/var/(lib|cache)/apt", folder.toString());
         var said = Functions.said(
                 "S=" + folder + "\n" + apt + Script.text("rpm") + Script.text("install") + HOST + script);
-        assertEquals("status " + status, said.get(said.size() - 1), said::toString);
+        assertEquals("status " + status, said.getLast(), said::toString);
         return Files.readAllLines(folder.resolve("said"));
     }
 

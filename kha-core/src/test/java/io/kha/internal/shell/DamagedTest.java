@@ -36,7 +36,7 @@ class DamagedTest {
             var op = new Op.WriteFile(file.toString(), "0600", owner, content);
             var result = c.execute(new Batch(List.of(op), List.of(), lease.epoch()), Watch.NONE)
                     .results()
-                    .get(0);
+                    .getFirst();
             assertNotEquals(0, result.exit());
             assertTrue(result.err().contains("what arrived for " + file + " is not what was sent"), result.toString());
         }

@@ -201,7 +201,7 @@ class HandedFileTest {
 
         assertEquals(1, warnings.size());
         assertTrue(
-                warnings.get(0).contains("cannot fetch them from h1 at port 10222: what arrived has the sha256"),
+                warnings.getFirst().contains("cannot fetch them from h1 at port 10222: what arrived has the sha256"),
                 warnings::toString);
     }
 
@@ -214,7 +214,7 @@ class HandedFileTest {
         new Writer(1).install();
 
         assertEquals(1, warnings.size());
-        assertTrue(warnings.get(0).contains("port 10222: Connection refused"), warnings::toString);
+        assertTrue(warnings.getFirst().contains("port 10222: Connection refused"), warnings::toString);
     }
 
     @Test

@@ -106,7 +106,8 @@ class ShellConnectionTest {
                 var lease = c.lease("test", false)) {
             for (String value : hostile) {
                 Op op = exec("printf", "%s", value);
-                assertEquals(value, done(c, lease, List.of(op)).results().get(0).out(), "as an argument");
+                assertEquals(
+                        value, done(c, lease, List.of(op)).results().getFirst().out(), "as an argument");
                 var read = new Read.Command(List.of("printf", "%s", value), Duration.ofSeconds(5));
                 assertEquals(
                         new CommandAnswer(0, value, ""),
@@ -352,8 +353,8 @@ class ShellConnectionTest {
             var results = c.execute(new Batch(ops, List.of(), lease.epoch()), Watch.NONE)
                     .results();
             assertEquals(1, results.size());
-            assertEquals(1, results.get(0).exit());
-            assertTrue(results.get(0).err().contains("no-such-user"), results::toString);
+            assertEquals(1, results.getFirst().exit());
+            assertTrue(results.getFirst().err().contains("no-such-user"), results::toString);
         }
         try (var files = Files.list(folder)) {
             assertEquals(List.of(folder.resolve("state")), files.toList());
@@ -421,7 +422,7 @@ class ShellConnectionTest {
             Reply r = c.execute(Batch.reading(List.of(dash, none, setting, no)), Watch.NONE);
             assertTrue(r.answers().containsKey(none), r.toString());
             assertEquals(
-                    Files.readAllLines(Path.of("/proc/sys/kernel/pid_max")).get(0),
+                    Files.readAllLines(Path.of("/proc/sys/kernel/pid_max")).getFirst(),
                     r.answers().get(setting));
             assertEquals("", r.answers().get(no));
         }

@@ -59,7 +59,7 @@ class ShellLeaseTest {
 
     private static OpResult one(ShellConnection c, long epoch, Op op) throws Exception {
         Reply r = c.execute(new Batch(List.of(op), List.of(), epoch), Watch.NONE);
-        return r.results().get(0);
+        return r.results().getFirst();
     }
 
     @ParameterizedTest

@@ -29,7 +29,7 @@ final class Shells {
         if (shell.equals(RUST_COREUTILS)) {
             return rust();
         }
-        Needs.program(shell.get(0));
+        Needs.program(shell.getFirst());
         // The bootstrap says /bin/sh; the login shell of the test says another.
         String swap = "eval \"$(printf %s \"$1\" | sed 's:/bin/sh -c:" + String.join(" ", shell) + " -c:')\"";
         return new LocalShell("here", List.of("/bin/sh", "-c", swap, "sh"));

@@ -240,7 +240,7 @@ class SmallFilesTest {
             var results =
                     c.execute(new Batch(ops, List.of(), lease.epoch()), watch).results();
             assertToldInOrder(1, watch); // none is told to be in place
-            assertTrue(results.get(0).err().contains("Input/output error"), results::toString);
+            assertTrue(results.getFirst().err().contains("Input/output error"), results::toString);
         }
     }
 
@@ -300,7 +300,7 @@ class SmallFilesTest {
     @MethodSource("shellsWithSelinux")
     void whereSelinuxIsOn_eachFileHasTheTypeOfItsPlace(List<String> shell) throws Exception {
         Needs.root();
-        Needs.program(shell.isEmpty() ? "sh" : shell.get(0));
+        Needs.program(shell.isEmpty() ? "sh" : shell.getFirst());
         var programs = """
                 mount -t tmpfs none /sys/fs && mkdir /sys/fs/selinux && echo 1 >/sys/fs/selinux/enforce &&
                 mount -t tmpfs none /usr/local/sbin && cd /usr/local/sbin &&

@@ -42,7 +42,7 @@ class LazySchemasTest {
     @Test
     void aSchemaIsNotParsedUntilItIsUsed() {
         var yaml =
-                LazySchemas.yaml("s:\n  openAPIV3Schema:\n    a: [\nname: x\n").get(0);
+                LazySchemas.yaml("s:\n  openAPIV3Schema:\n    a: [\nname: x\n").getFirst();
         var json = LazySchemas.json("{\"openAPIV3Schema\":{[},\"name\":\"x\"}", JsonTrees::orMissing);
         assertEquals("x", yaml.path("name").asString());
         assertEquals("x", json.path("name").asString());

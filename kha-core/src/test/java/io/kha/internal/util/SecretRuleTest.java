@@ -31,7 +31,7 @@ class SecretRuleTest {
             })
     void itIsFoundInATreeAndInItsTexts(String form) {
         var text = form.replace("#", "Zq7vX2mK9pLw");
-        var tree = YamlTrees.read(text).get(0);
+        var tree = YamlTrees.read(text).getFirst();
         assertTrue(SecretRule.inTree("", tree).contains("Zq7vX2mK9pLw"));
         for (var masked : List.of(
                 SecretRule.maskedTree(tree).toString(),
@@ -51,7 +51,7 @@ class SecretRuleTest {
                 "{repo: 'ssh://git@example.org/shop', image: 'oci://example.org@sha256:00', key: role}"
             })
     void whatIsNoSecretStays_andSoDoesItsJson(String text) {
-        var tree = YamlTrees.read(text).get(0);
+        var tree = YamlTrees.read(text).getFirst();
         assertEquals(tree, SecretRule.maskedTree(tree));
         assertEquals(tree.toPrettyString(), SecretRule.masked(tree.toPrettyString()));
     }
@@ -69,8 +69,8 @@ class SecretRuleTest {
     void allDataOfASecretIsMasked() {
         var secret = "{kind: Secret, metadata: {name: db}, stringData: {user: '%s'}}";
         assertEquals(
-                YamlTrees.read(secret.formatted(SecretRule.MASK)).get(0),
-                SecretRule.maskedTree(YamlTrees.read(secret.formatted("ada")).get(0)));
+                YamlTrees.read(secret.formatted(SecretRule.MASK)).getFirst(),
+                SecretRule.maskedTree(YamlTrees.read(secret.formatted("ada")).getFirst()));
     }
 
     @Test

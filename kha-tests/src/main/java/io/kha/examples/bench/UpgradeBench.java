@@ -30,7 +30,7 @@ final class UpgradeBench {
             try (var client = ClusterClient.through(lab.ssh(), cluster, access)) {
                 Application.deploy(client.api(), Files.readString(folder.resolve("web.yaml")));
             }
-            var service = "http://" + cluster.masters().get(0).address() + ":30080/";
+            var service = "http://" + cluster.masters().getFirst().address() + ":30080/";
             try (var api = Requests.toApi(access.kubeconfig().reveal());
                     var web = new Requests(new OkHttpClient(), service)) {
                 Pause.of(Duration.ofSeconds(10)); // classes are loaded, and kube-proxy has made the Service's rules

@@ -68,7 +68,7 @@ final class MistakeWalk {
         this.outdated = jobs.size() - 1;
         this.belongings = new Belongings(fleet);
         jobs.forEach(job -> definitions.add(job.checkout()));
-        this.mistakes = new Mistakes(random, definitions.get(definitions.size() - 1));
+        this.mistakes = new Mistakes(random, definitions.getLast());
     }
 
     private static Random random(long seed) {
@@ -81,7 +81,7 @@ final class MistakeWalk {
                 .map(Job::checkout)
                 .toList();
         var random = random(seed);
-        var mistakes = new Mistakes(random, definitions.get(definitions.size() - 1));
+        var mistakes = new Mistakes(random, definitions.getLast());
         return random.nextInt(20) == 0
                 ? Stream.of("the saved plan")
                 : mistakes.draw(definitions).map(Mistakes.Mistake::what);

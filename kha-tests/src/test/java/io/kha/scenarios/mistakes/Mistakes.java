@@ -101,7 +101,7 @@ final class Mistakes {
     private Mistake changed(Place place) {
         var keys = SchemaKey.ALL.stream().filter(key -> key.isAt(place.path)).toList();
         // Of two keys with one name the last: that of a chart on this machine, and not in a repository.
-        var value = values.of(keys.isEmpty() ? FREE : keys.get(keys.size() - 1), place.value);
+        var value = values.of(keys.isEmpty() ? FREE : keys.getLast(), place.value);
         var next = without(place);
         if (next.at(place.parent) instanceof ArrayNode list) {
             list.insert(Integer.parseInt(place.name), value);
@@ -125,7 +125,7 @@ final class Mistakes {
 
     Mistake added(SchemaKey key) {
         var next = values.put(definition.deepCopy(), key, 0);
-        var top = key.way().get(0).step();
+        var top = key.way().getFirst().step();
         return new Mistake(key + " is set: " + top + ": " + next.path(top), () -> checkout.with(next));
     }
 

@@ -39,7 +39,7 @@ class SchemaKeysTest {
         if (way.isEmpty()) {
             return !node.isMissingNode();
         }
-        var step = way.get(0).step();
+        var step = way.getFirst().step();
         var rest = way.subList(1, way.size());
         return List.of(SchemaKey.ITEM, SchemaKey.ENTRY).contains(step)
                 ? node.valueStream().anyMatch(each -> has(each, rest))

@@ -48,7 +48,7 @@ final class ChartsRemoved extends FixedReadsStep implements MaintenanceStep, Des
     static List<Revision> dropped(Fleet fleet) {
         var charts = Charts.of(fleet.cluster());
         var dropped = Revision.byRelease(fleet).stream()
-                .filter(all -> !all.get(0).isKept(fleet) && charts.stream().noneMatch(all.get(0)::isOf))
+                .filter(all -> !all.getFirst().isKept(fleet) && charts.stream().noneMatch(all.getFirst()::isOf))
                 .toList();
         var lasts = LiveObjects.together(dropped, revisions -> {
             var last = Revision.last(revisions).orElseThrow();

@@ -121,11 +121,11 @@ final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
     /** The fields that any of the versions gives. Where these differ, the object tells which of them it has got. What all give alike stays, so its removal by hand shows. */
     private static JsonNode reached(JsonNode live, List<JsonNode> versions) {
         if (versions.stream().distinct().count() == 1) {
-            return versions.get(0);
+            return versions.getFirst();
         }
         if (live.isObject()) {
             var fields = JSON.createObjectNode();
-            versions.get(0).properties().stream()
+            versions.getFirst().properties().stream()
                     .filter(it ->
                             versions.stream().allMatch(other -> it.getValue().equals(other.get(it.getKey()))))
                     .forEach(it -> fields.set(it.getKey(), it.getValue().deepCopy()));
@@ -158,7 +158,7 @@ final class FailedRevisions extends FixedReadsStep implements MaintenanceStep {
                 items.add(reached(item, given));
             }
         }
-        Lists.stream(versions.get(0))
+        Lists.stream(versions.getFirst())
                 .filter(item ->
                         versions.stream().allMatch(other -> Lists.stream(other).anyMatch(item::equals)))
                 .filter(item ->

@@ -184,7 +184,7 @@ public record BackupContents(
                                                     Remedy.RESET)
                                             .when(ControlPlane.allAnswer(fleet))));
         }
-        var first = masters.get(0);
+        var first = masters.getFirst();
         if (new RunningSettings(first, cluster).binaries() != cluster.binaries().isPresent()) {
             throw ErrorCode.INVALID_DEFINITION.exception("no backup was made, because " + first.host()
                     + (cluster.binaries().isPresent()

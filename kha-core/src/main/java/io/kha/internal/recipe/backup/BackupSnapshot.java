@@ -112,7 +112,7 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
                                         .map(repair -> repair.or(
                                                 "or save a member's data as it is, with ",
                                                 Remedy.BACKUP_FROM.of(SurvivingMembers.of(fleet)
-                                                        .get(0))))
+                                                        .getFirst())))
                                         .orElseGet(() -> SurvivingMembers.recovery(fleet)))));
     }
 

@@ -167,7 +167,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                             rescue(operation.get(), seen, fleet))
                     : occasion.withoutQuorum(fleet);
         }
-        var source = EtcdMember.of(sources.get(0), fleet);
+        var source = EtcdMember.of(sources.getFirst(), fleet);
         var status = EtcdStatus.of(fleet.seen(source.host()).get(source.statusRead()));
         long needed = FreeSpace.neededMib(2 * status.size());
         var keeper = able.stream()
@@ -231,7 +231,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
             return Optional.of(Reported.warning(
                     fleet,
                     "snapshot",
-                    Statement.of("only " + takers.get(0) + " keeps a snapshot before the " + occasion.kind())
+                    Statement.of("only " + takers.getFirst() + " keeps a snapshot before the " + occasion.kind())
                             .detail(": ", "the other masters lack disk space, keys or a working etcd member"),
                     Help.of("to be able to roll back if that master fails, make a backup first")));
         }

@@ -99,7 +99,7 @@ public interface SnapshotOccasion {
                                         .allMatch(member -> otherEtcd(fleet.seen(member), fleet)
                                                 .isPresent())
                         ? Optional.empty()
-                        : otherEtcd(fleet.seen(members.get(0)), fleet).map(etcd -> "of-etcd-" + digest(etcd));
+                        : otherEtcd(fleet.seen(members.getFirst()), fleet).map(etcd -> "of-etcd-" + digest(etcd));
             }
             var begun = fleet.answering(cluster.masters()).stream()
                     .map(fleet::seen)

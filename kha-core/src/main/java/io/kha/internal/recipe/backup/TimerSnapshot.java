@@ -67,7 +67,7 @@ public record TimerSnapshot(SnapshotName name, Host member) {
                                         .distinct()
                                         .count()
                                 >= rotations
-                ? Optional.of(kept.get(0))
+                ? Optional.of(kept.getFirst())
                 : Optional.empty();
     }
 

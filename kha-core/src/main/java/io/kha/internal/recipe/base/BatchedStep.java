@@ -25,7 +25,7 @@ public interface BatchedStep extends MaintenanceStep {
                 .forEach((name, own) -> groups.add(new Group(
                         own,
                         batch(
-                                cluster.node(own.get(0)).maxUnavailable(),
+                                cluster.node(own.getFirst()).maxUnavailable(),
                                 workers.getOrDefault(name, own).size()))));
         return groups;
     }

@@ -73,7 +73,7 @@ public record Distribution(List<String> ids, int version) {
 
     /** Whether this is Debian itself. */
     public boolean isDebianItself() {
-        return !ids.isEmpty() && ids.get(0).equals("debian");
+        return !ids.isEmpty() && ids.getFirst().equals("debian");
     }
 
     /** Whether this is a release of Debian itself up to a version; testing and sid have no version. */
@@ -92,17 +92,17 @@ public record Distribution(List<String> ids, int version) {
 
     /** The name of a distribution whose packages kha cannot install; empty if kha can, or if the name is unknown. */
     public String unsupported() {
-        return ids.isEmpty() || isDebian() || isRedHat() ? "" : ids.get(0);
+        return ids.isEmpty() || isDebian() || isRedHat() ? "" : ids.getFirst();
     }
 
     /** Whether the host's systemd is older than 232, whose options kha's units and scripts use. */
     public boolean isTooOld() {
-        return isRedHat() && version > 0 && version < OWN_COUNT.getOrDefault(ids.get(0), 8);
+        return isRedHat() && version > 0 && version < OWN_COUNT.getOrDefault(ids.getFirst(), 8);
     }
 
     /** Whether packages are refused once their key has expired. rpm does that only with Sequoia (rpm#1598): from RHEL 10 and Fedora 38 on. */
     public boolean refusesExpiredKeys() {
-        return !isRedHat() || (ids.get(0).equals("fedora") ? version >= 38 : ids.contains("rhel") && version >= 10);
+        return !isRedHat() || (ids.getFirst().equals("fedora") ? version >= 38 : ids.contains("rhel") && version >= 10);
     }
 
     /** Whether the distribution has packages of its own for containers, and does not take Docker's for RHEL. */
@@ -123,7 +123,7 @@ public record Distribution(List<String> ids, int version) {
 
     /** Docker's repository for this host. That of CentOS 8 is frozen, and some distributions count their releases lower than RHEL. */
     public YumRepository dockerRepository() {
-        return ids.get(0).equals("fedora")
+        return ids.getFirst().equals("fedora")
                 ? YumRepository.docker("fedora", version)
                 : version > 8 ? YumRepository.docker("centos", version) : YumRepository.docker("rhel", 8);
     }

@@ -51,7 +51,7 @@ public final class KubeconfigsWritten extends NamedStep {
             } else if (program != UnitProgram.FLANNELD) {
                 files.add(new File(
                         program.kubeconfig(),
-                        UnitCertificates.of(program, host, cluster).get(0),
+                        UnitCertificates.of(program, host, cluster).getFirst(),
                         UnitProgram.NODE.contains(program) ? endpoint : Names.apiserver(host, cluster)));
             }
         }

@@ -46,7 +46,7 @@ public final class SignedCertificatesChecked extends NamedStep {
                 .ifPresent(what -> files.computeIfAbsent(what, _ -> new ArrayList<>())
                         .add(OutsideAuthority.file(leaf, seen.host(), cluster, ".crt"))));
         var troubles = files.entrySet().stream()
-                .map(same -> same.getValue().get(0)
+                .map(same -> same.getValue().getFirst()
                         + (same.getValue().size() > 1
                                 ? " and " + (same.getValue().size() - 1) + " more"
                                 : "") + ": " + same.getKey())

@@ -66,7 +66,7 @@ public final class UnitCertificates {
                 own,
                 List.of(
                         cluster.endpoint().address(),
-                        IpFamily.of(cluster).get(0).apiService(),
+                        IpFamily.of(cluster).getFirst().apiService(),
                         "kubernetes",
                         "kubernetes.default",
                         "kubernetes.default.svc",

@@ -29,7 +29,7 @@ public final class UnitsExpired extends NamedStep implements MaintenanceStep {
     }
 
     private static LeafFiles own(UnitProgram program, Host host, Cluster cluster) {
-        return UnitCertificates.of(program, host, cluster).get(0);
+        return UnitCertificates.of(program, host, cluster).getFirst();
     }
 
     /** Without flanneld: pods keep their network while it waits for its turn. */

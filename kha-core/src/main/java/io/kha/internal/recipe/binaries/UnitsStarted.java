@@ -37,7 +37,7 @@ public record UnitsStarted(StepId stepId, String title, List<UnitProgram> progra
     private Decision decide(Seen seen, Fleet fleet, boolean known) {
         var all = HostUnit.of(programs, seen.host(), fleet);
         // A first start may have ended at a bad setting of a program that the missing ones need.
-        var first = !seen.unit(all.get(all.size() - 1).program().unit()).exists();
+        var first = !seen.unit(all.getLast().program().unit()).exists();
         var off = all.stream().filter(unit -> first || unit.isOff(seen)).toList();
         var older = off.stream()
                 .filter(unit -> !first && Pending.unitUpgrade(unit.program(), seen, fleet.cluster()))
@@ -51,7 +51,7 @@ public record UnitsStarted(StepId stepId, String title, List<UnitProgram> progra
             ops.addAll(HostUnit.ops(others, seen, known));
         }
         if (!ops.isEmpty() && programs.equals(UnitProgram.NODE)) {
-            ops.add(0, EndpointReached.await(fleet.cluster()));
+            ops.addFirst(EndpointReached.await(fleet.cluster()));
         }
         return Decision.of(
                 "not running: "

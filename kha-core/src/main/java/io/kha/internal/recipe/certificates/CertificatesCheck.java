@@ -134,7 +134,7 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
 
     /** One finding for a host's certificates with the same remedy. {@link ExpiredCertificates} merges its own across hosts. */
     private static List<Symptom> merged(List<Symptom> alike, Fleet fleet) {
-        var first = alike.get(0);
+        var first = alike.getFirst();
         if (alike.size() == 1 || first.is(Sign.EXPIRED)) {
             return alike;
         }

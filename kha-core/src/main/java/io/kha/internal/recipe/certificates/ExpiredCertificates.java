@@ -53,7 +53,7 @@ public final class ExpiredCertificates {
                                         " first, then verify again"),
                                 cluster.wording())
                         : symptom);
-        var what = expired.size() == 1 ? expired.get(0).what() : expired.size() + " certificates have expired";
+        var what = expired.size() == 1 ? expired.getFirst().what() : expired.size() + " certificates have expired";
         var first =
                 symptoms.stream().filter(it -> it.is(Sign.EXPIRED)).findFirst().orElseThrow();
         var root = new Symptom(merged(), Sign.EXPIRED)
@@ -75,7 +75,7 @@ public final class ExpiredCertificates {
     }
 
     private Finding merged() {
-        var first = expired.get(0);
+        var first = expired.getFirst();
         if (expired.size() == 1) {
             return first;
         }

@@ -37,7 +37,7 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
     private static final Unfinished UNFINISHED = new Unfinished("expired-kubelet");
     public static final List<Read.Certificates> CLIENT = List.of(
             new Read.Certificates(PKI + "kubelet-client-current.pem"), new Read.Certificates(Roles.KUBELET.path()));
-    private static final Read.File CURRENT = Read.file(CLIENT.get(0).path());
+    private static final Read.File CURRENT = Read.file(CLIENT.getFirst().path());
     private static final Read.Certificates SERVER = new Read.Certificates(PKI + "kubelet-server-current.pem");
     private static final Read.Certificates SELF_SIGNED = new Read.Certificates(PKI + "kubelet.crt");
 
@@ -103,7 +103,7 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
 
     /** The kubelet does not flush a certificate that it has rotated. */
     private static Optional<String> damaged(Seen seen) {
-        return Settled.get(seen, CLIENT.get(0))
+        return Settled.get(seen, CLIENT.getFirst())
                 .filter(pem -> seen.get(CURRENT).exists() && Expiry.of(pem).isEmpty())
                 .map(_ -> "the kubelet's certificate is half written, as after a power cut");
     }
@@ -111,7 +111,7 @@ public final class KubeletExpired extends FixedReadsStep implements MaintenanceS
     /** A kubelet signs its serving certificate with a CA that it names HOST-ca@TIME. */
     private static boolean isKubeletsOwn(String pem) {
         return CertificateText.read(pem)
-                .get(0)
+                .getFirst()
                 .getIssuerX500Principal()
                 .getName()
                 .contains("-ca@");

@@ -53,7 +53,7 @@ public record Units(Cluster cluster) implements Components {
     @Override
     public List<String> units(Host host) {
         var units = new ArrayList<String>();
-        HostUnit.programs(host, cluster).forEach(program -> units.add(0, program.unit()));
+        HostUnit.programs(host, cluster).forEach(program -> units.addFirst(program.unit()));
         return units;
     }
 

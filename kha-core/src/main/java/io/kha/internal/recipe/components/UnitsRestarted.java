@@ -72,7 +72,7 @@ public record UnitsRestarted(StepId stepId, String title, List<UnitProgram> prog
     }
 
     private Unfinished unfinished() {
-        return marker(programs.get(0));
+        return marker(programs.getFirst());
     }
 
     /** The marker of the step whose first program this is. */
@@ -138,7 +138,7 @@ public record UnitsRestarted(StepId stepId, String title, List<UnitProgram> prog
 
     /** What healthy programs have to show beyond that. A node that was not Ready before may be waiting for its network. */
     private static List<Op> atWork(List<HostUnit> units, Seen seen, boolean interrupted) {
-        var first = units.get(0);
+        var first = units.getFirst();
         return switch (first.program()) {
             case APISERVER ->
                 units.stream().skip(1).map(unit -> unit.health().awaitLeader()).toList();

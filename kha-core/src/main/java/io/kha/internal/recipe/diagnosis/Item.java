@@ -50,7 +50,7 @@ public record Item(String name, Kind kind, List<String> subject, int size) {
 
     /** The state of the command that an item of the kind {@link Kind#RUN} is the output of. */
     public Read.Run run() {
-        var parts = subject.get(0).split("/", -1);
+        var parts = subject.getFirst().split("/", -1);
         return new Read.Run(parts[parts.length - 2]);
     }
 

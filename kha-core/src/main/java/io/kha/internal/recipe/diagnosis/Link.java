@@ -53,6 +53,6 @@ public record Link(Host from, Host to, String source, String target, List<Need> 
 
     /** Whether packets of all sizes are sent for a need: for the first TCP port, and for tunnels, whose ports take any packet. */
     boolean measures(Need need) {
-        return (need.vital() && need.protocol() == NeededTraffic.UDP) || need.equals(needs.get(0));
+        return (need.vital() && need.protocol() == NeededTraffic.UDP) || need.equals(needs.getFirst());
     }
 }

@@ -71,7 +71,7 @@ record Baseline(
                         fleet,
                         Baseline.class,
                         () -> YamlTrees.read(
-                                KubeadmDocuments.init(cluster, cluster.masters().get(0), "")))
+                                KubeadmDocuments.init(cluster, cluster.masters().getFirst(), "")))
                 .stream()
                 .filter(document -> asText(document.path("kind")).equals(kind))
                 .findFirst()

@@ -42,7 +42,7 @@ final class Credentials implements Comparison {
         }
         return scope.cluster().masters().contains(scope.host())
                 ? Lists.<Read<?>>concat(CAS, List.of(FIELDS, RotationNote.READ))
-                : List.of(FIELDS, CAS.get(0));
+                : List.of(FIELDS, CAS.getFirst());
     }
 
     @Override
@@ -78,7 +78,7 @@ final class Credentials implements Comparison {
                         .filter(_ -> !isServer(value, fleet.cluster())
                                 && OwnFiles.applied(seen, fleet).isPresent());
             case "certificate-authority-data" -> {
-                var own = certificates(seen.get(CAS.get(0)));
+                var own = certificates(seen.get(CAS.getFirst()));
                 // A CA's certificate may have been extended with the same key.
                 boolean trusts = certificates(Kubeconfig.authority(Secret.of(key + ": " + value))
                                 .orElse(""))
@@ -103,7 +103,7 @@ final class Credentials implements Comparison {
         var chain = certificates(Known.orElse(() -> seen.get(new Read.Certificates(file.path())), ""));
         var cas = certificates(
                 seen.get(CAS.get(file.name().contains("etcd") ? 2 : file.name().contains("proxy") ? 1 : 0)));
-        return chain.size() == 1 && !cas.isEmpty() && cas.stream().noneMatch(ca -> signed(ca, chain.get(0)));
+        return chain.size() == 1 && !cas.isEmpty() && cas.stream().noneMatch(ca -> signed(ca, chain.getFirst()));
     }
 
     private static List<X509Certificate> certificates(String pem) {

@@ -95,7 +95,7 @@ final class KubeletOverrides implements Comparison {
                 }
             });
         }
-        var flags = Documents.flags(List.of(parts.get(0).strip().split("\t", -1)));
+        var flags = Documents.flags(List.of(parts.getFirst().strip().split("\t", -1)));
         // Those in kubeadm's file are the definition's own, or count as edits of that file.
         new NodeFiles(seen).flagSettings().values().forEach((flag, value) -> flags.remove(flag.substring(2), value));
         flags.forEach((flag, value) -> fields.properties().stream()

@@ -252,7 +252,8 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         if (name.startsWith("--")) {
             var values = pod.values(name.substring(2));
             var portable = Release.of(fleet.cluster()).takesPatches();
-            var value = portable ? OwnUrls.portable(name.substring(2), values.get(0), seen.host()) : values.get(0);
+            var value =
+                    portable ? OwnUrls.portable(name.substring(2), values.getFirst(), seen.host()) : values.getFirst();
             var flag = SecretRule.maskedTree(Edit.below(value, name.substring(2)));
             return Optional.of(key.map(it -> Edit.below(flag, "kubeadm", "extraArgs", it))
                             .orElse(Edit.below(flag, "etcd", "extraArgs")))

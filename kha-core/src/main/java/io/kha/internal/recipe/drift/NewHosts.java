@@ -63,7 +63,7 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
     /** Those that the new hosts replace, and those of their pool, or else of their role, or else any. */
     private List<Host> siblings() {
         var cluster = fleet.cluster();
-        var first = hosts.get(0);
+        var first = hosts.getFirst();
         var master = cluster.masters().contains(first);
         var joined = fleet.answering(Where.nodes(cluster)).stream()
                 .filter(host -> hasJoined(host, fleet, false))
@@ -116,7 +116,7 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
     /** The names of a node's settings that the new hosts do not get, each with its remedy. */
     private Map<String, Help> lacking(Host sibling) {
         var cluster = fleet.cluster();
-        var first = hosts.get(0);
+        var first = hosts.getFirst();
         var seen = fleet.seen(sibling);
         var all = new LinkedHashMap<String, Help>();
         if (EditsByHand.areCompared(first, cluster)) {
@@ -149,7 +149,7 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
 
     private Map<String, String> unsaid(Host host) {
         try {
-            return new HostSettings(fleet.seen(host)).unsaid(fleet.cluster(), hosts.get(0));
+            return new HostSettings(fleet.seen(host)).unsaid(fleet.cluster(), hosts.getFirst());
         } catch (UnknownRead u) {
             throw u.with(HostSettings.FURTHER);
         }

@@ -71,7 +71,7 @@ public final class AbsentProxiesNoted extends FixedReadsStep {
         var noted = masters.stream()
                 .flatMap(master -> master.text(NOTE).lines())
                 .map(line -> List.of(line.split(" ", -1)))
-                .filter(words -> words.size() > 1 && words.get(0).equals(node.name()))
+                .filter(words -> words.size() > 1 && words.getFirst().equals(node.name()))
                 .map(words -> words.subList(1, words.size()));
         return Stream.concat(noted, masters.stream().map(master -> NginxConfig.masters(master.text(NginxConfig.ALL))))
                 .filter(known -> !known.isEmpty())

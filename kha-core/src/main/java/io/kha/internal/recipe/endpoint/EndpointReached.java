@@ -85,7 +85,7 @@ public final class EndpointReached extends NamedCheck implements NeedsControlPla
             return Optional.empty();
         }
         var owner = nodes.stream().filter(it -> it.address().equals(address)).findFirst();
-        var host = owner.orElse(nodes.get(0));
+        var host = owner.orElse(nodes.getFirst());
         // No firewall is between a host and itself, but the plan may start an apiserver or a service there.
         boolean sure = owner.isPresent()
                 && endpoint.port() != cluster.kubeadm().bindPort()

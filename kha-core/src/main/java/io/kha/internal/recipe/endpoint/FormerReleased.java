@@ -117,7 +117,7 @@ public final class FormerReleased extends NamedStep implements MaintenanceStep {
                 && seen.get(new Read.Container(NginxRuns.NAME)).exists();
         var ops = new ArrayList<>(stopped(seen, cluster, units, container));
         files.forEach(path -> ops.add(new Op.Remove(path)));
-        ops.add(new Op.Unit(units.get(0), Op.Unit.Action.RELOAD));
+        ops.add(new Op.Unit(units.getFirst(), Op.Unit.Action.RELOAD));
         configs.forEach(path -> ops.add(new Op.Remove(path))); // last, because they show that this work is due
         return ops;
     }

@@ -233,7 +233,7 @@ public final class KeepalivedRuns extends NamedStep implements NamedStep.Restori
                             .and(Help.command(seen.host(), "systemctl disable --now keepalived"))
                             .and(Help.manual(" and remove the file")));
         }
-        if (seen.host().equals(fleet.cluster().masters().get(0))
+        if (seen.host().equals(fleet.cluster().masters().getFirst())
                 && VipTaken.keepsMastersOut(PlannedFleet.advisory(fleet))) {
             return Decision.refused("endpoint", VipTaken.byStranger(fleet.cluster()), VipTaken.REMEDY);
         }

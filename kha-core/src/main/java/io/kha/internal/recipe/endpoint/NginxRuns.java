@@ -155,8 +155,7 @@ public final class NginxRuns extends NamedStep {
                 .anyMatch(op -> op instanceof Op.WriteFile w && w.path().equals(CONFIG));
         // nginx needs the lists to start; later they are kept with kha-apiservers.
         if ((config && starts(ops)) || !seen.file(ReadyApiservers.LIST).exists()) {
-            ops.add(
-                    0,
+            ops.addFirst(
                     NeededOps.written(ReadyApiservers.LIST, "0644", Content.of(ReadyApiservers.all(cluster, masters))));
         }
         if (Balancer.onEveryNode(cluster)
@@ -215,7 +214,7 @@ public final class NginxRuns extends NamedStep {
                 && !seen.unit(PACKAGES.unit()).isActive()
                 && !PACKAGES.isDisabled(seen)) {
             // The package was installed just now, and its own unit would serve a welcome page from the next boot on.
-            ops.add(0, new Op.Unit(PACKAGES.unit(), Op.Unit.Action.DISABLE));
+            ops.addFirst(new Op.Unit(PACKAGES.unit(), Op.Unit.Action.DISABLE));
         }
         return ops;
     }

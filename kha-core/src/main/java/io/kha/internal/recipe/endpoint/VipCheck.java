@@ -92,7 +92,9 @@ public final class VipCheck extends NamedCheck implements NeedsControlPlane {
         silent.addAll(untold);
         if (holders.isEmpty() && !silent.isEmpty()) {
             findings.add(warning(
-                    untold.isEmpty() ? silent.get(0).name() : "", // a report tells it together with that host's silence
+                    untold.isEmpty()
+                            ? silent.getFirst().name()
+                            : "", // a report tells it together with that host's silence
                     "the VIP " + address + " is on none of the masters that kha could check",
                     "check these masters, because one of them may have the VIP: " + silent));
         } else if (holders.isEmpty() && VipTaken.isAnswered(fleet)) {

@@ -35,7 +35,7 @@ public final class VipTaken {
     }
 
     static List<Read<?>> reads(Scope scope) {
-        return scope.host().equals(scope.cluster().masters().get(0)) ? List.of(read(scope.cluster())) : List.of();
+        return scope.host().equals(scope.cluster().masters().getFirst()) ? List.of(read(scope.cluster())) : List.of();
     }
 
     /** Whether no master has been given the VIP yet, and they would compete for it with another host. */
@@ -55,7 +55,7 @@ public final class VipTaken {
     }
 
     static boolean isAnswered(Fleet fleet) {
-        return fleet.seen(fleet.cluster().masters().get(0))
+        return fleet.seen(fleet.cluster().masters().getFirst())
                 .get(read(fleet.cluster()))
                 .out()
                 .startsWith(NAME);

@@ -90,7 +90,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
             if (!members.contains(host)) {
                 findings.add(
                         error(fleet, host.name(), "the host has not joined etcd yet", Remedy.APPLY.as("apply a plan")));
-                signs.put(findings.get(findings.size() - 1), Sign.DIFFERS);
+                signs.put(findings.getLast(), Sign.DIFFERS);
                 continue;
             }
             var seen = fleet.seen(host);
@@ -104,7 +104,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
             var removed = EtcdDataChecked.removed(seen, fleet);
             if (removed.isPresent()) {
                 findings.add(IdentityCheck.finding(ID, removed.get(), fleet));
-                signs.put(findings.get(findings.size() - 1), Sign.REMOVED_MEMBER);
+                signs.put(findings.getLast(), Sign.REMOVED_MEMBER);
                 members.remove(host);
                 continue;
             }
@@ -113,7 +113,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
             if (!unknown.isEmpty()) {
                 strangers.putAll(unknown);
                 findings.add(strangers(host, member.membership(seen), fleet));
-                signs.put(findings.get(findings.size() - 1), Sign.DIFFERS);
+                signs.put(findings.getLast(), Sign.DIFFERS);
             }
             var health = seen.get(member.healthRead());
             var status = EtcdStatus.of(seen.get(member.statusRead()));
@@ -182,7 +182,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
             var silent = Repairs.away(members, fleet);
             // While etcd works, a report tells this together with the silence that is its only cause.
             var host = healthy > 0 && !silent.isEmpty() && healthy + silent.size() == members.size()
-                    ? silent.get(0).name()
+                    ? silent.getFirst().name()
                     : "";
             boolean lost = healthy == 0;
             var starting = unhealthy.keySet().stream()

@@ -35,7 +35,7 @@ public final class LeavingMembersRemoved extends NamedStep implements Maintenanc
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var staying = fleet.answering(cluster.etcdMembers());
-        if (!staying.get(0).equals(seen.host())) {
+        if (!staying.getFirst().equals(seen.host())) {
             return Decision.satisfied();
         }
         var list = EtcdJoined.membership(staying, fleet);

@@ -123,7 +123,7 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
                                         "if lost for good, ",
                                         SurvivingMembers.cannotBeSaved(fleet)
                                                 ? "see below"
-                                                : Help.of("begin with ", Remedy.BACKUP_FROM.of(survivors.get(0)))),
+                                                : Help.of("begin with ", Remedy.BACKUP_FROM.of(survivors.getFirst()))),
                         cluster.wording());
     }
 
@@ -142,7 +142,7 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
     private String[] details(String margin) {
         var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
         var details = new ArrayList<>(List.of(margin));
-        alike().forEach(same -> details.add(on(same) + " " + same.get(0).what()));
+        alike().forEach(same -> details.add(on(same) + " " + same.getFirst().what()));
         if (Repairs.regainAccess(silent, fleet).isPresent()) {
             details.add(Repairs.absence(silent, fleet));
         } else if (!silent.isEmpty()) {
@@ -176,7 +176,7 @@ record NoQuorum(Fleet fleet, List<Finding> dataless, Map<String, String> unhealt
         }
         if (!dataless.isEmpty()) { // no advice to restore where a mount may do
             return alike().stream()
-                    .map(same -> Help.of(on(same) + ": ", Reported.help(fleet, same.get(0))))
+                    .map(same -> Help.of(on(same) + ": ", Reported.help(fleet, same.getFirst())))
                     .reduce(Help.NONE, Help::or);
         }
         var faults = StartFault.ofMembers(fleet).keySet();

@@ -128,7 +128,7 @@ public record EtcdMembership(
                 .entrySet()
                 .stream()
                 .filter(member -> !learners.contains(new BigInteger(member.getKey(), 16).toString()))
-                .map(member -> member.getValue().get(0))
+                .map(member -> member.getValue().getFirst())
                 .toList();
     }
 

@@ -175,7 +175,7 @@ public final class EtcdProgram extends NamedStep {
                     fleet,
                     seen.host().name(),
                     "the host has no etcd, and the repositories of "
-                            + distribution.ids().get(0) + " have none",
+                            + distribution.ids().getFirst() + " have none",
                     Help.of("provide the etcd binaries: ", Remedy.ETCD_PROGRAMS, orAnImage(fleet.cluster())));
         }
         var version = version(seen, fleet);
@@ -204,7 +204,7 @@ public final class EtcdProgram extends NamedStep {
                                         ? Help.alternative("; ", "or let kha download it: `downloads: {}`")
                                         : Help.NONE)));
             }
-            ops.add(0, new Op.Remove(NextEtcdSent.PATH));
+            ops.addFirst(new Op.Remove(NextEtcdSent.PATH));
         }
         var reason = ops.isEmpty() && packages.isEmpty()
                 ? "the package's own etcd unit would start too"

@@ -122,7 +122,7 @@ public record Etcdctl(Cluster cluster, List<String> program) {
         return Lists.only(Op.Exec.class, ops).stream()
                 .filter(exec ->
                         HostScript.subjects("etcd-member", List.of(exec)).contains("remove"))
-                .map(exec -> exec.argv().get(exec.argv().size() - 1))
+                .map(exec -> exec.argv().getLast())
                 .toList();
     }
 

@@ -202,8 +202,8 @@ public final class SurvivingMembers {
                 : Help.of(Remedy.FORGET.of(silent), " or put clean hosts in their place");
         var others = survivors.subList(1, survivors.size());
         var newer = Help.NONE.line(", ", "which reports whether one of " + others + " has newer data");
-        return first.orAfter(". ", "If not, ", keepOff, "save the data of the surviving member " + survivors.get(0))
-                .and(" with ", Remedy.BACKUP_FROM.of(survivors.get(0)), newer.when(!others.isEmpty()))
+        return first.orAfter(". ", "If not, ", keepOff, "save the data of the surviving member " + survivors.getFirst())
+                .and(" with ", Remedy.BACKUP_FROM.of(survivors.getFirst()), newer.when(!others.isEmpty()))
                 .and(Help.NONE.line(", ", edit).when(!silent.isEmpty()))
                 .and(Known.orElse(() -> unfinishedEdits(PlannedFleet.advisory(fleet)), Help.NONE))
                 .line(", ", "then ", Remedy.RESTORE.run());

@@ -28,8 +28,9 @@ public final class PodAdmission {
     public PodAdmission(Cluster cluster) {
         this.cluster = cluster;
         if (cluster.hardening().isPresent()) {
-            var plugins =
-                    YamlTrees.read(cluster.kubeadm().admissionConfig()).get(0).path("plugins");
+            var plugins = YamlTrees.read(cluster.kubeadm().admissionConfig())
+                    .getFirst()
+                    .path("plugins");
             plugins.path(plugins.size() - 1) // the hardening adds its own last
                     .at("/configuration/exemptions/namespaces")
                     .forEach(name -> own.put(asText(name), PodSecurity.PRIVILEGED));

@@ -49,7 +49,7 @@ public final class ClosedPorts {
         var traffic = NeededTraffic.ofServers(cluster);
         var ports = Where.mastersAndEtcd(cluster).stream()
                 .flatMap(other -> traffic
-                        .between(host, other, IpFamily.of(cluster).get(0))
+                        .between(host, other, IpFamily.of(cluster).getFirst())
                         .stream()
                         .flatMap(need -> Stream.of(other.address(), String.valueOf(need.port()))))
                 .toList();

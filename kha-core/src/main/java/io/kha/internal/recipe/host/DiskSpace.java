@@ -65,7 +65,7 @@ final class DiskSpace {
     /** Refuses a new host whose disks cannot take what the build brings. */
     static Optional<Decision> ofNewHost(Seen seen, Cluster cluster) {
         var disks = ofData(seen, cluster);
-        var images = disks.get(0);
+        var images = disks.getFirst();
         return Where.isNode(cluster, seen.host()) && images.freeMib() < NEW_NODE_MIB
                 ? Optional.of(Decision.refused(
                         seen.host().name(),
@@ -76,7 +76,7 @@ final class DiskSpace {
 
     /** Warns of a new node that can be built, but has little room for pods. */
     static Optional<Problem> warning(Seen seen, Cluster cluster) {
-        var images = ofData(seen, cluster).get(0);
+        var images = ofData(seen, cluster).getFirst();
         boolean evicts = !cluster.node(seen.host()).kubelet().containsKey("evictionHard")
                 && (images.freeMib() - BUILD_MIB) * 100 < images.sizeMib() * EVICTS_BELOW_PERCENT;
         if (images.freeMib() < NEW_NODE_MIB || (images.freeMib() >= ADVISED_MIB && !evicts)) {

@@ -74,7 +74,7 @@ public final class HostAddress extends NamedStep {
                 "the host does not have the address " + host.address()
                         + name.map(" of "::concat).orElse("") + "; found: "
                         + (others.isEmpty() ? "none" : String.join(", ", others)),
-                ownAddress(host, name.orElse(host.address()), others.isEmpty() ? "10.0.0.11" : others.get(0)));
+                ownAddress(host, name.orElse(host.address()), others.isEmpty() ? "10.0.0.11" : others.getFirst()));
     }
 
     private static Decision lacks(Host host, String second, HostAddresses addresses) {

@@ -123,7 +123,7 @@ public final class HostNames extends NamedStep {
 
     private static List<Op> inTemplates(Seen seen, List<Host> hosts, Map<String, String> names) {
         var templates = templates(seen);
-        var used = templates.get(0);
+        var used = templates.getFirst();
         var ops = new ArrayList<Op>();
         for (var path : templates) {
             var source = seen.text(path);

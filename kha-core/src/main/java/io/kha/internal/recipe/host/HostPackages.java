@@ -96,7 +96,7 @@ public final class HostPackages extends NamedStep {
         if (distribution.isTooOld()) {
             return Decision.refused(
                     seen.host().name(),
-                    "the host runs " + distribution.ids().get(0) + " " + distribution.version()
+                    "the host runs " + distribution.ids().getFirst() + " " + distribution.version()
                             + ", whose systemd 219 lacks features that kha needs",
                     "use a host with release 8 or later of the RHEL family");
         }

@@ -90,7 +90,7 @@ public final class NewHostUpdated extends NamedStep {
                     seen, frozen.path(), distribution.dockerRepository().text()));
         }
         var yum = new ArrayList<>(List.of("yum"));
-        if (distribution.ids().get(0).equals("amzn")
+        if (distribution.ids().getFirst().equals("amzn")
                 && !seen.get(CHOSEN_RELEASE).exists()) {
             yum.add("--releasever=latest");
         }

@@ -48,7 +48,7 @@ public record ClusterIdentity(List<String> lineage, Set<String> authorities) {
                 seen,
                 List.of(ClusterIdentity.class, seen.host()),
                 texts,
-                all -> of(all.get(0), all.stream().skip(1)));
+                all -> of(all.getFirst(), all.stream().skip(1)));
     }
 
     public static ClusterIdentity of(String lineage, Stream<String> authorities) {

@@ -79,9 +79,9 @@ public final class FoundingAllowed extends FixedReadsStep {
         if (nodes.isEmpty() || hasKeysForExistingEtcd(fleet)) {
             return Decision.satisfied();
         }
-        var server = Known.asked(() -> Roles.server(fleet.seen(nodes.get(0)), Roles.KUBELET))
+        var server = Known.asked(() -> Roles.server(fleet.seen(nodes.getFirst()), Roles.KUBELET))
                 .flatMap(found -> found)
-                .map(found -> nodes.get(0) + " uses the API server " + found + ". ");
+                .map(found -> nodes.getFirst() + " uses the API server " + found + ". ");
         return Reported.refused(
                 fleet,
                 "new cluster",

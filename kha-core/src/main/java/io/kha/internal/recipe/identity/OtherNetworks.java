@@ -132,7 +132,7 @@ public final class OtherNetworks {
                         Reported.refused(
                                 fleet,
                                 seen.host().name(),
-                                "the cluster runs the network " + running.get(0)
+                                "the cluster runs the network " + running.getFirst()
                                         + ", and the definition has another, so pods would lose their network",
                                 Help.of("keep the running network in the definition")
                                         .or("or rebuild the cluster after ", Remedy.RESET_CLUSTER)

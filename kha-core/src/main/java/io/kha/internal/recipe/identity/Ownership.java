@@ -140,7 +140,7 @@ public final class Ownership {
     /** Refuses masters of several clusters, because then nothing tells which cluster is meant. */
     public Optional<Decision.Refused> mixedMasters() {
         var masters = masters();
-        if (masters.stream().noneMatch(master -> of(master).differsFrom(of(masters.get(0))))) {
+        if (masters.stream().noneMatch(master -> of(master).differsFrom(of(masters.getFirst())))) {
             return Optional.empty();
         }
         return Optional.of(new Decision.Refused(
@@ -163,14 +163,14 @@ public final class Ownership {
         if (masters.isEmpty() || masters.size() == cluster.masters().size()) {
             return Optional.empty();
         }
-        var others = known(masters.get(0));
+        var others = known(masters.getFirst());
         masters.forEach(master -> others.remove(master.address()));
         var unknown = undefined(others);
         return unknown.isEmpty() || (!strictly && unknown.size() < others.size())
                 ? Optional.empty()
                 : Optional.of(Reported.refused(
                         planned,
-                        masters.get(0).name(),
+                        masters.getFirst().name(),
                         "of the definition's masters, only " + masters
                                 + " belong to a cluster, and that cluster has hosts which the definition lacks",
                         String.join(", ", unknown) + ". It may be another cluster named " + cluster.name(),
@@ -219,7 +219,7 @@ public final class Ownership {
         if (masters.isEmpty()
                 || mixedMasters().isPresent()
                 || !hasName(host, fleet)
-                || !of(host).differsFrom(of(masters.get(0)))) {
+                || !of(host).differsFrom(of(masters.getFirst()))) {
             return false;
         }
         var known = known(host);
@@ -237,7 +237,7 @@ public final class Ownership {
         if (masters.isEmpty()) {
             return isInUse(host) ? undescribed(host) : Optional.empty();
         }
-        var ours = of(masters.get(0));
+        var ours = of(masters.getFirst());
         return mixedMasters()
                 .or(() -> reusedMasters(false))
                 .or(() -> !of(host).differsFrom(ours)

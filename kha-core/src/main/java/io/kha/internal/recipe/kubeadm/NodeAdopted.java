@@ -99,11 +99,11 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
                 master
                         ? Disagreements.ofCluster(FoundCluster.of(api), cluster, masters)
                         : Disagreements.ofWorker(api, host));
-        against.addAll(Disagreements.ofNode(cluster, new NodeFiles(seen), masters.get(0)));
-        if (ClusterIdentity.of(seen).differsFrom(new Ownership(fleet).of(existing.get(0)))) {
+        against.addAll(Disagreements.ofNode(cluster, new NodeFiles(seen), masters.getFirst()));
+        if (ClusterIdentity.of(seen).differsFrom(new Ownership(fleet).of(existing.getFirst()))) {
             return Decision.refused(
                     host.name(),
-                    "the node trusts another CA than " + existing.get(0) + ", so it belongs to another cluster",
+                    "the node trusts another CA than " + existing.getFirst() + ", so it belongs to another cluster",
                     "take the host out of the definition");
         }
         if (!against.isEmpty()) {

@@ -98,7 +98,7 @@ public final class KubernetesPresent extends NamedStep {
             return Reported.refused(
                     fleet,
                     seen.host().name(),
-                    read.argv().get(0)
+                    read.argv().getFirst()
                             + (answer.ok() ? " is " + answer.out().strip() : " is not installed")
                             + ", but the definition needs v" + cluster.kubernetes()
                             + (answer.ok() ? rule(read, version(answer), cluster.kubernetes()) : ""),

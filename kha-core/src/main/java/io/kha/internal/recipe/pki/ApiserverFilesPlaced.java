@@ -71,6 +71,6 @@ public final class ApiserverFilesPlaced extends NamedStep {
                         .filter(defined::contains)
                         .findFirst()
                         .orElse(EncryptionConfig.PLAIN))
-                .orElse(defined.get(0));
+                .orElse(defined.getFirst());
     }
 }

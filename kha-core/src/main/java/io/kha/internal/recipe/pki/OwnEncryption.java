@@ -78,7 +78,7 @@ public final class OwnEncryption {
         var keys = new ArrayList<Key>();
         var documents = YamlTrees.ifReadable(new String(file, StandardCharsets.UTF_8));
         for (var entry :
-                documents.isEmpty() ? List.<JsonNode>of() : documents.get(0).path("resources")) {
+                documents.isEmpty() ? List.<JsonNode>of() : documents.getFirst().path("resources")) {
             for (var resource : entry.path("resources")) {
                 int first = keys.size();
                 for (var provider : entry.path("providers")) {

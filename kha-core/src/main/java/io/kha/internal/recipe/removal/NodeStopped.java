@@ -101,7 +101,7 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
         }
         // A node drains itself, which the API would refuse.
         if (evicts(host, fleet) && !KubeletExpired.hasExpired(seen, fleet) && !isCutOff(seen, fleet)) {
-            ops.add(0, DrainingStep.drain(host, cluster));
+            ops.addFirst(DrainingStep.drain(host, cluster));
             ops.addAll(0, DrainGates.before(cluster));
         }
         return DrainGates.decision("the kubelet is on", ops, cluster);

@@ -70,6 +70,6 @@ public final class RenewalRecipe {
     /** The programs that a host may run as units. The definition no longer tells the role of one that leaves. */
     static List<UnitProgram> programs(Host host, Cluster cluster) {
         return HostUnit.programs(
-                cluster.leaving().contains(host) ? cluster.masters().get(0) : host, cluster);
+                cluster.leaving().contains(host) ? cluster.masters().getFirst() : host, cluster);
     }
 }

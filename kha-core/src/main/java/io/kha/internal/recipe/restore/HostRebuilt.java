@@ -115,8 +115,10 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
         var running = FormerCluster.versions(fleet);
         var misfits = new Misfits(restore, fleet);
         if (running.size() == 1
-                && running.get(0).startsWith("1." + cluster.kubernetes().minor() + ".")
-                && wiped.stream().map(it -> misfits.reason(it, running.get(0))).anyMatch(Optional::isEmpty)) {
+                && running.getFirst().startsWith("1." + cluster.kubernetes().minor() + ".")
+                && wiped.stream()
+                        .map(it -> misfits.reason(it, running.getFirst()))
+                        .anyMatch(Optional::isEmpty)) {
             all.add(Reported.warning(
                     fleet,
                     "restore",
@@ -125,7 +127,7 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                             .detail(", ", "although their version could use the backup's data"),
                     Help.of(
                             "to keep them, restore with ",
-                            Remedy.SET_VERSION.of(running.get(0)),
+                            Remedy.SET_VERSION.of(running.getFirst()),
                             Remedy.RETRY.as(""))));
         }
         KubeletState.otherRoot(cluster)

@@ -188,7 +188,7 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
     public static Restore of(BackupContents contents, Content.Local snapshot, long bytes, Fleet fleet) {
         var cluster = fleet.cluster();
         var backup = Optional.of(new Unpacked(contents, snapshot, bytes));
-        var members = EtcdArguments.of(cluster, cluster.etcdMembers().get(0), cluster.etcdMembers(), false)
+        var members = EtcdArguments.of(cluster, cluster.etcdMembers().getFirst(), cluster.etcdMembers(), false)
                 .members();
         var prefix = TextDigest.of(snapshot.sha256() + members).substring(0, 12) + "-";
         var progress = new RestoreProgress(fleet);

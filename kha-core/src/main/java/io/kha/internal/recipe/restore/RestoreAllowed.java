@@ -47,13 +47,13 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
         return (inUse
                         ? otherCluster(host, ownership, fleet).or(() -> formerMembers(seen, fleet))
                         : Optional.<Decision>empty())
-                .or(() -> host.equals(fleet.cluster().masters().get(0)) ? formerMasters(fleet) : Optional.empty())
+                .or(() -> host.equals(fleet.cluster().masters().getFirst()) ? formerMasters(fleet) : Optional.empty())
                 .orElseGet(Decision::satisfied);
     }
 
     private Optional<Decision> otherCluster(Host host, Ownership ownership, Fleet fleet) {
         var has = ownership.of(host);
-        var first = ownership.witnesses().get(0);
+        var first = ownership.witnesses().getFirst();
         if (has.isNotFrom(backup)) {
             return Optional.of(otherBackup(host, ownership, backup, fleet));
         }

@@ -34,7 +34,10 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                 .anyMatch(
                         host -> ownership.of(host).isNotFrom(restore.contents().identity()))) {
             return Optional.of(RestoreAllowed.otherBackup(
-                    ownership.witnesses().get(0), ownership, restore.contents().identity(), fleet));
+                    ownership.witnesses().getFirst(),
+                    ownership,
+                    restore.contents().identity(),
+                    fleet));
         }
         var reasons = new RestoreReasons();
         missing(reasons);

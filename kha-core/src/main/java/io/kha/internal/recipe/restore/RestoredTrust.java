@@ -43,7 +43,7 @@ record RestoredTrust(Restore restore, Seen seen, Cluster cluster) {
         withOtherCas()
                 .forEach(path -> ops.add(NeededOps.written(path, seen.file(path).mode(), Content.of(saved(path)))));
         if ((!ops.isEmpty() || seen.file(MARKER).exists()) && Roles.isNode(seen)) {
-            ops.add(0, NeededOps.written(MARKER, "0644", Content.of("restore\n")));
+            ops.addFirst(NeededOps.written(MARKER, "0644", Content.of("restore\n")));
             ops.add(HostScript.of("restore-trust")
                     .with(UnitProgram.NODE.stream().map(UnitProgram::kubeconfig).toList())
                     .restarting(seen.host(), cluster)

@@ -83,7 +83,7 @@ record RotatedKey(Rotation.Key key) {
                 .map(fleet::seen)
                 .filter(this::isMade)
                 .findFirst()
-                .orElseGet(() -> fleet.seen(masters.get(0)));
+                .orElseGet(() -> fleet.seen(masters.getFirst()));
     }
 
     /** Whether the definition gives another authority than the one that the rotation has put aside. */
@@ -163,7 +163,7 @@ record RotatedKey(Rotation.Key key) {
                         .flatMap(ca -> ca.given(fleet.cluster()))
                         .map(given -> "the definition's CA "
                                 + CertificateText.read(CaFiles.read(given).certificate())
-                                        .get(0)
+                                        .getFirst()
                                         .getSubjectX500Principal())
                         .orElse("made by kha for this rotation"),
                 making -> {

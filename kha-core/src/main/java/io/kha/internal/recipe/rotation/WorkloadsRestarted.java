@@ -100,7 +100,7 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var lines = PodsListed.concerns(stage, fleet)
-                ? fleet.seen(fleet.cluster().masters().get(0))
+                ? fleet.seen(fleet.cluster().masters().getFirst())
                         .text(PodsListed.LIST.path())
                         .lines()
                         .toList()

@@ -190,8 +190,8 @@ public final class ContainerdNeed {
                 .map(project -> {
                     var has = sent.version(project, seen).orElseThrow();
                     return new Unfit(
-                            sent.missing(project, seen).get(0) + " is missing, and the definition's " + project + " "
-                                    + project.wanted(cluster) + " is older than the host's " + has,
+                            sent.missing(project, seen).getFirst() + " is missing, and the definition's " + project
+                                    + " " + project.wanted(cluster) + " is older than the host's " + has,
                             Remedy.DOWNLOAD_VERSION
                                     .of(project.toString(), has)
                                     .as("set the version of " + project + " in the definition's downloads to " + has

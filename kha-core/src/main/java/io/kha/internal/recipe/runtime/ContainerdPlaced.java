@@ -169,7 +169,7 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
         var wanted = project.wanted(cluster);
         return sent.version(project, seen)
                 .map(has -> has.equals(wanted)
-                        ? sent.differing(project, seen).get(0) + " is missing or differs"
+                        ? sent.differing(project, seen).getFirst() + " is missing or differs"
                         : "the host has " + project + " " + has + ", not " + wanted)
                 .orElse(project + " is not installed");
     }

@@ -163,8 +163,7 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
         return FleetCache.forRun(
                 fleet,
                 List.of(OF_DEFINITION, text),
-                () -> new TomlText(text)
-                        .set().stream().anyMatch(key -> OF_DEFINITION.contains(key.get(key.size() - 1))));
+                () -> new TomlText(text).set().stream().anyMatch(key -> OF_DEFINITION.contains(key.getLast())));
     }
 
     /** Writes what differs. Before that, a containerd that runs gets the note of its restart, and a copy of what may be taken back. */

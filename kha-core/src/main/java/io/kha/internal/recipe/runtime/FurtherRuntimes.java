@@ -57,7 +57,7 @@ final class FurtherRuntimes {
                     isDefault && !installs && what.startsWith("/") ? Problem.Severity.ERROR : Problem.Severity.WARNING,
                     seen.host().name(),
                     "the runtime " + name + " lacks its binary "
-                            + places(what).get(0).path()
+                            + places(what).getFirst().path()
                             + (installs ? "; unless a package of this plan brings it, " : ", so ")
                             + (isDefault ? "no new pod starts" : "pods of its RuntimeClass do not start"),
                     "correct system.containerd.runtimes, or install the binary, for example by system.packages"));

@@ -52,14 +52,14 @@ record SentPrograms(Map<String, Sent> byPath) {
 
     /** The version of a project that the host has. A program that somebody has replaced is asked. */
     Optional<Version> version(RuntimeProject project, Seen seen) {
-        var main = project.paths().get(0);
+        var main = project.paths().getFirst();
         var noted = Optional.ofNullable(byPath.get(main)).map(Sent::version);
         return isAsSent(main, seen) ? noted : project.told(seen).or(() -> noted);
     }
 
     /** Whether the noted containerd reads a configuration of format 4. */
     boolean hasFormat4() {
-        var sent = byPath.get(RuntimeProject.CONTAINERD.paths().get(0));
+        var sent = byPath.get(RuntimeProject.CONTAINERD.paths().getFirst());
         return sent != null && sent.version().atLeast(2, 3);
     }
 

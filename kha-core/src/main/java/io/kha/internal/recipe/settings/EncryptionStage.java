@@ -130,7 +130,7 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
         }
         var dropped = has.stream().filter(name -> !defined.contains(name)).toList();
         // An apiserver whose restart is open may still encrypt with another key than its file says.
-        if (dropped.contains(has.get(0))
+        if (dropped.contains(has.getFirst())
                 || (!dropped.isEmpty() && seen.get(FIRST.restart().read()).exists())) {
             return Decision.refused(
                     "kubeadm.encryptionKeys",
@@ -142,7 +142,7 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
         if (!dropped.isEmpty() && isFirstMaster(seen, fleet)) {
             ops.add(rewrite(seen, fleet));
         }
-        ops.addAll(change(has.get(0), seen, fleet));
+        ops.addAll(change(has.getFirst(), seen, fleet));
         return Decision.of("the keys are " + words(has) + ", not " + words(defined), ops);
     }
 
@@ -155,7 +155,7 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
 
     private Decision first(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var first = EncryptionConfig.names(cluster).get(0);
+        var first = EncryptionConfig.names(cluster).getFirst();
         var ops = new ArrayList<>(change(first, seen, fleet));
         if (ops.isEmpty()) {
             return Decision.satisfied();
@@ -172,7 +172,7 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
                     "the apiserver cannot be given the keys, because its settings are unknown",
                     "plan again when the API answers and no upgrade is due");
         }
-        ops.add(0, REWRITE.begin());
+        ops.addFirst(REWRITE.begin());
         return Decision.change("the apiserver does not encrypt with " + first + " yet", ops);
     }
 

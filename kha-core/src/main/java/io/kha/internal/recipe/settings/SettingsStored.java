@@ -113,7 +113,7 @@ public final class SettingsStored extends NamedStep implements MaintenanceStep {
                         .forEach(group -> running.addTo(stored, "kube-" + group));
                 // Later, etcd's flags have a step of their own.
                 if (stored.at("/etcd/local").isObject()
-                        && !masters.get(0).get(Ownership.CLAIM).exists()) {
+                        && !masters.getFirst().get(Ownership.CLAIM).exists()) {
                     running.addTo(stored, "etcd");
                 }
                 var names = Lists.stream(stored.at("/apiServer/certSANs"))

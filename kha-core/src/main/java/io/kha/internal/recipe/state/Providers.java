@@ -76,12 +76,12 @@ public final class Providers {
         var used = masters.stream()
                 .map(it -> Known.orElse(() -> new RunningSettings(now.seen(it), now.cluster()).endpoint(), defined))
                 .toList();
-        if (used.isEmpty() || used.contains(defined) || !used.get(0).matches(".+:\\d{1,5}")) {
+        if (used.isEmpty() || used.contains(defined) || !used.getFirst().matches(".+:\\d{1,5}")) {
             return Optional.empty();
         }
-        var address = used.get(0).replaceAll("\\[|]?:\\d+$", "");
-        var former = Endpoint.existing(address, Integer.parseInt(used.get(0).replaceFirst(".*:", "")));
-        var config = Known.orElse(() -> now.seen(masters.get(0)).text(Keepalived.CONFIG), "");
+        var address = used.getFirst().replaceAll("\\[|]?:\\d+$", "");
+        var former = Endpoint.existing(address, Integer.parseInt(used.getFirst().replaceFirst(".*:", "")));
+        var config = Known.orElse(() -> now.seen(masters.getFirst()).text(Keepalived.CONFIG), "");
         return Optional.of(new Providers(fleet, Keepalived.holds(config, address) ? Endpoint.vip(address) : former));
     }
 
@@ -135,7 +135,7 @@ public final class Providers {
         var defined = cluster.system().hosts().getOrDefault(name, name);
         var found = Ip.address(defined).isPresent()
                 ? defined
-                : seen.get(lookup(endpoint).get(0)).out();
+                : seen.get(lookup(endpoint).getFirst()).out();
         return found.lines()
                 .map(line -> Ip.canonical(line.replaceFirst("\\s.*", "")))
                 .filter(address -> !Ip.isLoopback(address))
@@ -151,7 +151,7 @@ public final class Providers {
                 .distinct()
                 .toList();
         return answers.size() == 1
-                ? answers.get(0)
+                ? answers.getFirst()
                 : Where.withLeaving(cluster).stream()
                         .filter(host -> host.name().equals(name))
                         .map(Host::address)

@@ -43,7 +43,7 @@ public final class Repairs {
         var cluster = fleet.cluster();
         return Reported.refused(
                 fleet,
-                among(out, cluster).isEmpty() ? out.get(0).name() : "outForRepair",
+                among(out, cluster).isEmpty() ? out.getFirst().name() : "outForRepair",
                 need + ", but " + absence(out, fleet),
                 wayBack(out, fleet));
     }
@@ -64,7 +64,7 @@ public final class Repairs {
                 || Pending.hasBegun(fleet)) {
             return Help.NONE;
         }
-        return Pending.manifestVersion(fleet.seen(Apiservers.existing(fleet).get(0)), cluster)
+        return Pending.manifestVersion(fleet.seen(Apiservers.existing(fleet).getFirst()), cluster)
                 .filter(running -> Known.asked(() -> ApiLists.clusterConfiguration(fleet))
                         .map(stored -> asText(Documents.first(stored).path("kubernetesVersion")))
                         .equals(Optional.of("v" + running)))
@@ -184,7 +184,7 @@ public final class Repairs {
                 ? otherwise.and(forget, ", then ", Remedy.RESTORE.run()).or(reset)
                 : otherwise.and(
                         "save the data with ",
-                        Remedy.BACKUP_FROM.of(survivors.get(0)),
+                        Remedy.BACKUP_FROM.of(survivors.getFirst()),
                         ", ",
                         forget,
                         ", then ",

@@ -122,7 +122,7 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
         var ops = new ArrayList<>(work(seen, fleet));
         if (Roles.isNode(seen)) {
             if (needsDrain(seen, fleet)) {
-                ops.add(0, drain(host, cluster));
+                ops.addFirst(drain(host, cluster));
             }
             if (cluster.binaries().isEmpty()) {
                 ops.add(KubeletRuns.STAYS_UP);

@@ -202,7 +202,7 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
 
     private static Help entryOf(JsonNode node, Host host) {
         var addresses = ApiLists.addresses(node);
-        var address = addresses.isEmpty() || addresses.contains(host.address()) ? host.address() : addresses.get(0);
+        var address = addresses.isEmpty() || addresses.contains(host.address()) ? host.address() : addresses.getFirst();
         return Help.of(
                 "give the leaving host its node's name and address, and keep any SSH settings that it had: ",
                 Remedy.NODE_HOST.of(ApiLists.name(node), address));

@@ -211,7 +211,7 @@ final class Forecast {
                     "the PDB lets " + (certain ? most : now) + " of its " + evicted.size()
                             + " pods there be evicted, and "
                             + lost.size() + " cannot run elsewhere: "
-                            + obstacle(lost.get(0)).words(),
+                            + obstacle(lost.getFirst()).words(),
                     Remedy.MAKE_ROOM
                             .as("add a node that can run the pods")
                             .or(Remedy.ALLOW_EVICTION.as(
@@ -262,7 +262,7 @@ final class Forecast {
             var goes = own.stream().anyMatch(pod -> drains.going().contains(pod.node));
             var what = Statement.of((own.size() == 1 ? "a pod" : own.size() + " pods") + " of " + workload + " on "
                             + Lists.few(nodes(own)) + (own.size() == 1 ? " fits" : " fit") + " on no other node")
-                    .detail(": ", obstacle(own.get(0)).words());
+                    .detail(": ", obstacle(own.getFirst()).words());
             var remedy = "first add a node that can run these pods, or "
                     + (goes
                             ? "scale the workload down. Otherwise they stay Pending, and the apply may stop to wait for them"

@@ -47,7 +47,7 @@ final class LabelIndex<T> {
                 .min(Comparator.comparingInt(
                         lists -> lists.stream().mapToInt(List::size).sum()))
                 .map(lists -> lists.size() == 1
-                        ? lists.get(0)
+                        ? lists.getFirst()
                         : lists.stream().flatMap(List::stream).toList())
                 .orElseGet(() -> get(namespace));
     }

@@ -162,8 +162,7 @@ final class OtherNodes {
             var affinities = affinities(pod);
             var candidates = affinities.isEmpty()
                     ? byLabel.candidates("", labels, labels).stream()
-                    : Lists.stream(affinities.get(affinities.size() - 1))
-                            .flatMap(term -> byLabel.candidates("", labels, term).stream());
+                    : Lists.stream(affinities.getLast()).flatMap(term -> byLabel.candidates("", labels, term).stream());
             var selected = candidates
                     .filter(node -> Budgets.hasLabels(labels, node)
                             && affinities.stream().allMatch(terms -> MarkLosses.selects(terms, node)))

@@ -122,14 +122,14 @@ public final class Webhooks {
             return Optional.of("its service " + service + " has no ready pod");
         }
         var guardsItself = nodes.size() == 1
-                && drained.contains(nodes.get(0))
+                && drained.contains(nodes.getFirst())
                 && hook.path("objectSelector").isEmpty()
                 && hook.path("matchConditions").isEmpty()
                 && ApiLists.items(fleet, NAMESPACES).stream()
                         .anyMatch(own -> ApiLists.name(own).equals(namespace)
                                 && Budgets.selects(hook.path("namespaceSelector"), own));
         return guardsItself
-                ? Optional.of("it runs only on " + nodes.get(0) + " and has to admit its own pods too")
+                ? Optional.of("it runs only on " + nodes.getFirst() + " and has to admit its own pods too")
                 : Optional.empty();
     }
 }

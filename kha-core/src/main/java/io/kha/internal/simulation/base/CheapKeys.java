@@ -32,10 +32,10 @@ public final class CheapKeys {
         if (with + 2 >= primes.size()) {
             primes.add(prime());
             with = 0;
-            return primes.size() < 2 ? next() : pair(primes.get(0), primes.get(primes.size() - 1));
+            return primes.size() < 2 ? next() : pair(primes.getFirst(), primes.getLast());
         }
         with++;
-        return pair(primes.get(with), primes.get(primes.size() - 1));
+        return pair(primes.get(with), primes.getLast());
     }
 
     /** With both of its first bits set, so that the product of two has all of its bits. */

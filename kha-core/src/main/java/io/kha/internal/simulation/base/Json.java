@@ -51,7 +51,7 @@ public final class Json {
         if (all.size() != 1) {
             throw new IllegalArgumentException("not one document but " + all.size());
         }
-        return all.get(0);
+        return all.getFirst();
     }
 
     /** The documents of a text that hold something. */

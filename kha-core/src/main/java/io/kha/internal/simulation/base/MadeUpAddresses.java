@@ -34,7 +34,7 @@ public final class MadeUpAddresses {
     private static Iterator<String> after(Stream<String> addresses, boolean six) {
         var given = addresses.toList();
         var taken = new HashSet<>(given);
-        var start = given.isEmpty() ? six ? "2001:2::10" : "198.18.0.10" : given.get(0);
+        var start = given.isEmpty() ? six ? "2001:2::10" : "198.18.0.10" : given.getFirst();
         return Stream.iterate(Ip.address(start).orElseThrow(), address -> address.increment(1))
                 .map(address -> address.toCanonicalString())
                 .filter(address -> !taken.contains(address) && !address.endsWith(".0") && !address.endsWith(".255"))

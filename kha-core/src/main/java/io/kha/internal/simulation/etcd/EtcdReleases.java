@@ -70,7 +70,7 @@ public final class EtcdReleases {
     }
 
     private static Engine engine(List<String> place) {
-        return place.get(0).equals("docker") ? Engine.DOCKER : Engine.CONTAINERD;
+        return place.getFirst().equals("docker") ? Engine.DOCKER : Engine.CONTAINERD;
     }
 
     /** {@code pull-etcd RUNTIME IMAGE VERSION REPOSITORY}. */

@@ -60,7 +60,7 @@ public final class Accounts {
                         : Program.failed(HostParts.of(host).files.hasUser(argv.get(2)) ? 0 : 2, ""));
         for (var program : List.of("groupadd", "useradd")) { // a simulated user and its group are one
             fleet.program(program, (host, argv, _) -> {
-                HostParts.of(host).files.addUser(argv.get(argv.size() - 1));
+                HostParts.of(host).files.addUser(argv.getLast());
                 return Program.ok("");
             });
         }
@@ -87,7 +87,7 @@ public final class Accounts {
 
     private static CommandAnswer change(SimulatedHost host, List<String> argv) {
         var words = argv.stream().skip(1).filter(word -> !word.startsWith("-")).toList();
-        var value = words.get(0);
+        var value = words.getFirst();
         var files = HostParts.of(host).files;
         var missing = false;
         for (var given : words.subList(1, words.size())) {
@@ -96,7 +96,7 @@ public final class Accounts {
                 var node = files.node(path);
                 if (node == null) {
                     missing = true;
-                } else if (argv.get(0).endsWith("chown")) {
+                } else if (argv.getFirst().endsWith("chown")) {
                     files.change(path, node.mode(), value);
                 } else if (value.equals("g+rX")) {
                     int mode = Integer.parseInt(node.mode(), 8) | (node.kind() == Kind.DIRECTORY ? 050 : 040);

@@ -38,7 +38,7 @@ public final class Containerd implements Daemon {
     @Override
     public void started(SimulatedHost host, Launch launch) {
         HostParts.of(host).containerd =
-                version("containerd", host.text(launch.argv().get(0)), USUAL);
+                version("containerd", host.text(launch.argv().getFirst()), USUAL);
     }
 
     @Override

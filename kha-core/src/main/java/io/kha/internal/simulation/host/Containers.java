@@ -193,16 +193,16 @@ public final class Containers {
 
     private static Launch launch(ContainerSpec spec) {
         var argv = new java.util.ArrayList<>(spec.command());
-        if (argv.isEmpty() || argv.get(0).startsWith("-")) {
-            argv.add(0, program(spec));
+        if (argv.isEmpty() || argv.getFirst().startsWith("-")) {
+            argv.addFirst(program(spec));
         }
         return new Launch(spec.name(), argv, Map.of(), spec.mounts(), true);
     }
 
     /** The command's program, or what the image is called. */
     private static String program(ContainerSpec spec) {
-        if (!spec.command().isEmpty() && !spec.command().get(0).startsWith("-")) {
-            return spec.command().get(0);
+        if (!spec.command().isEmpty() && !spec.command().getFirst().startsWith("-")) {
+            return spec.command().getFirst();
         }
         var image = spec.image().substring(spec.image().lastIndexOf('/') + 1);
         return image.replaceFirst("[:@].*", "");

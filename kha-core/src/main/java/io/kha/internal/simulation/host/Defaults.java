@@ -28,8 +28,8 @@ public final class Defaults {
         fleet.program(
                 "modprobe",
                 (host, argv, _) -> argv.contains("--verbose")
-                        ? HostParts.of(host).kernel.toLoad(argv.get(argv.size() - 1))
-                        : Program.failed(HostParts.of(host).kernel.has(argv.get(argv.size() - 1)) ? 0 : 1, ""));
+                        ? HostParts.of(host).kernel.toLoad(argv.getLast())
+                        : Program.failed(HostParts.of(host).kernel.has(argv.getLast()) ? 0 : 1, ""));
         fleet.program("yum", (_, _, _) -> Program.ok("Complete!\n"));
         Accounts.register(fleet);
         fleet.program("grep", Defaults::grep);
@@ -71,7 +71,7 @@ public final class Defaults {
         if (!host.installed("curl").installed()) {
             return Program.failed(CommandAnswer.NO_PROGRAM, "curl: command not found\n");
         }
-        var url = argv.get(argv.size() - 1);
+        var url = argv.getLast();
         int end = url.indexOf("/.well-known/openid-configuration");
         return end < 0
                 ? Program.failed(6, "curl: (6) Could not resolve host\n")
@@ -186,10 +186,10 @@ public final class Defaults {
             return text.isEmpty() ? Program.failed(1, "No files found for " + argv.get(2) + ".\n") : Program.ok(text);
         }
         if (argv.get(1).equals("show") && String.join(" ", argv).contains("InactiveExitTimestampMonotonic")) {
-            return Program.ok(HostParts.of(host).units.shown(argv.get(argv.size() - 1)));
+            return Program.ok(HostParts.of(host).units.shown(argv.getLast()));
         }
         if (argv.get(1).equals("show")) {
-            var unit = argv.get(argv.size() - 1);
+            var unit = argv.getLast();
             var lines =
                     Stream.ofNullable(HostParts.of(host).units.definition(unit)).flatMap(String::lines);
             return Program.ok(Stream.concat(
@@ -198,7 +198,7 @@ public final class Defaults {
                     .collect(Collectors.joining("\n", "", "\n")));
         }
         if (argv.get(1).equals("restart")) {
-            HostParts.of(host).units.restart(argv.get(argv.size() - 1), false);
+            HostParts.of(host).units.restart(argv.getLast(), false);
             return Program.ok("");
         }
         if (List.of("stop", "reset-failed").contains(argv.get(1)) && argv.get(2).endsWith(".*")) {
@@ -215,7 +215,7 @@ public final class Defaults {
         if (!argv.get(1).equals("is-active")) {
             return unknown(argv);
         }
-        var active = host.unit(argv.get(argv.size() - 1)).active();
+        var active = host.unit(argv.getLast()).active();
         return new CommandAnswer(active.equals("active") ? 0 : 3, active + "\n", "");
     }
 
@@ -242,6 +242,7 @@ public final class Defaults {
     /** Fails loudly. */
     @SuppressWarnings("DoNotCallSuggester") // it stands where an answer is expected
     public static CommandAnswer unknown(List<String> argv) {
-        throw new IllegalStateException("the simulated " + argv.get(0) + " knows no " + argv.subList(1, argv.size()));
+        throw new IllegalStateException(
+                "the simulated " + argv.getFirst() + " knows no " + argv.subList(1, argv.size()));
     }
 }

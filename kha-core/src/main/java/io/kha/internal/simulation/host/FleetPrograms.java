@@ -28,16 +28,16 @@ public final class FleetPrograms {
     }
 
     CommandAnswer run(SimulatedHost host, List<String> argv, byte[] input) {
-        var program = byName.get(name(argv.get(0)));
+        var program = byName.get(name(argv.getFirst()));
         if (program == null) {
             throw new IllegalStateException("the simulated fleet has no program for " + argv + " on " + host
                     + "; teach it one with SimulatedFleet.program");
         }
-        if (!host.hasProgram(argv.get(0))) {
-            return new CommandAnswer(127, "", argv.get(0) + ": not found");
+        if (!host.hasProgram(argv.getFirst())) {
+            return new CommandAnswer(127, "", argv.getFirst() + ": not found");
         }
-        if (HostParts.of(host).isForeign(argv.get(0))) {
-            return new CommandAnswer(126, "", argv.get(0) + ": cannot execute binary file: Exec format error");
+        if (HostParts.of(host).isForeign(argv.getFirst())) {
+            return new CommandAnswer(126, "", argv.getFirst() + ": cannot execute binary file: Exec format error");
         }
         FleetParts.of(host).observer().runs(host, argv);
         try {

@@ -14,7 +14,7 @@ public final class KubernetesPrograms {
     /** The version that a program's file carries, without the v; 1.36.2 when it carries none. */
     public static String version(SimulatedHost host, String program) {
         var sent = HostParts.of(host).units.processes().stream()
-                .map(launch -> launch.argv().get(0))
+                .map(launch -> launch.argv().getFirst())
                 .filter(path -> path.startsWith("/opt/") && path.endsWith("/" + program))
                 .findFirst();
         if (sent.isPresent()) {

@@ -54,7 +54,7 @@ public final class Processes {
     }
 
     static String name(Launch launch) {
-        var program = launch.argv().get(0);
+        var program = launch.argv().getFirst();
         return program.substring(program.lastIndexOf('/') + 1);
     }
 }

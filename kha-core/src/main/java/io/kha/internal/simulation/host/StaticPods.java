@@ -63,7 +63,7 @@ public final class StaticPods {
         texts(host)
                 .map(text -> read.computeIfAbsent(text, StaticPods::parse))
                 .filter(containers -> !containers.isEmpty())
-                .forEach(containers -> pods.put(containers.get(0).name(), containers));
+                .forEach(containers -> pods.put(containers.getFirst().name(), containers));
         return pods.values().stream().flatMap(List::stream).toList();
     }
 
@@ -88,7 +88,7 @@ public final class StaticPods {
         if (documents.isEmpty()) {
             return List.of(); // the kubelet leaves out what it cannot read
         }
-        var pod = documents.get(0);
+        var pod = documents.getFirst();
         var folders = new HashMap<String, String>();
         pod.at("/spec/volumes").forEach(v -> folders.put(asText(v.path("name")), asText(v.at("/hostPath/path"))));
         var user = pod.at("/spec/securityContext").has("runAsUser")

@@ -53,7 +53,7 @@ public final class UnitFile {
     /** The last value of a setting; empty when it is not set. */
     public String last(String name) {
         var values = all(name);
-        return values.isEmpty() ? "" : values.get(values.size() - 1);
+        return values.isEmpty() ? "" : values.getLast();
     }
 
     List<String> targets() {

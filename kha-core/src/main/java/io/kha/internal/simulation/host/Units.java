@@ -237,8 +237,8 @@ public final class Units {
         var complete = unit.all("EnvironmentFile").stream().allMatch(f -> f.startsWith("-") || files.isFile(f));
         if (!complete
                 || argv.isEmpty()
-                || !host.hasProgram(argv.get(0))
-                || HostParts.of(host).isForeign(argv.get(0))) {
+                || !host.hasProgram(argv.getFirst())
+                || HostParts.of(host).isForeign(argv.getFirst())) {
             failed.add(name); // systemd's status 203/EXEC, or what it calls resources
             return;
         }
@@ -250,7 +250,7 @@ public final class Units {
         var digest = environment.getOrDefault("KHA_CONFIG", "");
         var process = new Started(
                 launch,
-                FleetParts.of(host).programs.daemon(argv.get(0)),
+                FleetParts.of(host).programs.daemon(argv.getFirst()),
                 digest,
                 unit.last("Type").equals("notify"));
         if (!EtcdGuards.pass(host, unit)) {

@@ -24,7 +24,7 @@ public record KubeadmUpgrade(SimulatedHost host) {
     private static final ApiPath KUBELETS = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/kubelet-config");
 
     public void upgrade(List<String> arguments) {
-        var version = arguments.get(0);
+        var version = arguments.getFirst();
         var has = "v" + KubernetesPrograms.version(host, "kubeadm");
         if (!has.equals(version)) {
             throw new OpFailure(1, "kubeadm is " + has + ", not " + version);

@@ -50,7 +50,7 @@ public final class PlainKubeadm {
         })) {
             kha.apply(kha.plan(cluster)).orThrow();
         }
-        var given = Json.template("plain-kubeadm.yaml", Map.of()).get(0);
+        var given = Json.template("plain-kubeadm.yaml", Map.of()).getFirst();
         var edits = edited ? given.path("edits") : Json.object();
         FleetParts.of(fleet).changing(() -> {
             var first = fleet.host(master.name());

@@ -92,13 +92,13 @@ public final class Kubelet implements Daemon {
         HostParts.of(host).kubeletFiles.stream()
                 .filter(text -> isReadable(host, text))
                 .forEach(text -> Merges.merge(fields, (ObjectNode)
-                        HostParts.of(host).documents(text).get(0).deepCopy()));
+                        HostParts.of(host).documents(text).getFirst().deepCopy()));
         return fields;
     }
 
     private static boolean isReadable(SimulatedHost host, String text) {
         var documents = HostParts.of(host).documents(text);
-        return documents.size() == 1 && documents.get(0).isObject();
+        return documents.size() == 1 && documents.getFirst().isObject();
     }
 
     @Override
@@ -265,7 +265,7 @@ public final class Kubelet implements Daemon {
                     path,
                     HostParts.of(host)
                             .kubeletOptions
-                            .registered(Json.template("node.yaml", values).get(0)));
+                            .registered(Json.template("node.yaml", values).getFirst()));
         }
     }
 }

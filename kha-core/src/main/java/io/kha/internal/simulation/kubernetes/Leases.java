@@ -39,7 +39,7 @@ record Leases(SimulatedFleet fleet, ApiObjects objects) {
         var path = new ApiPath(GROUP, "kube-system", "leases", component, "", Map.of());
         var old = objects.get(path);
         var holder = old == null ? "" : asText(old.at("/spec/holderIdentity"));
-        var next = running.contains(holder) ? holder : running.get(0);
+        var next = running.contains(holder) ? holder : running.getFirst();
         var since = old == null || !next.equals(holder) ? now().toString() : asText(old.at("/spec/acquireTime"));
         int changes = old == null ? 0 : old.at("/spec/leaseTransitions").asInt(0) + (next.equals(holder) ? 0 : 1);
         hold(path, next, 15, since, changes);

@@ -46,7 +46,7 @@ public final class UnitPrograms {
     }
 
     private static CommandAnswer version(SimulatedHost host, List<String> argv, byte[] input) {
-        var program = argv.get(0);
+        var program = argv.getFirst();
         return argv.contains("--version")
                 ? Program.ok("Kubernetes v"
                         + (program.startsWith("/")

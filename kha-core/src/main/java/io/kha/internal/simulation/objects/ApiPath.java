@@ -23,7 +23,7 @@ public record ApiPath(
         int question = path.indexOf('?');
         var parts = List.of(
                 (question < 0 ? path : path.substring(0, question)).substring(1).split("/"));
-        int root = parts.get(0).equals("apis") ? 3 : 2;
+        int root = parts.getFirst().equals("apis") ? 3 : 2;
         if (parts.size() <= root) {
             throw new IllegalStateException("the simulated API knows no " + path);
         }

@@ -58,7 +58,7 @@ public final class FieldManagers {
         }
         var changed = changed(old, next);
         if (patch.has("stringData")) {
-            changed.removeIf(field -> field.get(0).equals("f:data") && !given.contains(field));
+            changed.removeIf(field -> field.getFirst().equals("f:data") && !given.contains(field));
         }
         managers.fields.values().forEach(own -> own.removeAll(changed));
         managers.of(manager).addAll(given);
@@ -130,7 +130,7 @@ public final class FieldManagers {
     private static void remove(JsonNode node, List<String> field) {
         var rest = field.subList(1, field.size());
         if (node instanceof ObjectNode object) {
-            var name = field.get(0).substring(2);
+            var name = field.getFirst().substring(2);
             if (!rest.isEmpty()) {
                 remove(object.path(name), rest);
             }
@@ -140,7 +140,7 @@ public final class FieldManagers {
         } else if (node instanceof ArrayNode list) {
             var left = new ArrayList<JsonNode>();
             for (var item : list) {
-                if (key(item).equals(field.get(0)) && !rest.isEmpty()) {
+                if (key(item).equals(field.getFirst()) && !rest.isEmpty()) {
                     remove(item, rest);
                 }
                 if (item.has("name") || !item.isObject()) {

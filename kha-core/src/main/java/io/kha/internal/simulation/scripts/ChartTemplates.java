@@ -62,7 +62,7 @@ record ChartTemplates(SimulatedHost host, String name, String namespace) {
         if (metadata.isEmpty()) {
             throw new OpFailure(1, "Error: validation: chart.metadata.name is required");
         }
-        release.withObject("/chart").set("metadata", metadata.get(0));
+        release.withObject("/chart").set("metadata", metadata.getFirst());
         var manifest = new StringBuilder();
         var crds = new StringBuilder(); // with those of subcharts, which Helm does not record
         files.forEach((file, text) -> {

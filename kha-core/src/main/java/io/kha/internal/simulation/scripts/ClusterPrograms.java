@@ -63,9 +63,9 @@ public final class ClusterPrograms {
         fleet.programWhenInstalled("docker", (host, argv, input) -> docker(fleet, host, argv, input, etcdctl));
         fleet.program("env", (host, argv, input) -> {
             var command = afterVariables(argv);
-            return host.hasProgram(command.get(0))
+            return host.hasProgram(command.getFirst())
                     ? FleetParts.of(fleet).runProgram(host, command, input)
-                    : Program.failed(127, "env: '" + command.get(0) + "': No such file or directory\n");
+                    : Program.failed(127, "env: '" + command.getFirst() + "': No such file or directory\n");
         });
         fleet.programWhenInstalled("kha-pod-routes", RoutesScript::run);
         fleet.daemon("kha-pod-routes", new Daemon() {
@@ -174,7 +174,7 @@ public final class ClusterPrograms {
             return Program.ok("");
         }
         if (argv.get(1).equals("rm")) {
-            host.removeContainer(argv.get(argv.size() - 1));
+            host.removeContainer(argv.getLast());
             return Program.ok("");
         }
         if (argv.contains("--entrypoint=etcdctl")) {
@@ -197,7 +197,7 @@ public final class ClusterPrograms {
                             : "Error: No such container: " + name + "\n");
         }
         var inside = argv.subList(i + 1, argv.size());
-        return inside.get(0).equals("etcdctl")
+        return inside.getFirst().equals("etcdctl")
                 ? etcdctl.of(HostParts.of(host).containers.image(name)).run(host, inside, input)
                 : FleetParts.of(fleet).runProgram(host, inside, input);
     }
@@ -292,7 +292,7 @@ public final class ClusterPrograms {
             return Program.ok(HostNetwork.link(host));
         }
         if (argv.subList(1, argv.size() - 1).equals(List.of("-o", "link", "show", "dev"))) {
-            var asked = argv.get(argv.size() - 1);
+            var asked = argv.getLast();
             return asked.equals(device)
                     ? Program.ok(HostNetwork.link(host))
                     : Program.failed(1, "Device \"" + asked + "\" does not exist.\n");
@@ -304,7 +304,7 @@ public final class ClusterPrograms {
             return Program.ok(HostParts.of(host).routes.getOrDefault(argv.get(1), ""));
         }
         if (argv.subList(1, argv.size() - 1).equals(List.of("link", "delete"))) {
-            host.delete("/sys/class/net/" + argv.get(argv.size() - 1));
+            host.delete("/sys/class/net/" + argv.getLast());
             return Program.ok("");
         }
         if (!argv.contains("-o") || !argv.contains("addr") && !argv.contains("address")) {

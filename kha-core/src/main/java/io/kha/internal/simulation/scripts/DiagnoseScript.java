@@ -39,8 +39,8 @@ final class DiagnoseScript {
     }
 
     private static CommandAnswer answer(SimulatedHost host, List<String> argv) {
-        var last = argv.get(argv.size() - 1);
-        return switch (argv.get(0)) {
+        var last = argv.getLast();
+        return switch (argv.getFirst()) {
             case "tail" ->
                 Program.ok(last.startsWith(Notes.RUNS) ? files(host).getOrDefault(last, "") : host.text(last));
             case "cat", "df", "uname", "ip" -> FleetParts.of(host).runProgram(host, argv, new byte[0]);

@@ -244,7 +244,7 @@ final class HelmScripts {
         if (records.isEmpty()) {
             return;
         }
-        var last = records.get(records.size() - 1);
+        var last = records.getLast();
         if (!asText(last.at("/metadata/labels/status")).equals("uninstalled")) {
             mark(last, "uninstalling");
             var going = manifest(last).stream()

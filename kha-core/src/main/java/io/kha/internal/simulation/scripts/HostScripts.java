@@ -195,7 +195,7 @@ final class HostScripts implements Program {
     private static List<String> restartedPods(SimulatedHost host, String script, List<String> arguments) {
         List<String> pods = switch (script) {
             case "upgrade", "leave-docker", "etcd-user" -> Restarts.BOTH;
-            case "rotate-etcd" -> arguments.get(0).equals("issue-new") ? List.of() : Restarts.BOTH;
+            case "rotate-etcd" -> arguments.getFirst().equals("issue-new") ? List.of() : Restarts.BOTH;
             case "etcd-flags", "etcd-patches" -> List.of(Restarts.ETCD);
             case "renew", "etcd-servers" -> List.of(Restarts.APISERVER);
             case "restart-pod", "set-control-plane", "rotate-control-plane" -> arguments;

@@ -55,12 +55,12 @@ final class ResetScript {
     }
 
     static void run(SimulatedHost host, List<String> arguments) {
-        var found = survey(host, arguments.get(0)).out();
+        var found = survey(host, arguments.getFirst()).out();
         if (found.lines()
                 .anyMatch(line -> line.startsWith("mount ") || line.startsWith("absent ") && arguments.size() == 3)) {
             throw new OpFailure(1, "nothing was deleted: " + found);
         }
-        wipe(host, going(host, arguments.get(0)), found);
+        wipe(host, going(host, arguments.getFirst()), found);
     }
 
     /** {@code rebuild DATA KEPT ..}. The script's text has its list of files. */

@@ -27,7 +27,7 @@ final class RoutesScript {
                         .map(address -> " via " + address + " ")
                         .toList()
                 : subnets;
-        var script = host.text(argv.get(0));
+        var script = host.text(argv.getFirst());
         var ownLines = own.stream()
                 .map(script::indexOf)
                 .filter(at -> at >= 0)

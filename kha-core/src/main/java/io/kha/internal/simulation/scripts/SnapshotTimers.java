@@ -78,7 +78,7 @@ public final class SnapshotTimers {
             if (lines.isEmpty()) {
                 throw new OpFailure(127, file + ": No such file or directory");
             }
-            var words = UnitFile.words(lines.get(lines.size() - 1));
+            var words = UnitFile.words(lines.getLast());
             take(host, words.get(1), Integer.parseInt(words.get(2)), words.subList(5, words.size() - 1));
             return Program.ok("");
         } catch (OpFailure e) {

@@ -19,6 +19,6 @@ class HostAddressesTest {
         assertEquals(List.of(address), found.others());
         assertTrue(found.has(Ip.address(address).orElseThrow()));
         assertFalse(found.has(Ip.address(neighbour).orElseThrow()));
-        assertTrue(found.all().get(0).reaches(Ip.address(neighbour).orElseThrow()));
+        assertTrue(found.all().getFirst().reaches(Ip.address(neighbour).orElseThrow()));
     }
 }

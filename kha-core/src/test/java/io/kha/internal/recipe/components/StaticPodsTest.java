@@ -53,7 +53,7 @@ class StaticPodsTest {
             assertEquals(
                     "--a.b=" + value,
                     YamlTrees.ifReadable(text)
-                            .get(0)
+                            .getFirst()
                             .at("/spec/containers/0/command/1")
                             .asString());
             assertEquals(Optional.of(MANIFEST), StaticPods.withoutFlag(text, "a.b"));

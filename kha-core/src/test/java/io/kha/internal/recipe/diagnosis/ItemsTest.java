@@ -43,7 +43,7 @@ class ItemsTest {
 
         long changed = Files.getLastModifiedTime(log).toInstant().getEpochSecond();
         assertEquals(List.of(new Listing.File(log.toString(), text.length(), changed)), files);
-        var item = Item.of("log", Item.Kind.LOG, files.get(0));
+        var item = Item.of("log", Item.Kind.LOG, files.getFirst());
         assertEquals(text.substring(text.length() - Item.LARGEST), ask(item.read(item.size())));
     }
 

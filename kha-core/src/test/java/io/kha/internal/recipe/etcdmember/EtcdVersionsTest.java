@@ -45,7 +45,7 @@ class EtcdVersionsTest {
         var fleet = mock(Fleet.class);
         when(fleet.cluster()).thenReturn(CLUSTER);
         var seen = mock(Seen.class);
-        when(seen.host()).thenReturn(CLUSTER.masters().get(0));
+        when(seen.host()).thenReturn(CLUSTER.masters().getFirst());
         when(seen.get(any())).thenReturn(new CommandAnswer(0, old + "\n" + next + "\n", ""));
         var refusal = EtcdVersions.refusal(seen, fleet, "/usr/local/bin/etcd.new", true);
         assertEquals(

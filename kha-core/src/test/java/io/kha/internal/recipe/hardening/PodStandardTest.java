@@ -10,7 +10,7 @@ class PodStandardTest {
     private static String violations(String spec, boolean restricted, int minor) {
         return String.join(
                 " ",
-                PodStandard.violations(YamlTrees.read("{spec: {" + spec + "}}").get(0), restricted, minor));
+                PodStandard.violations(YamlTrees.read("{spec: {" + spec + "}}").getFirst(), restricted, minor));
     }
 
     @ParameterizedTest

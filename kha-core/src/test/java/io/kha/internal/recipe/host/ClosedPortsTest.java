@@ -75,7 +75,7 @@ class ClosedPortsTest {
             var argv = ClosedPorts.read(host, cluster).orElseThrow().argv();
             for (int i = 4; i < argv.size(); i += 2) {
                 var other = cluster.host(Host.of(argv.get(i)).name());
-                var needs = traffic.between(host, other, IpFamily.of(cluster).get(0));
+                var needs = traffic.between(host, other, IpFamily.of(cluster).getFirst());
                 assertTrue(
                         needs.stream().map(Object::toString).toList().contains("TCP port " + argv.get(i + 1)),
                         argv.get(i + 1));

@@ -45,7 +45,7 @@ class HistoryFileTest {
         assertEquals(
                 "revision 1 was applied by kha 1.0 (bbbbbbbb, 2025-12-24), which is newer than this kha 1.0 (cccccccc, 2025-12-23)",
                 history.warnings(new Build("1.0", "cccccccc", "2025-12-23T11:00:00Z"))
-                        .get(0)
+                        .getFirst()
                         .what());
         assertEquals(List.of(), history.warnings(entry(1, true, 1).build()));
         assertEquals(List.of(), history.warnings(new Build("1.0", "aaaaaaaa", "2025-12-24T10:00:01Z")));

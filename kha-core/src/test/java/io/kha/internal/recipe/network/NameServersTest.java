@@ -26,7 +26,7 @@ class NameServersTest {
                 servers.add(address(random, i));
                 text.append(OTHERS.get(random.nextInt(OTHERS.size())))
                         .append(random.nextBoolean() ? "\nnameserver " : "\n nameserver\t")
-                        .append(servers.get(servers.size() - 1))
+                        .append(servers.getLast())
                         .append(List.of("\n", " # ours\n", "\r\n").get(random.nextInt(3)));
             }
             assertEquals(

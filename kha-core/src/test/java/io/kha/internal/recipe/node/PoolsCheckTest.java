@@ -27,8 +27,8 @@ class PoolsCheckTest {
             """)
     void aKubeletWritesValuesInItsOwnWay(String wanted, String running, boolean agrees) {
         var fields =
-                new ObjectMapper().convertValue(YamlTrees.ifReadable(wanted).get(0), Object.class);
+                new ObjectMapper().convertValue(YamlTrees.ifReadable(wanted).getFirst(), Object.class);
         assertEquals(
-                agrees, PoolsCheck.agrees(fields, YamlTrees.ifReadable(running).get(0)));
+                agrees, PoolsCheck.agrees(fields, YamlTrees.ifReadable(running).getFirst()));
     }
 }

@@ -108,7 +108,7 @@ public final class Api {
             return ErrorCode.NOT_FOUND.exception("the cluster has no " + kind + " of " + version + ": "
                     + (others.isEmpty()
                             ? "install the CRD of this kind, or remove the object from the manifest"
-                            : "write apiVersion: " + others.get(0)));
+                            : "write apiVersion: " + others.getFirst()));
         });
     }
 

@@ -68,7 +68,7 @@ public record Rolled(Doc patch, List<String> notes) {
                     + same.size() + " have an image " + repository(image)
                     + ": change the image in the manifest and deploy it again");
         }
-        return same.get(0);
+        return same.getFirst();
     }
 
     /** An image's name without tag and digest. */

@@ -36,7 +36,7 @@ record Failure(String where, IOException why) {
     /** The exception for a request that had no answer by any way. */
     static TransportException exception(Request request, List<Failure> failures) {
         var open = !request.repeatable();
-        var last = failures.isEmpty() ? NO_HOST : failures.get(failures.size() - 1);
+        var last = failures.isEmpty() ? NO_HOST : failures.getLast();
         return new TransportException(
                 kind(failures),
                 "kubernetes-api",

@@ -143,7 +143,7 @@ final class AddonObjects {
                         .flatMap(name -> of(name).stream())
                         .map(Item::assumed)
                         .toList(),
-                cluster.masters().get(0).address().contains(":"),
+                cluster.masters().getFirst().address().contains(":"),
                 true);
         names.forEach(name -> items.computeIfPresent(
                 name,

@@ -47,7 +47,7 @@ final class BothFamilies extends ApiCheck {
                     && !pod.text("spec", "hostNetwork").equals("true")) {
                 findings.error(
                         pod.text("spec", "nodeName"),
-                        "the pod " + pod.name() + " has only the address " + addresses.get(0)
+                        "the pod " + pod.name() + " has only the address " + addresses.getFirst()
                                 + ", but the cluster has IPv4 and IPv6",
                         Help.of(
                                 Help.manual("turn on both IP families in the pod network, then run "),

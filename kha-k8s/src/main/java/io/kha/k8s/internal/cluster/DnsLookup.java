@@ -46,7 +46,7 @@ final class DnsLookup extends ApiCheck {
     /** The first name server that the kubelets give to pods. Other installers have their own, such as a cache on each node. */
     private static String server(Cluster cluster) {
         return cluster.kubeadm().kubelet().get("clusterDNS") instanceof List<?> own && !own.isEmpty()
-                ? String.valueOf(own.get(0))
+                ? String.valueOf(own.getFirst())
                 : cluster.clusterDns();
     }
 

@@ -66,7 +66,7 @@ final class DnsPods extends ApiCheck {
                                     "kubectl -n kube-system delete pod "
                                             + staying.on(crowded.get())
                                                     .all()
-                                                    .get(0)
+                                                    .getFirst()
                                                     .name()),
                             ", so that Kubernetes starts another pod on another node"));
         }

@@ -84,7 +84,7 @@ final class DnsSet extends ApiStep implements MaintenanceStep {
         }
         var changes = new DnsChanges(cluster, noted, seen);
         if (!changes.obstacles().isEmpty()) {
-            var first = changes.obstacles().get(0);
+            var first = changes.obstacles().getFirst();
             return Decision.refused(first.where(), first.what(), first.remedy());
         }
         var ops = new ArrayList<Op>();

@@ -118,7 +118,9 @@ final class DnsSpread extends ApiStep {
                 .items();
         if (affinity.equals(Doc.NOTHING)
                 || rules.size() == 1
-                        && rules.get(0).text("podAffinityTerm", "topologyKey").equals("kubernetes.io/hostname")) {
+                        && rules.getFirst()
+                                .text("podAffinityTerm", "topologyKey")
+                                .equals("kubernetes.io/hostname")) {
             // Sorted: a saved plan has the digest of this body, and each JVM orders Map.of differently.
             var others = new TreeMap<String, Object>();
             others.put("labelSelector", Map.of("matchLabels", Map.of(LABEL, label)));
@@ -160,7 +162,7 @@ final class DnsSpread extends ApiStep {
     /** Whether pods were made by one rollout, rather than one of them in another's place since. */
     private static boolean together(Pods pods) {
         var made = pods.all().stream().map(Doc::created).sorted().toList();
-        return !made.get(0).plus(ROLLOUT).isBefore(made.get(made.size() - 1));
+        return !made.getFirst().plus(ROLLOUT).isBefore(made.getLast());
     }
 
     @Override

@@ -47,11 +47,11 @@ final class KindsServed extends ApiStep {
         var unknown = foreign(fleet.cluster())
                 .filter(item -> !seen.api(item.discovery()).found() || item.isUnknownTo(seen))
                 .toList();
-        if (!unknown.isEmpty() && unknown.get(0).isUnknownTo(seen) && !mayGetKinds(fleet.cluster())) {
+        if (!unknown.isEmpty() && unknown.getFirst().isUnknownTo(seen) && !mayGetKinds(fleet.cluster())) {
             return Decision.refused(
                     "add-on " + addon.name(),
-                    "the cluster has no kind " + unknown.get(0).kind() + " of "
-                            + unknown.get(0).apiVersion() + ", and no manifest defines it",
+                    "the cluster has no kind " + unknown.getFirst().kind() + " of "
+                            + unknown.getFirst().apiVersion() + ", and no manifest defines it",
                     "correct apiVersion and kind, add the kind's CustomResourceDefinition, or put the add-on that installs it first");
         }
         return Decision.of("an earlier add-on has to install their CRDs", waits(unknown.stream()));

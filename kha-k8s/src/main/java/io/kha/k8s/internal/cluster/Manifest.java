@@ -120,7 +120,7 @@ final class Manifest extends ApiStep implements Destructive {
 
     private NodeAddresses addresses(Cluster cluster) {
         return new NodeAddresses(
-                desired(cluster), cluster.masters().get(0).address().contains(":"), false);
+                desired(cluster), cluster.masters().getFirst().address().contains(":"), false);
     }
 
     /** Where a given manifest came from, and its digest unless guesses of a Secret could be tried against that; empty for kha's own. */

@@ -77,10 +77,10 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
             var list = there.has() ? existing : others;
             var changed = there.has() ? ChangedFields.of(wanted, there) : "";
             if (!changed.isEmpty()) {
-                parts.add(0, "changes " + changed);
+                parts.addFirst("changes " + changed);
             }
             if (foreign) {
-                parts.add(0, "was not managed by kha and is taken over");
+                parts.addFirst("was not managed by kha and is taken over");
             }
             if (foreign && there.has("metadata", "annotations", "meta.helm.sh/release-name")) {
                 parts.add(
@@ -127,7 +127,7 @@ record ManifestChanges(List<Desired> all, boolean addon, Seen api, Fleet fleet) 
         var all = new ArrayList<String>();
         for (var each : due()) {
             var fields = update(each).dropped().stream()
-                    .filter(field -> !each.isSecret() && !field.get(0).equals("f:metadata"))
+                    .filter(field -> !each.isSecret() && !field.getFirst().equals("f:metadata"))
                     .map(field -> ManagedFields.name(field, Doc.parse(each.body())))
                     .distinct()
                     .toList();

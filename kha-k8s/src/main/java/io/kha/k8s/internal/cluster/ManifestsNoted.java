@@ -70,7 +70,7 @@ final class ManifestsNoted extends ApiStep implements Reviewer {
         if (!all.equals(noted)) {
             ops.add(Records.write(NOTE, Installed.RECORD, Installed.lines(all.values()), true, cluster));
         }
-        reasons.add(0, "the add-ons have objects that kha has not recorded");
+        reasons.addFirst("the add-ons have objects that kha has not recorded");
         return Decision.of(String.join("; ", reasons), ops);
     }
 

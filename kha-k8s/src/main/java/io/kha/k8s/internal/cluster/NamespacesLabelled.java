@@ -94,7 +94,7 @@ final class NamespacesLabelled extends ApiStep implements MaintenanceStep, Destr
         }
         var labelling = new ArrayList<Op>();
         wanted.forEach((name, addons) -> {
-            var level = addons.get(0).podSecurity();
+            var level = addons.getFirst().podSecurity();
             var there = live(name, seen).at("metadata");
             var label = there.has("labels", LABEL) ? there.text("labels", LABEL) : NONE;
             lines.add(name + " " + earlier.getOrDefault(name, label) + " "
@@ -162,7 +162,8 @@ final class NamespacesLabelled extends ApiStep implements MaintenanceStep, Destr
         }
         var ops = new LinkedHashSet<Op>(known instanceof Decision.Change change ? change.ops() : List.of());
         ops.add(Records.writeLater(NOTE, RECORD, true, fleet.cluster()));
-        wanted.forEach((name, addons) -> ops.add(labelled(name, addons.get(0).podSecurity())));
+        wanted.forEach(
+                (name, addons) -> ops.add(labelled(name, addons.getFirst().podSecurity())));
         return Decision.change(OPEN, List.copyOf(ops));
     }
 
@@ -177,7 +178,7 @@ final class NamespacesLabelled extends ApiStep implements MaintenanceStep, Destr
                     && !List.of(
                                     "",
                                     there.text("annotations", SET),
-                                    addons.get(0).podSecurity())
+                                    addons.getFirst().podSecurity())
                             .contains(label)) {
                 losses.add(Loss.of(
                         Loss.CHANGE_BY_HAND,

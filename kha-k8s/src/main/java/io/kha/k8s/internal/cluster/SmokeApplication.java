@@ -88,7 +88,7 @@ public final class SmokeApplication extends ApiStep {
         if (changes instanceof Decision.Change change) {
             return Decision.change(change.reason(), Lists.concat(change.ops(), waits));
         }
-        var unready = Wait.lacking(waits.get(0), Doc.list(seen, PODS));
+        var unready = Wait.lacking(waits.getFirst(), Doc.list(seen, PODS));
         if (!unready.isEmpty()) {
             return Decision.change(String.join("; ", unready), List.copyOf(waits));
         }

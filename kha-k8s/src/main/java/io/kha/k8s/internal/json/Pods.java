@@ -51,7 +51,7 @@ public record Pods(List<Doc> all) {
                 .map(pod -> pod.text("spec", "nodeName"))
                 .filter(name -> !name.isEmpty())
                 .toList();
-        return nodes.size() > 1 && Set.copyOf(nodes).size() == 1 ? Optional.of(nodes.get(0)) : Optional.empty();
+        return nodes.size() > 1 && Set.copyOf(nodes).size() == 1 ? Optional.of(nodes.getFirst()) : Optional.empty();
     }
 
     public Optional<Doc> named(String name) {

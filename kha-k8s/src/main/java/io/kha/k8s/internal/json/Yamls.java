@@ -33,7 +33,7 @@ public final class Yamls {
         if (all.size() > 1) {
             throw new YAMLException("expected one document, but found " + all.size());
         }
-        return all.isEmpty() ? Doc.NOTHING : all.get(0);
+        return all.isEmpty() ? Doc.NOTHING : all.getFirst();
     }
 
     /**

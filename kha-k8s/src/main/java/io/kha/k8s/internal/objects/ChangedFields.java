@@ -51,7 +51,7 @@ public final class ChangedFields {
         boolean secret = wanted.kind().equals("Secret");
         var said = new ArrayList<>(secret ? lostKeys(wanted, there) : List.<String>of());
         ManagedFields.dropped(wanted, there).stream()
-                .filter(field -> !secret || !field.get(0).equals("f:data"))
+                .filter(field -> !secret || !field.getFirst().equals("f:data"))
                 .collect(Collectors.groupingBy(
                         field -> ManagedFields.at(copy, field).has() ? "gives back " : "removes ",
                         TreeMap::new,
@@ -72,7 +72,7 @@ public final class ChangedFields {
                 .filter(key -> !ObjectOps.isMarked(there) || others.contains(List.of("f:data", "f:" + key)))
                 .count();
         long removed = ManagedFields.dropped(wanted, there).stream()
-                .filter(field -> field.get(0).equals("f:data"))
+                .filter(field -> field.getFirst().equals("f:data"))
                 .count();
         return Stream.of(
                         overwritten == 0 ? "" : "overwrites " + keys(overwritten) + " that somebody else has set",

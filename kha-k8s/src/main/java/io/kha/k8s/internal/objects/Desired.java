@@ -134,7 +134,7 @@ public record Desired(String name, String list, String path, String digest, Stri
                 .toList();
         for (var object : objects) {
             ops.addAll(operations.apply(object));
-            if (!kinds.isEmpty() && object.equals(kinds.get(kinds.size() - 1))) {
+            if (!kinds.isEmpty() && object.equals(kinds.getLast())) {
                 ops.add(new Op.AwaitCondition(
                         "the API knows the new kinds",
                         object.list(),

@@ -25,14 +25,14 @@ class ReconnectingHostTest {
                 var host = new ReconnectingHost(
                         _ -> {
                             connections.add(new LoopbackHost().route("10.0.0.1:6443", server.getLocalPort()));
-                            return connections.get(connections.size() - 1);
+                            return connections.getLast();
                         },
                         Host.of("10.0.0.1"))) {
             host.tunnel("10.0.0.1", 6443).close();
             assertThrows(TransportException.class, () -> host.tunnel("10.0.0.80", 8443));
             assertEquals(List.of(false, true), closed());
 
-            connections.get(0).cut("10.0.0.1:6443"); // as when the connection broke
+            connections.getFirst().cut("10.0.0.1:6443"); // as when the connection broke
             host.tunnel("10.0.0.1", 6443).close();
             assertEquals(List.of(true, true, false), closed());
         }

@@ -97,7 +97,7 @@ class ChecksTest {
         assertEquals(
                 "ERROR api/endpoint: the API does not answer at its endpoint 192.168.60.80:8443: the answer is 500:"
                         + " check kube-apiserver and etcd on the masters, since none has a ready apiserver",
-                found(new EndpointAnswers(), given).get(0));
+                found(new EndpointAnswers(), given).getFirst());
     }
 
     @Test
@@ -368,7 +368,7 @@ class ChecksTest {
         assertEquals(
                 "ERROR flannel/healthy m2: no flannel pod is ready on this node: run `kubectl -n kube-flannel"
                         + " describe pod`",
-                found.get(0));
+                found.getFirst());
         assertEquals(
                 List.of("ERROR flannel/healthy: the cluster has no flannel: apply the cluster"),
                 found(new FlannelHealthy(), healthy().absent(FlannelHealthy.DAEMON_SET)));

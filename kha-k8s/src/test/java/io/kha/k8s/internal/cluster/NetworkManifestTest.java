@@ -61,16 +61,13 @@ class NetworkManifestTest {
         var given = new Given(cluster);
         var objects = Desired.of(ApiManifests.network(cluster));
         objects.forEach(object -> given.absent(object.path()));
-        return (there.isEmpty()
-                        ? given
-                        : given.there(objects.get(objects.size() - 1).path(), there))
-                .decide(step);
+        return (there.isEmpty() ? given : given.there(objects.getLast().path(), there)).decide(step);
     }
 
     private String applied(String manifest, String there) {
         var ops = assertInstanceOf(Decision.Change.class, decision(manifest, there))
                 .ops();
-        return new String(((Op.Api) ops.get(ops.size() - 1)).body().inline(), StandardCharsets.UTF_8);
+        return new String(((Op.Api) ops.getLast()).body().inline(), StandardCharsets.UTF_8);
     }
 
     @Test
@@ -94,13 +91,13 @@ class NetworkManifestTest {
                 OPERATOR.replace("{ipPools", "{nodeAddressAutodetectionV4: {interface: eth1}, ipPools"),
                 OPERATOR.replace("NodeInternalIP", "other"))) { // an operator that is too old
             var objects = Desired.of(ApiManifests.network(cluster(manifest)));
-            assertEquals(objects.get(objects.size() - 1).body(), applied(manifest, ""));
+            assertEquals(objects.getLast().body(), applied(manifest, ""));
         }
     }
 
     @Test
     void aRunningNetworkKeepsItsWay() {
-        var earlier = Desired.of(CALICO).get(0).body();
+        var earlier = Desired.of(CALICO).getFirst().body();
         var newer = CALICO.replace("env:", "image: newer, env:");
         assertInstanceOf(Decision.Satisfied.class, decision(CALICO, earlier));
         assertFalse(applied(newer, earlier).contains("can-reach"));

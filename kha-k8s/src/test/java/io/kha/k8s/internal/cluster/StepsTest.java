@@ -84,7 +84,7 @@ class StepsTest {
 
     private Doc kubeProxyPatch(Doc config, Doc daemonSet) {
         var change = assertInstanceOf(Decision.Change.class, kubeProxy(config, daemonSet));
-        return Doc.parse(((Content.Text) ((Op.Api) change.ops().get(0)).body()).text());
+        return Doc.parse(((Content.Text) ((Op.Api) change.ops().getFirst()).body()).text());
     }
 
     @Test
@@ -119,8 +119,8 @@ class StepsTest {
         var given = given().there(NodesReady.NODES, ApiDocs.nodes("m1", "m2", "m3"));
         var change = assertInstanceOf(Decision.Change.class, given.decide(new NodesReady()));
         assertEquals("w1: does not exist", change.reason());
-        assertEquals("wait until 4 nodes are Ready", change.ops().get(0).describe());
-        given.silent(Examples.ha().workers().get(0));
+        assertEquals("wait until 4 nodes are Ready", change.ops().getFirst().describe());
+        given.silent(Examples.ha().workers().getFirst());
         assertInstanceOf(Decision.Satisfied.class, given.decide(new NodesReady()));
     }
 
@@ -205,7 +205,7 @@ class StepsTest {
                 .there(proxies, ApiDocs.list(ApiDocs.pod("p1", "m1", "kube-proxy", true), pending("p2")));
         var change = assertInstanceOf(Decision.Change.class, given.decide(AddonReady.kubeProxy()));
         assertEquals("p2: not Ready yet; there are 2 of 4", change.reason());
-        var wait = assertInstanceOf(Op.AwaitCondition.class, change.ops().get(0));
+        var wait = assertInstanceOf(Op.AwaitCondition.class, change.ops().getFirst());
         assertEquals("wait until kube-proxy is Ready on every node", wait.describe());
         assertEquals(proxies, wait.path());
         var all = List.of("m1", "m2", "m3", "w1").stream()
@@ -228,7 +228,8 @@ class StepsTest {
         var change = assertInstanceOf(Decision.Change.class, given.decide(AddonReady.flannel()));
         assertEquals("f-m1: not Ready (False); there are 1 of 4", change.reason());
         assertEquals(
-                "wait until flannel is Ready on every node", change.ops().get(0).describe());
+                "wait until flannel is Ready on every node",
+                change.ops().getFirst().describe());
         change = assertInstanceOf(
                 Decision.Change.class, given.there(pods, ApiDocs.list()).decide(AddonReady.flannel()));
         assertEquals("there are 0 of 4", change.reason());
@@ -250,7 +251,7 @@ class StepsTest {
         given.there(proxies, ApiDocs.list(without.toArray(String[]::new)));
         var change = assertInstanceOf(Decision.Change.class, given.decide(AddonReady.kubeProxy()));
         assertEquals("p-m1: not Ready yet", change.reason());
-        var wait = assertInstanceOf(Op.AwaitCondition.class, change.ops().get(0));
+        var wait = assertInstanceOf(Op.AwaitCondition.class, change.ops().getFirst());
         assertEquals("wait until kube-proxy is Ready on every node of the definition", wait.describe());
         assertEquals(proxies + "&fieldSelector=spec.nodeName!%3Dw2,spec.nodeName!%3Dw9", wait.path());
         assertEquals(4, wait.atLeast());
@@ -278,7 +279,7 @@ class StepsTest {
                 "kubernetes.io/hostname",
                 rule.at("podAntiAffinity", "preferredDuringSchedulingIgnoredDuringExecution")
                         .items()
-                        .get(0)
+                        .getFirst()
                         .text("podAffinityTerm", "topologyKey"));
         assertTrue(rule.toString().contains(set), "only new pods keep new pods away: " + rule);
         assertTrue(
@@ -311,7 +312,7 @@ class StepsTest {
         var given = dns("m1", "m1").there(NodesReady.NODES, ApiDocs.nodes("m1", "m2"));
         var roll = assertInstanceOf(Decision.Change.class, given.decide(new DnsSpread()))
                 .ops()
-                .get(0);
+                .getFirst();
         var label = Doc.parse(((Content.Text) ((Op.Api) roll).body()).text())
                 .text("spec", "template", "metadata", "labels", DnsSpread.LABEL);
         var ended = "{\"status\":{\"conditions\":[{\"type\":\"Progressing\",\"reason\":\"NewReplicaSetAvailable\","
@@ -330,7 +331,7 @@ class StepsTest {
         var change = assertInstanceOf(Decision.Change.class, given.decide(new DnsSpread()));
         assertEquals("a pod is on a node that no longer exists", change.reason());
 
-        var label = Doc.parse(((Content.Text) ((Op.Api) change.ops().get(0)).body()).text())
+        var label = Doc.parse(((Content.Text) ((Op.Api) change.ops().getFirst()).body()).text())
                 .text("spec", "template", "metadata", "labels", DnsSpread.LABEL);
         given.there(DnsSpread.DEPLOYMENT, coredns(label))
                 .there(DnsSpread.PODS, pods("2026-11-30T07:00:00Z", "2026-11-30T07:00:01Z"));
@@ -359,7 +360,7 @@ class StepsTest {
                                         ApiDocs.node("m2", "Unknown", "", "v1.36.2"))),
                 dns("m1", "m1")
                         .there(NodesReady.NODES, two)
-                        .silent(Examples.ha().workers().get(0)),
+                        .silent(Examples.ha().workers().getFirst()),
                 dns("m1", "m1")
                         .there(NodesReady.NODES, two)
                         .there(DnsSpread.DEPLOYMENT, coredns("").replace("{\"replicas", "{\"paused\":true,\"replicas")),
@@ -450,7 +451,7 @@ class StepsTest {
     void doesNotWaitForPodsWhileHostsAreAbsent() {
         var given = given().there(KubeProxyEndpoint.DAEMON_SET, "{}")
                 .there(Pods.PATH + "?labelSelector=k8s-app%3Dkube-proxy", ApiDocs.list(pending("p1")))
-                .silent(Examples.ha().workers().get(0));
+                .silent(Examples.ha().workers().getFirst());
         assertInstanceOf(Decision.Satisfied.class, given.decide(AddonReady.kubeProxy()));
     }
 
@@ -531,7 +532,7 @@ class StepsTest {
     @Test
     void theBodyOfAnAppliedObjectCarriesItsDigest() {
         var desired = Desired.of("{apiVersion: v1, kind: ConfigMap, metadata: {name: x}, data: {a: '1'}}")
-                .get(0);
+                .getFirst();
         var op = assertInstanceOf(Op.Api.class, desired.op(new ApiRelease(Version.parse("1.36.2")), () -> false));
         assertEquals("/api/v1/namespaces/default/configmaps/x?fieldManager=kha&force=true", op.path());
         assertEquals(

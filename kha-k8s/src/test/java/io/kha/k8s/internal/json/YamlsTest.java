@@ -70,7 +70,7 @@ class YamlsTest {
                             .collect(Collectors.joining()))
                     .limit(3)
                     .toList();
-            var object = new Gson().toJsonTree(Map.of(texts.get(0), texts));
+            var object = new Gson().toJsonTree(Map.of(texts.getFirst(), texts));
             var json = new GsonBuilder()
                     .setPrettyPrinting()
                     .create()
@@ -132,10 +132,10 @@ class YamlsTest {
     @Test
     void nullsAreSent_andCountAsAChangeWhereTheyMeanSomething() {
         var text = "{apiVersion: v1, kind: ConfigMap, metadata: {name: a%s}, data: {b: c%s}}";
-        var plain = Desired.of(text.formatted("", "")).get(0);
+        var plain = Desired.of(text.formatted("", "")).getFirst();
         var stamped =
-                Desired.of(text.formatted(", creationTimestamp: null", "")).get(0);
-        var more = Desired.of(text.formatted("", ", empty: null")).get(0);
+                Desired.of(text.formatted(", creationTimestamp: null", "")).getFirst();
+        var more = Desired.of(text.formatted("", ", empty: null")).getFirst();
         assertEquals(plain.digest(), stamped.digest());
         assertNotEquals(plain.digest(), more.digest());
         assertTrue(more.body().contains("\"empty\":null"), more::body);
@@ -172,6 +172,6 @@ class YamlsTest {
         var manifest = Cni.manifest("10.244.0.0/16", text).manifest().orElseThrow();
         assertEquals(
                 value.length(),
-                ManifestText.objects(manifest).get(0).text("data", "b").length());
+                ManifestText.objects(manifest).getFirst().text("data", "b").length());
     }
 }

@@ -31,7 +31,7 @@ class PortProtocolsTest {
         var text = "{apiVersion: %s, kind: %s, metadata: {name: a}, %s}".formatted(version, kind, rest);
         var named = Yamls.read(text.replace("@", ", protocol: TCP"));
 
-        var object = ManifestText.objects(text.replace("@", "")).get(0);
+        var object = ManifestText.objects(text.replace("@", "")).getFirst();
         var desired = Desired.digested(object, new Kinds(List.of()), Kinds.assumed(object));
 
         assertEquals(named, sent(desired, "1.20.0"));

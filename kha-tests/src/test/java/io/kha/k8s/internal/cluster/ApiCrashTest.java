@@ -189,7 +189,7 @@ class ApiCrashTest {
             }));
             assertEquals(List.of(), more, "the first does nothing more");
             assertEquals(1, still.size());
-            assertEquals(List.of(), BringUp.difference(still.get(0), bringUp.everything()), "no object is changed");
+            assertEquals(List.of(), BringUp.difference(still.getFirst(), bringUp.everything()), "no object is changed");
             work.endsTheSame(bringUp);
         });
     }

@@ -284,7 +284,7 @@ class KubernetesApiTest {
         converge(cluster, new ManifestsNoted(cache, List.of()), new ManifestsApplied(shop, cache));
         var waits = assertInstanceOf(
                 Decision.Change.class, new Given(cluster).asking(api).decide(new ManifestsReady(shop, cache)));
-        assertTrue(done(waits.ops().get(0)).err().contains("seed: not Complete yet"), waits::toString);
+        assertTrue(done(waits.ops().getFirst()).err().contains("seed: not Complete yet"), waits::toString);
 
         var blue = Manifests.of(
                 "shop",
@@ -416,7 +416,7 @@ class KubernetesApiTest {
     private Given given(Cluster cluster) {
         return new Given(cluster)
                 .asking(api)
-                .told(cluster.masters().get(0).name(), Read.text("/etc/machine-id"), FileState.ABSENT);
+                .told(cluster.masters().getFirst().name(), Read.text("/etc/machine-id"), FileState.ABSENT);
     }
 
     private void converge(Cluster cluster, Step... steps) {
@@ -492,7 +492,7 @@ class KubernetesApiTest {
         };
         var result = api.execute(new Batch(List.of(waits), List.of(), 1), watch)
                 .results()
-                .get(0);
+                .getFirst();
         assertEquals(1, result.exit());
         assertTrue(result.err().endsWith("kha stopped waiting: enough"), result.err());
         assertTrue(System.nanoTime() - began < millis(10_000).toNanos());
@@ -627,7 +627,7 @@ class KubernetesApiTest {
             return connection
                     .execute(new Batch(List.of(op), List.of(), 1), Watch.NONE)
                     .results()
-                    .get(0);
+                    .getFirst();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }

@@ -127,10 +127,10 @@ class SimulatedClusterTest {
             var env = Doc.parse(fleet.ask("GET", path, "", "").body())
                     .at("spec", "template", "spec", "containers")
                     .items()
-                    .get(0)
+                    .getFirst()
                     .at("env")
                     .items();
-            assertEquals("10.244.0.0/16", env.get(0).text("value"));
+            assertEquals("10.244.0.0/16", env.getFirst().text("value"));
 
             var job =
                     "---\n{apiVersion: batch/v1, kind: Job, metadata: {name: new}, spec: {ttlSecondsAfterFinished: 1}}\n";
