@@ -133,9 +133,9 @@ public final class ObjectChanges {
             } else if (isStrategic() && key.matches("containers|initContainers")) {
                 var list = part.putArray(key);
                 for (var container : value) {
-                    var name = JSON.createObjectNode().<ObjectNode>set("name", container.path("name"));
+                    var name = JSON.createObjectNode().set("name", container.path("name"));
                     list.add(differing(container, ManagedFields.child(there.path(key), "k:" + name))
-                            .<JsonNode>setAll(name));
+                            .setAll(name));
                 }
             } else {
                 part.set(key, value);

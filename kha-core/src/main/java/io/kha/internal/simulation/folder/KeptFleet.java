@@ -182,7 +182,7 @@ public final class KeptFleet {
         }
         if (!used.isEmpty()) {
             var all = Lists.with(others, new Stored(used, ((ArrayNode) codec.write(shared())).add(REVISION)));
-            file.write(Json.object().<ObjectNode>set("fleets", codec.write(all)));
+            file.write(Json.object().set("fleets", codec.write(all)));
         }
     }
 

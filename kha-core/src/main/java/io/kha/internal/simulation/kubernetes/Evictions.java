@@ -53,7 +53,7 @@ public final class Evictions {
         return asText(pod.at("/status/phase")).matches("Pending|Succeeded|Failed")
                 || budgets(objects, asText(pod.at("/metadata/namespace")))
                         .filter(budget -> Budgets.selects(budget.at("/spec/selector"), pod))
-                        .map(budget -> budget.deepCopy().<JsonNode>set("status", status(objects, budget)))
+                        .map(budget -> budget.deepCopy().set("status", status(objects, budget)))
                         .filter(budget -> Selectors.has(pod, "Ready") || Budgets.keepsUnready(budget))
                         .allMatch(budget ->
                                 budget.at("/status/disruptionsAllowed").asInt(0) > 0);

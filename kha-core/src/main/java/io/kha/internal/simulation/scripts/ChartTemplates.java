@@ -52,7 +52,7 @@ record ChartTemplates(SimulatedHost host, String name, String namespace) {
                 .filter(argument -> argument.startsWith("--values="))
                 .forEach(file -> merge(values, Json.read(host.text(file.substring(9)))));
         release.withObject("/info").put("description", Flags.value(arguments, "--description"));
-        var scope = Json.object().<ObjectNode>set("Values", Json.object());
+        var scope = Json.object().set("Values", Json.object());
         scope.putObject("Release").put("Name", name).put("Namespace", namespace);
         var files = arguments.get(4).startsWith(HelmScripts.FOLDER) ? files(arguments.get(4)) : ofNetwork(arguments);
         Json.readAll(files.getOrDefault("values.yaml", ""))

@@ -1,5 +1,6 @@
 package io.kha.internal.simulation.scripts;
 
+import java.util.NoSuchElementException;
 import io.kha.internal.simulation.host.FleetParts;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
@@ -13,7 +14,7 @@ final class GateCommand {
     static CommandAnswer run(SimulatedHost host, String command) {
         try {
             return FleetParts.of(host).runProgram(host, List.of(command.strip().split("\\s+")), new byte[0]);
-        } catch (IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException _) {
+        } catch (IllegalStateException | IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException _) {
             return Program.ok("");
         }
     }
