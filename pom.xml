@@ -60,7 +60,7 @@
       <dependency><groupId>io.kha</groupId><artifactId>kha-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kha</groupId><artifactId>kha-ssh</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.kha</groupId><artifactId>kha-k8s</artifactId><version>${project.version}</version></dependency>
-      <!-- One version of Bouncy Castle for sshj, client-java and kha: Maven would mix them silently. -->
+      <!-- One version of Bouncy Castle for client-java and kha: Maven would mix them silently. -->
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcutil-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>

@@ -79,7 +79,7 @@ public final class ClusterStatus implements JsonDocument {
         this.leaders = json.at("leaders").map(it -> it).entrySet().stream()
                 .map(it -> Leader.from(it.getKey(), it.getValue()))
                 // Databases reorder the keys of an object.
-                .sorted(Comparator.comparing(
+                .sorted(Comparator.comparingInt(
                         it -> LEADERS.contains(it.component()) ? LEADERS.indexOf(it.component()) : LEADERS.size()))
                 .toList();
         this.etcd = json.at("etcd").list(EtcdMemberStatus::from);

@@ -132,7 +132,7 @@ public final class Dns {
 
     @Override
     public int hashCode() {
-        return Objects.hash(parts());
+        return parts().hashCode();
     }
 
     @Override

@@ -113,7 +113,7 @@ final class ProblemsText {
                 .filter(it -> !isCause(it.problem()) && !isEffect(it.problem(), plan) && !repeatsDisk(it, plan))
                 .map(it -> it.at("", 0, 0)) // its place already has the line
                 .distinct()
-                .sorted(Comparator.comparing(
+                .sorted(Comparator.comparingInt(
                         it -> BY_HARM.indexOf(BY_HARM.contains(it.code()) ? it.code() : ErrorCode.UNKNOWN)))
                 .toList();
         var hosts = plan.cluster().hosts();

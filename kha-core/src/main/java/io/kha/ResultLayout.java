@@ -163,7 +163,7 @@ final class ResultLayout {
                     .toList();
             next.subList(1, next.size()).removeIf(it -> calls.containsAll(it.actions()));
         }
-        return next;
+        return List.copyOf(next);
     }
 
     /** The summary for an unreachable host has all the advice of its finding. */

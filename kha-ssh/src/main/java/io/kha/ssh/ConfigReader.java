@@ -169,6 +169,6 @@ final class ConfigReader {
         }
         found.removeIf(
                 path -> !name.startsWith(".") && path.getFileName().toString().startsWith("."));
-        return found;
+        return List.copyOf(found);
     }
 }

@@ -56,7 +56,7 @@ public final class Obstacles {
                 .filter(host -> Ip.trouble(host.address()).isPresent())
                 .forEach(host -> all.add(Statement.of("the node has no usable InternalIP")
                         .error(ErrorCode.UNSUPPORTED, host.name(), "give its kubelet the flag node-ip")));
-        return all;
+        return List.copyOf(all);
     }
 
     /** The kubelets that have another version than the control plane, by their nodes. */

@@ -82,7 +82,7 @@ public record StaticPod(String program, JsonNode spec) {
         return Lists.stream(container().path("volumeMounts"))
                 .map(mount -> asText(mount.path("mountPath")))
                 .filter(mount -> (path + "/").startsWith(folder(mount) + "/"))
-                .max(Comparator.comparing(String::length))
+                .max(Comparator.comparingInt(String::length))
                 .flatMap(mount -> hostPath(mount)
                         .map(host -> folder(host) + path.substring(folder(mount).length())))
                 .orElse(path);

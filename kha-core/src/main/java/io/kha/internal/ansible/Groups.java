@@ -104,7 +104,7 @@ final class Groups {
         groups.keySet().forEach(name -> deepen(name, name.equals(ALL) ? 0 : 1, depths));
         return groups.keySet().stream()
                 .sorted(Comparator.<String, Integer>comparing(name -> depths.getOrDefault(name, 0))
-                        .thenComparing(name -> group(name).priority())
+                        .thenComparingInt(name -> group(name).priority())
                         .thenComparing(name -> name))
                 .toList();
     }

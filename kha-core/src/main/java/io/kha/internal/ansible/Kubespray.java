@@ -101,7 +101,7 @@ public final class Kubespray {
             var best = taken.keySet().stream()
                     .map(name -> without(name, with))
                     .filter(attempt -> !attempt.errors.contains(first))
-                    .min(Comparator.comparing(attempt -> attempt.errors.size()));
+                    .min(Comparator.comparingInt(attempt -> attempt.errors.size()));
             if (best.isEmpty()) {
                 return with.apply(all); // throws, and speaks of the user's values
             }

@@ -79,7 +79,7 @@ final class KubeadmImages {
     /** kubeadm also names the oldest etcd that it takes, and those of earlier releases. */
     private static Optional<String> etcd(Path program, Release release) throws IOException {
         return found(program, Pattern.compile(Pattern.quote(release.stackedEtcd()) + "\\.(\\d{1,2})-\\d")).stream()
-                .max(Comparator.comparing(tag -> Integer.parseInt(tag.group(1))))
+                .max(Comparator.comparingInt(tag -> Integer.parseInt(tag.group(1))))
                 .map(MatchResult::group);
     }
 

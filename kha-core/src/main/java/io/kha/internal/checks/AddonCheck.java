@@ -103,6 +103,7 @@ final class AddonCheck implements Check {
     }
 
     /** A network by name has one place, and its last chart has the user's settings. */
+    @SuppressWarnings("ReferenceEquality") // equal add-ons have different places
     static String place(Cni network, Addon addon) {
         var addons = network.addons();
         return NetworkChart.named(network).isPresent()

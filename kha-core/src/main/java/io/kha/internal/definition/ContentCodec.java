@@ -209,8 +209,14 @@ record ContentCodec<T>(
 
     private static Optional<byte[]> bytes(String kind, String name, Value value, ReadContext context) {
         context.named(value, name);
-        switch (kind) {
-            case "file" -> {
+        return switch (kind) {
+case "file" -> fromFile(value, context);
+case "env" -> fromVariable(name, value, context);
+default -> asked(name, value, context);
+};
+}
+
+private static Optional<byte[]> fromFile(Value value, ReadContext context) {
                 return Scalars.PATH.read(value, "file: ca.key", context).flatMap(path -> {
                     var file = GivenFile.read(path);
                     if (!file.trouble().isEmpty()) {
@@ -219,8 +225,9 @@ record ContentCodec<T>(
                     }
                     return Optional.of(file.bytes());
                 });
-            }
-            case "env" -> {
+}
+
+private static Optional<byte[]> fromVariable(String name, Value value, ReadContext context) {
                 var text = context.variable(name);
                 if (text.isEmpty()) {
                     context.error(
@@ -236,12 +243,7 @@ record ContentCodec<T>(
                     return Optional.empty();
                 }
                 return text.map(t -> t.getBytes(StandardCharsets.UTF_8));
-            }
-            default -> {
-                return asked(name, value, context);
-            }
-        }
-    }
+}
 
     private static Optional<byte[]> asked(String name, Value value, ReadContext context) {
         if (context.secrets().isEmpty()) {

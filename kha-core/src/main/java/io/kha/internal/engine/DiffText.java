@@ -96,7 +96,7 @@ public final class DiffText {
             lines.add("  - " + old.size() + " lines that are not kha's, sha256 "
                     + TextDigest.of(before).substring(0, 12));
             wanted.forEach(line -> lines.add("  + " + masked.apply(line)));
-            return lines;
+            return List.copyOf(lines);
         }
         var unified = UnifiedDiffUtils.generateUnifiedDiff("", "", old, DiffUtils.diff(old, wanted), 2);
         return unified.stream()

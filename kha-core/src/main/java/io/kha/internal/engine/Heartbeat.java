@@ -49,7 +49,7 @@ public final class Heartbeat {
             return;
         }
         last = now;
-        var first = Collections.max(tasks, Comparator.comparing(task -> now - since(task)));
+        var first = Collections.max(tasks, Comparator.comparingLong(task -> now - since(task)));
         var others = tasks.stream().filter(task -> !task.equals(first)).map(task -> task.host.name());
         var began = operation(first).map(Running::event);
         listener.accept(new Waiting(

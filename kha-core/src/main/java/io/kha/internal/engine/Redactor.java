@@ -58,11 +58,6 @@ public final class Redactor {
     private static final Set<String> ORDINARY =
             Set.of(Templates.text("ordinary-words").strip().split("\\s+"));
 
-    /** The places of a password: after its name, or as all of a value or a line. */
-    private static final String AS_PASSWORD =
-            "(?m)(?i:pass(?:word|wd|phrase)?|pwd|secret|token)(?: is)?[\\\\\"' =:]{1,8}(%1$s)(?![\\w/-]|\\.\\w)"
-                    + "|(?:^|[=:])[\"' ]{0,8}(%1$s)[\"']?\\.?$";
-
     /** A value within a config file or a flag. */
     private static final Pattern SETTING = Pattern.compile("[=:][ \"']*+([^\\s\"',;&]{8,}+)");
 
@@ -213,7 +208,7 @@ public final class Redactor {
     /** Adds what a line is after {@link #clean} has removed control characters, and after {@link Escapes} were undone. */
     private void spellings(String line) {
         if (isOrdinary(line)) {
-            places.put(line, Pattern.compile(AS_PASSWORD.formatted(Pattern.quote(line))));
+            places.put(line, asPassword(line));
             return;
         }
         var plain = CONTROL.matcher(line).replaceAll("");
@@ -347,4 +342,10 @@ public final class Redactor {
                 .withAction(
                         it.action(), it.components().stream().map(this::masked).toList());
     }
+
+    /** Finds a word in the places of a password: after its name, or as all of a value or a line. */
+    private static Pattern asPassword(String word) {
+ return Pattern.compile(("(?m)(?i:pass(?:word|wd|phrase)?|pwd|secret|token)(?: is)?[\\\\\"' =:]{1,8}(%1$s)(?![\\w/-]|\\.\\w)"
+                    + "|(?:^|[=:])[\"' ]{0,8}(%1$s)[\"']?\\.?$").formatted(Pattern.quote(word)));
+}
 }

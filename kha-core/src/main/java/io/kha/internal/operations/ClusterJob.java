@@ -248,7 +248,7 @@ public record ClusterJob(
         };
     }
 
-    /** For a plan that does not name its job: one from before format 4, or one that a program has made by {@link Plan#of}. */
+    /** For a plan that does not name its job, which is one from before format 4. */
     private static List<String> bySteps(Plan plan) {
         return ResetRecipe.hosts(plan)
                 .map(hosts -> name(RESET_HOSTS, hosts.stream().map(Host::name).toList()))

@@ -2,6 +2,7 @@ package io.kha.internal.pki;
 
 import io.kha.Secret;
 import java.security.GeneralSecurityException;
+import java.util.Collections;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -158,7 +159,7 @@ public final class LeafCheck {
         } catch (CertificateParsingException _) {
             return Set.of();
         }
-        return found;
+        return Collections.unmodifiableSet(found);
     }
 
     private static List<String> valuesOf(X500Name name, ASN1ObjectIdentifier attribute) {

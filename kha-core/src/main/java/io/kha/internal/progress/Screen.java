@@ -94,9 +94,8 @@ public final class Screen implements Consumer<Event> {
     /** Whether standard output is a terminal that understands control sequences. */
     public static boolean isAvailable() {
         var terminal = System.getenv("TERM");
-        return terminal != null
-                && !terminal.equals("dumb")
-                && System.console() instanceof Console console
+        var console = System.console();
+        return terminal != null && !terminal.equals("dumb") && console != null
                 && console.isTerminal();
     }
 

@@ -91,7 +91,7 @@ final class AddonsReview {
                         Help.of(
                                 "if a hook needs the node, leave the add-on unchanged until the host is back, then ",
                                 Remedy.END_REPAIR.of(Lists.few(names)).on(names)))));
-        return warnings;
+        return List.copyOf(warnings);
     }
 
     /** Only a warning: the change may leave the pods' template as it is, and maxUnavailable may be above 1. */

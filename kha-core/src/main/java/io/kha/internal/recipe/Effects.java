@@ -268,7 +268,7 @@ final class Effects {
         places.keySet().stream()
                 .filter(act -> !where(act).isEmpty()
                         && (!total || List.of("wipe", "drain").contains(act.verb())))
-                .sorted(Comparator.comparing(
+                .sorted(Comparator.comparingInt(
                                 (Act act) -> ORDER.contains(act.verb()) ? ORDER.indexOf(act.verb()) : ORDER.size())
                         // A summary has few lines, and these tell whether the API stays.
                         .thenComparing(act ->

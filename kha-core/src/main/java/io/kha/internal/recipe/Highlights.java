@@ -95,7 +95,7 @@ public final class Highlights {
         var all = new ArrayList<>(ValueEdits.in(edits, plan.fleet()));
         all.addAll(reverted(edits, form, history, plan.fleet()));
         if (refused) {
-            return all;
+            return List.copyOf(all);
         }
         var givenUp = givenUp(edits, history);
         all.addAll(givenUp.isEmpty() ? unfinished : givenUp);
@@ -119,7 +119,7 @@ public final class Highlights {
         } else {
             all.addAll(edits.isEmpty() ? drift.withoutEdits() : drift.beside(edits));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     /** A host that an unfinished build has not reached is no edit. */

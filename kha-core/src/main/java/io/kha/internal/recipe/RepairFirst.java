@@ -171,7 +171,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
                 || ofMasters.stream().anyMatch(Trait.REPLACES_RUNTIME::isOf)) {
             ofMasters.forEach(id -> moves.add(Agenda.Move.ofMasters(id, preparing.getFirst())));
         }
-        return moves;
+        return List.copyOf(moves);
     }
 
     /** The steps of a kind, with users' steps between them. */

@@ -147,6 +147,6 @@ record RepairReview(Draft plan, Fleet fleet) {
                                                         "Kubernetes replaces its pods after five minutes, except StatefulSet pods"),
                                         Help.of(
                                                 "to move StatefulSet pods too, make sure that the host is powered off, and delete them with `kubectl delete pod --force`"))));
-        return problems;
+        return List.copyOf(problems);
     }
 }

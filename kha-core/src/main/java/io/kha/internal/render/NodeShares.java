@@ -6,6 +6,7 @@ import io.kha.Kubeadm.Component;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.releases.Release;
 import java.util.Map;
+import java.util.Collections;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -41,7 +42,7 @@ record NodeShares(boolean allocated, String prefix) {
             var flags = new TreeMap<String, String>();
             IpFamily.of(cluster).forEach(family -> flags.put(size(family), String.valueOf(family.nodePrefix())));
             flags.keySet().removeAll(said);
-            return flags;
+            return Collections.unmodifiableMap(flags);
         }
         said.remove(ALLOCATE);
         said.retainAll(FLAGS);

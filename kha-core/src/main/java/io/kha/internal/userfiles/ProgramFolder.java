@@ -26,7 +26,7 @@ public final class ProgramFolder {
             names.remove("kube-proxy");
         }
         binaries.get().flanneld().ifPresent(_ -> names.add("flanneld"));
-        return names;
+        return List.copyOf(names);
     }
 
     /** Finds the file of a program. */

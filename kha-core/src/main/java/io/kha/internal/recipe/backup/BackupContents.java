@@ -84,7 +84,7 @@ public record BackupContents(
         return cluster.kubeadm().extraVolumes(Kubeadm.Component.APISERVER).stream()
                 .filter(volume ->
                         cluster.binaries().isEmpty() && (path + "/").startsWith(folder(volume.mountPath()) + "/"))
-                .max(Comparator.comparing(volume -> volume.mountPath().length()))
+                .max(Comparator.comparingInt(volume -> volume.mountPath().length()))
                 .map(volume -> folder(volume.hostPath())
                         + path.substring(folder(volume.mountPath()).length()))
                 .orElse(path);

@@ -109,7 +109,7 @@ public final class TimerFiles {
         ops.add(new Op.Unit(TIMER, Op.Unit.Action.RELOAD));
         ops.add(deleted(Lists.with(folders(seen), OWN)));
         ops.add(new Op.Remove(FOLDERS.path()));
-        return ops;
+        return List.copyOf(ops);
     }
 
     static Op deleted(List<String> folders) {
@@ -142,7 +142,7 @@ public final class TimerFiles {
             ops.add(NeededOps.command(
                     List.of("systemctl", "restart", "--no-block", SERVICE), Duration.ofMinutes(1), Map.of()));
         }
-        return ops;
+        return List.copyOf(ops);
     }
 
     /** Keeps the snapshots so far from being used with the keys that a restore brings. */

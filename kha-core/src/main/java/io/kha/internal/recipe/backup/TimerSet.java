@@ -46,7 +46,7 @@ public final class TimerSet extends NamedStep implements MaintenanceStep, Destru
         Stream.of(TimerFiles.PROGRAM, TimerFiles.ABOUT, UNITS + SERVICE, UNITS + TIMER)
                 .map(Read::text)
                 .forEach(reads::add);
-        return reads;
+        return List.copyOf(reads);
     }
 
     @Override

@@ -218,7 +218,7 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
                     .forEach(old -> ops.add(new Op.Remove(old)));
             ops.add(health().await());
         }
-        return ops;
+        return List.copyOf(ops);
     }
 
     private static Op withoutDriver(Op op) {

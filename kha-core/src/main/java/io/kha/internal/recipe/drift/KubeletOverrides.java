@@ -69,7 +69,7 @@ final class KubeletOverrides implements Comparison {
                 all.add(overridden(NodeFile.FLAGS, "--" + flag, extra.place(flag), seen));
             }
         });
-        return all;
+        return List.copyOf(all);
     }
 
     @Override

@@ -61,7 +61,7 @@ final class RunningFlags implements Comparison {
                 .lines()
                 .filter(line -> line.startsWith(pod + "\t") && !written.isEmpty())
                 .map(line -> differing(written, List.of(line.split("\t", -1))))
-                .min(Comparator.comparing(List::size))
+                .min(Comparator.comparingInt(List::size))
                 .filter(flags -> !flags.isEmpty())
                 .map(flags -> new Drift(
                         Apiservers.manifest(pod).path(),

@@ -119,7 +119,7 @@ public final class FormerReleased extends NamedStep implements MaintenanceStep {
         files.forEach(path -> ops.add(new Op.Remove(path)));
         ops.add(new Op.Unit(units.getFirst(), Op.Unit.Action.RELOAD));
         configs.forEach(path -> ops.add(new Op.Remove(path))); // last, because they show that this work is due
-        return ops;
+        return List.copyOf(ops);
     }
 
     /** Whether an existing endpoint is kha's VIP, a DNS name for it, or kha's proxy. */

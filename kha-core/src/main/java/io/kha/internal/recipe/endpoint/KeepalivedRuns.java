@@ -136,7 +136,7 @@ public final class KeepalivedRuns extends NamedStep implements NamedStep.Restori
         if (vip.get().interfaceName().isEmpty()) {
             reads.add(HostAddresses.READ);
         }
-        return reads;
+        return List.copyOf(reads);
     }
 
     /** The interface for the VIP: the one in the definition, else the one with the host's address; empty if unknown. */

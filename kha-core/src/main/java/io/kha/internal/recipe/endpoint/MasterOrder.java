@@ -31,7 +31,7 @@ final class MasterOrder {
                 .filter(order -> Set.copyOf(order).equals(addresses))
                 .findFirst()
                 .map(order -> masters.stream()
-                        .sorted(Comparator.comparing(master -> order.indexOf(master.address())))
+                        .sorted(Comparator.comparingInt(master -> order.indexOf(master.address())))
                         .toList())
                 .orElse(masters);
     }

@@ -198,7 +198,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                                             : error(host, what, "repair the unhealthy etcd members first")))
                     .ifPresent(symptoms::add);
         }
-        return symptoms;
+        return List.copyOf(symptoms);
     }
 
     private Finding unhealthy(String host, String cause, Fleet fleet) {

@@ -243,7 +243,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                     "all members in etcd's member list are healthy",
                     EtcdHealth.of(etcdctl(endpoints, "endpoint", "health", "--cluster"))));
         }
-        return ops;
+        return List.copyOf(ops);
     }
 
     private static Op await(String what, List<String> condition) {

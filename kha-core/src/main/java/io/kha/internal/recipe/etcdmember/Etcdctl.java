@@ -73,7 +73,7 @@ public record Etcdctl(Cluster cluster, List<String> program) {
         Stream.concat(Stream.of(PkiFiles.ETCD_FOLDER, cluster.etcd().dataDir(), "/var/lib/kha"), Stream.of(folders))
                 .forEach(folder -> argv.add("--volume=" + folder + ":" + folder));
         argv.add(new EtcdContainer(cluster, seen.host(), fleet.inventory()).image(seen));
-        return argv;
+        return List.copyOf(argv);
     }
 
     public static String url(String address, Cluster cluster) {

@@ -110,7 +110,7 @@ record Drift(String what, List<String> mending) {
                         "the user " + EtcdUser.NAME + " cannot read " + key, List.of("chmod", EtcdUser.KEY_MODE, key)));
             }
         }
-        return all;
+        return List.copyOf(all);
     }
 
     static Op run(List<String> command) {

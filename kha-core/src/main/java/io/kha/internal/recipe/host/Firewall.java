@@ -197,7 +197,7 @@ public final class Firewall extends NamedStep {
             var argv = Lists.concat(tool, List.of(where), missing);
             ops.add(NeededOps.command(argv, Duration.ofMinutes(1), Map.of(ZONES, Op.Unsettled.UNSETTLED)));
         }
-        return ops;
+        return List.copyOf(ops);
     }
 
     private static Decision off(Seen seen) {

@@ -152,6 +152,6 @@ final class Leftovers {
                     Duration.ofSeconds(30),
                     Map.of(HostFiles.READ, new CommandAnswer(0, HostFiles.answer(files), ""))));
         });
-        return ops;
+        return List.copyOf(ops);
     }
 }

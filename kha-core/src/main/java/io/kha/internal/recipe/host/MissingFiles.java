@@ -44,7 +44,7 @@ final class MissingFiles {
             missing.forEach(problem -> problems.add(
                     mayCome ? Problem.warning(problem.where(), problem.what(), problem.remedy()) : problem));
         }
-        return problems;
+        return List.copyOf(problems);
     }
 
     private static boolean writes(Op op, String path) {

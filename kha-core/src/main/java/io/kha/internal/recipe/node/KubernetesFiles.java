@@ -105,7 +105,7 @@ public final class KubernetesFiles extends NamedStep {
         }
         reads.addAll(CalicoPlugins.reads(scope.cluster()));
         places(scope.inventory()).values().forEach(path -> reads.add(Read.file(path)));
-        return reads;
+        return List.copyOf(reads);
     }
 
     @Override

@@ -65,7 +65,7 @@ public final class WorkersBehind {
                                             rejoin(worker, cluster))));
                 }
             }
-            return warnings;
+            return List.copyOf(warnings);
         } catch (UnknownRead _) {
             return List.of(); // without the API nothing tells the version of an absent worker
         }

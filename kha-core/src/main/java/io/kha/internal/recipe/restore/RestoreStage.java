@@ -285,7 +285,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
                     .with(List.of(cluster.etcd().isStacked() ? "local" : "external", "v" + cluster.kubernetes()))
                     .attached(Duration.ofMinutes(6), Map.of()));
         }
-        return ops;
+        return List.copyOf(ops);
     }
 
     @Override

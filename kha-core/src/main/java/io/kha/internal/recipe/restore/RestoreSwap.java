@@ -81,7 +81,7 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
                                 Read.file(data() + "/" + Names.RESTORED + "/member"),
                                 FOLDER)));
         ops.add(HostScript.of("restore-alarms", data()).attached(Duration.ofMinutes(10), Map.of()));
-        return ops;
+        return List.copyOf(ops);
     }
 
     private List<Op> etcdutl() {

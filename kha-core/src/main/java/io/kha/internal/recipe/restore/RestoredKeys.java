@@ -73,7 +73,7 @@ record RestoredKeys(Restore restore) implements Step, Reviewer {
                 .ifPresent(backup -> backup.contents().keys().entrySet().stream()
                         .filter(file -> isPlaced(file.getKey(), cluster) && !defined.containsKey(file.getKey()))
                         .filter(file -> !SavedHostFiles.isDefined(file.getKey(), file.getValue(), cluster))
-                        .sorted(Comparator.comparing(
+                        .sorted(Comparator.comparingInt(
                                         (Map.Entry<String, Secret> file) -> BackupContents.PATHS.indexOf(file.getKey()))
                                 .thenComparing(Map.Entry::getKey))
                         .forEach(file -> files.put(file.getKey(), file.getValue())));

@@ -66,7 +66,7 @@ public record DockerLogins(Cluster cluster) {
         }
         if (!seen.get(Roles.KUBELET).exists()
                 || (ops.isEmpty() && !seen.get(UNFINISHED.read()).exists())) {
-            return ops;
+            return List.copyOf(ops);
         }
         // a kubelet keeps what it has read for five minutes
         ops.add(HostScript.of("restart-running", Names.KUBELET).attached(Duration.ofMinutes(5), Map.of()));

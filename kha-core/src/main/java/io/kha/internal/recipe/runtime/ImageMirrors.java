@@ -53,7 +53,7 @@ public final class ImageMirrors extends NamedStep {
                 .mirrors()
                 .keySet()
                 .forEach(registry -> reads.add(Read.text(RegistryHosts.path(ContainerdRegistries.FOLDER, registry))));
-        return reads;
+        return List.copyOf(reads);
     }
 
     @Override

@@ -45,7 +45,7 @@ final class StoredKubeletFields {
         ops.add(SettingsStep.script("store-kubelet", master, cluster).attached(Duration.ofMinutes(3), ApiLists.LEASES));
         ops.addAll(SharedResolver.afterUpload(master, cluster));
         ops.add(NeededOps.written(MARKER.read().path(), "0644", Content.of(digest(fleet))));
-        return ops;
+        return List.copyOf(ops);
     }
 
     /** Forgets the digest of other fields, before the ConfigMap loses them. */

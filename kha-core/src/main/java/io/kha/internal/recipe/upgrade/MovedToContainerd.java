@@ -67,7 +67,7 @@ public final class MovedToContainerd extends DrainingStep {
                 ops.add(NeededOps.rewritten(seen, file.path(), text.replaceAll("[^\"]*/dockershim\\.sock", socket)));
             }
         }
-        return ops;
+        return List.copyOf(ops);
     }
 
     /** A document that this plan writes is for a new node. */

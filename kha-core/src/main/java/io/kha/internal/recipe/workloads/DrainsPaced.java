@@ -212,6 +212,6 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
                     .filter(_ -> !ReadyDaemons.keepsCrashing(pod, fleet.now()))
                     .ifPresent(set -> notes.merge(asText(pod.at("/spec/nodeName")), " " + set + "=1", String::concat));
         }
-        return notes;
+        return Collections.unmodifiableMap(notes);
     }
 }

@@ -61,7 +61,7 @@ public record MarkLosses(Host host, JsonNode before, JsonNode after, List<Taint>
                                 + volume.claim() + " has in " + volume.path()));
             }
         }
-        return losses;
+        return List.copyOf(losses);
     }
 
     private boolean ends(Predicate<JsonNode> fit) {

@@ -100,7 +100,7 @@ public final class EtcdClusters {
     public long[] strength() {
         return clusters.values().stream()
                 .map(c -> new long[] {voting(c, running()), c.quorum()})
-                .max(java.util.Comparator.comparing(s -> s[0]))
+                .max(java.util.Comparator.comparingLong(s -> s[0]))
                 .orElse(new long[] {0, 1});
     }
 

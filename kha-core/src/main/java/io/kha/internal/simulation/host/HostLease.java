@@ -5,6 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** The lease of a host: who may write. The epoch persists; the holder is dropped with its connection. Guarded by the fleet's lock. */
+@SuppressWarnings("ReferenceEquality") // the owner is one particular connection
 public final class HostLease {
     private long epoch;
     private transient String holder = "";

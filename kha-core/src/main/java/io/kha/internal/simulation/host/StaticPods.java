@@ -104,7 +104,7 @@ public final class StaticPods {
                         new Launch(asText(pod.at("/metadata/name")), argv, user, mounts(container, folders), true));
             }
         }
-        return launches;
+        return List.copyOf(launches);
     }
 
     private static Map<String, String> mounts(JsonNode container, Map<String, String> folders) {

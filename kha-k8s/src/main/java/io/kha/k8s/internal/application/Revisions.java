@@ -25,7 +25,7 @@ public final class Revisions {
                 .filter(set -> set.at("metadata", "ownerReferences").items().stream()
                         .anyMatch(owner -> owner.text("uid").equals(now.text("metadata", "uid"))))
                 .filter(set -> revision(set) < current)
-                .max(Comparator.comparing(Revisions::revision))
+                .max(Comparator.comparingLong(Revisions::revision))
                 .orElseThrow(() -> ErrorCode.NOT_FOUND.exception(deployment
                         + " has no earlier version: only one was rolled out, or its" + " revisionHistoryLimit is 0"));
         var next = now.copy();

@@ -73,7 +73,7 @@ abstract class ApiCheck implements SymptomCheck, NeedsControlPlane {
         if (!ofNodes(cluster).isEmpty()) {
             hosts.addAll(NodesReady.nodes(cluster));
         }
-        return hosts;
+        return List.copyOf(hosts);
     }
 
     @Override

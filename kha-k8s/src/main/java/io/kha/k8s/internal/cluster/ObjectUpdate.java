@@ -114,7 +114,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
     List<Op> preparing() {
         var ops = new ArrayList<Op>();
         if (!changes()) {
-            return ops;
+            return List.copyOf(ops);
         }
         if (isReplaced()) {
             return List.of(ObjectOps.deleteWithDependents("delete the finished " + desired.name(), desired.path()));
@@ -155,7 +155,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
             ops.add(ObjectOps.merge(
                     "remove keys of " + desired.name(), desired.path(), Content.of("{\"data\":" + keys + "}")));
         }
-        return ops;
+        return List.copyOf(ops);
     }
 
     /** Nobody owns the settings of a rolling update that the API has added, so no apply removes them, and the API refuses them beside another type. */
@@ -192,7 +192,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
         if (!byHand.isEmpty()) {
             losses.add(ObjectChanges.loss(desired.object(), byHand, step, ""));
         }
-        return losses;
+        return List.copyOf(losses);
     }
 
     /** The PVCs that a StatefulSet loses by a server-side apply. */
