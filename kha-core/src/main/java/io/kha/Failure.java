@@ -6,8 +6,6 @@ import io.kha.transport.CommandAnswer;
 /**
  * Why a step failed. Control characters in the texts are escaped, except line feeds and tabs in {@code said}.
  *
- * <p>Beside {@code import io.kha.testing.*}, import this type by its name.
- *
  * @param host the name of the host
  * @param step the id of the step
  * @param operation the operation that failed, without secrets; empty if the step failed while reading

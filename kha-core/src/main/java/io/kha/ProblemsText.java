@@ -101,7 +101,7 @@ final class ProblemsText {
         return plan.highlights().stream().anyMatch(it -> repeats(problem, it));
     }
 
-    /** The released Problem has no id, so a saved highlight can refer to one only by having its text. */
+    /** Problem has no id, so a saved highlight can refer to one only by having its text. */
     private static boolean repeats(Problem problem, Highlight it) {
         return it.kind().equals(Highlight.EFFECT) && it.toString().equals(problem.what());
     }

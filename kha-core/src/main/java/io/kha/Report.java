@@ -20,7 +20,7 @@ public record Report(List<String> checks, List<Finding> findings) implements Jso
 
     /** The {@link #findings()} with their codes, in the same order. In a deserialized report, each code is {@code unknown}. */
     public List<Diagnostic> diagnostics() {
-        var known = new HashMap<Finding, Symptom>(); // by value: the released Finding has no id
+        var known = new HashMap<Finding, Symptom>(); // by value: Finding has no id
         CheckIds.symptoms(checks).forEach(it -> known.put(it.finding(), it));
         return findings.stream()
                 .map(it -> diagnostic(known.computeIfAbsent(it, Symptom::new)))

@@ -65,7 +65,7 @@ final class ResultLayout {
     /** The start of a long output comes before the block, where it may scroll away without taking the headline along. */
     private static String failed(Outcome.Failed outcome) {
         var it = outcome.failure();
-        // The released Failure has one text for kha's message and for a command's output.
+        // Failure has one text for kha's message and for a command's output.
         var output = it.said().strip().lines().toList();
         var what = new ArrayList<String>();
         if (it.operation().isEmpty() && !output.isEmpty()) {

@@ -16,12 +16,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 /** What holds for all of the code. */
 class ArchitectureTest {
     private static final Set<String> EXPORTED = Set.of("io.kha", "io.kha.step", "io.kha.transport", "io.kha.testing");
+    private static final Pattern THROWING = Pattern.compile(
+            "\\.(as(String|Text|Int|Long|Double|Boolean)|(string|text|int|long|double|bigInteger)Value)\\(\\)|\\.findValuesAsString");
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
             .importPackages("io.kha");
@@ -173,11 +176,9 @@ class ArchitectureTest {
                 .accessTargetWhere(DescribedPredicate.describe(
                         "it is an accessor of JsonNode without a default",
                         access -> access.getTargetOwner().isAssignableTo(JsonNode.class)
-                                && access.getName()
-                                        .matches(
-                                                "as(String|Text|Int|Long|Double|Boolean)|(string|text|int|long|double|bigInteger)Value")
-                                && access.getTarget().getFullName().endsWith("()")))
-                .because("other programs' JSON may have any type anywhere: give a default, or use JsonTrees.asText")
+                                && THROWING.matcher(access.getTarget().getFullName())
+                                        .find()))
+                .because("other programs' JSON may have any type anywhere: give a default, or use JsonTrees")
                 .check(CLASSES);
     }
 

@@ -68,6 +68,7 @@ class FilesDefinitionTest {
             username | groups | either a claim or an expression
             v1beta1 | v1 | does not read the apiVersion
             jwt: | anonymous: {enabled: false}, jwt: | three paths
+            jwt: | anonymous: {enabled: true, conditions: [{path: [/livez, /readyz]}]}, jwt: | cluster-info
             jwt: | anonymous: {enabled: true, conditions: [{path: /livez}, {path: /readyz}]}, jwt: | cluster-info
             jwt: [ | jwt: [[ | not YAML
             """)

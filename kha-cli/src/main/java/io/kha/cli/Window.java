@@ -1,7 +1,6 @@
 package io.kha.cli;
 
 import io.kha.internal.document.ProblemLayout;
-import java.io.Console;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Breaks long lines between words, where a terminal would break them anywhere. */
@@ -14,7 +13,8 @@ record Window(int columns) {
 
     /** The window of this process. */
     static Window open() {
-        return System.console() instanceof Console console && console.isTerminal()
+        var console = System.console();
+        return console != null && console.isTerminal()
                 ? new Window(new UsageMessageSpec().autoWidth(true).width())
                 : NONE;
     }

@@ -106,7 +106,7 @@ final class Login {
         }
         return refused(
                 Statement.of("refused user " + settings.user + " with " + String.join(" and ", means.names()))
-                        .detail(": ", inner == e ? "" : message)
+                        .detail(": ", inner.equals(e) ? "" : message)
                         .detail("; ", takes.isEmpty() ? "" : "sshd takes " + String.join(", ", takes))
                         .aside(
                                 settings.agent != null && saysNo(inner)

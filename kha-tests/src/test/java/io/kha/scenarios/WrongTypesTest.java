@@ -3,6 +3,7 @@ package io.kha.scenarios;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
@@ -12,6 +13,7 @@ import io.kha.Addons;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.Gate;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Manifests;
@@ -69,6 +71,7 @@ class WrongTypesTest {
         sample(manifest(), WrongTypesTest::withManifest);
         var variants = variants(manifest());
         says("Applied", withManifest(variants.get("/items/1/spec/template/spec/hostNetwork = null")));
+        says("HTTP 400", withManifest(variants.get("/items/0/metadata/labels = [1]")));
     }
 
     @Test
@@ -87,6 +90,16 @@ class WrongTypesTest {
         for (var record : List.of("[]", "{\"name\":", "7", "null", "{\"chart\":7}")) {
             says("is not a Helm release record that kha can read", withHelmRecord(record));
         }
+    }
+
+    @Test
+    void aNamespaceOfTheWrongTypeDoesNotMeanTheDefault() {
+        var job = Gate.job("""
+                {apiVersion: batch/v1, kind: Job, metadata: {name: check, namespace: [shop]},
+                 spec: {template: {spec: {containers: [{name: check, image: check}]}}}}
+                """);
+        var refused = assertThrows(KhaException.class, () -> BARE.with(c -> c.maintenance(m -> m.beforeDrain(job))));
+        says("this is not the manifest of one Job", refused.getMessage());
     }
 
     private static void says(String part, String result) {

@@ -118,7 +118,7 @@ public record FoundCluster(
     }
 
     String name() {
-        return settings.path("clusterName").asString("kubernetes");
+        return asText(settings.path("clusterName"), "kubernetes");
     }
 
     String version() {
@@ -126,11 +126,11 @@ public record FoundCluster(
     }
 
     String certificatesDir() {
-        return settings.path("certificatesDir").asString(PkiFiles.USUAL).replaceFirst("/$", "");
+        return asText(settings.path("certificatesDir"), PkiFiles.USUAL).replaceFirst("/$", "");
     }
 
     String repository() {
-        return settings.path("imageRepository").asString("registry.k8s.io");
+        return asText(settings.path("imageRepository"), "registry.k8s.io");
     }
 
     String network(String field) {

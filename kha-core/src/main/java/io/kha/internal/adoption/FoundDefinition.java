@@ -103,7 +103,7 @@ public final class FoundDefinition {
                         .certFile(asText(external.path("certFile")))
                         .keyFile(asText(external.path("keyFile"))))
                 : Etcd.stacked()
-                        .dataDir(found.section("etcd").path("dataDir").asString("/var/lib/etcd"))
+                        .dataDir(asText(found.section("etcd").path("dataDir"), "/var/lib/etcd"))
                         .extraArgs(flags(found, "etcd"));
     }
 

@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.Cluster;
 import io.kha.Kubeadm.Component;
@@ -135,7 +136,7 @@ public record InForce(Cluster cluster, List<Seen> nodes) {
                 var list = stored.withArray(path + "/extraVolumes");
                 list.removeIf(it -> asText(it.path("mountPath")).equals(volume.mountPath()));
                 int free = 0;
-                while (list.findValuesAsString("name").contains("extra-" + free)) {
+                while (findTexts(list, "name").contains("extra-" + free)) {
                     free++;
                 }
                 list.addObject()

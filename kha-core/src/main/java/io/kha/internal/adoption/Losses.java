@@ -1,6 +1,7 @@
 package io.kha.internal.adoption;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.Cluster;
 import io.kha.Diagnostic;
@@ -115,14 +116,14 @@ public final class Losses {
 
     private void settings() {
         var lost = new ArrayList<>(unsaid(found.settings()));
-        if (found.settings().findValuesAsString("pathType").contains("FileOrCreate")) {
+        if (findTexts(found.settings(), "pathType").contains("FileOrCreate")) {
             lost.add("pathType FileOrCreate");
         } // without a type, a missing path becomes a folder
         if (!found.name().equals(cluster.name())) {
             lost.add("clusterName");
         }
         for (var program : found.programs()) {
-            var flags = found.section(program).path("extraArgs").findValuesAsString("name");
+            var flags = findTexts(found.section(program).path("extraArgs"), "name");
             flags.stream()
                     .filter(flag -> Collections.frequency(flags, flag) > 1)
                     .distinct()

@@ -1,6 +1,7 @@
 package io.kha.internal.checks;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.Kubeadm.Component;
 import io.kha.Oidc;
@@ -183,7 +184,7 @@ final class AuthenticationCheck implements Check {
     private static void anonymous(JsonNode anonymous, AcceptedSettings accepted, Draft draft, Findings findings) {
         var where = CONFIG + ".anonymous";
         fields(where, anonymous, "enabled conditions", findings);
-        var paths = anonymous.path("conditions").findValuesAsString("path");
+        var paths = findTexts(anonymous.path("conditions"), "path");
         var enabled = anonymous.path("enabled").asBoolean(false);
         if (!accepted.limitsAnonymous()) {
             findings.error(where, "the field needs Kubernetes 1.32 or later", "remove the field");

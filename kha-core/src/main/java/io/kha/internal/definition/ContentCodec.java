@@ -210,40 +210,40 @@ record ContentCodec<T>(
     private static Optional<byte[]> bytes(String kind, String name, Value value, ReadContext context) {
         context.named(value, name);
         return switch (kind) {
-case "file" -> fromFile(value, context);
-case "env" -> fromVariable(name, value, context);
-default -> asked(name, value, context);
-};
-}
+            case "file" -> fromFile(value, context);
+            case "env" -> fromVariable(name, value, context);
+            default -> asked(name, value, context);
+        };
+    }
 
-private static Optional<byte[]> fromFile(Value value, ReadContext context) {
-                return Scalars.PATH.read(value, "file: ca.key", context).flatMap(path -> {
-                    var file = GivenFile.read(path);
-                    if (!file.trouble().isEmpty()) {
-                        context.error(value, file.trouble(), "correct the path");
-                        return Optional.empty();
-                    }
-                    return Optional.of(file.bytes());
-                });
-}
+    private static Optional<byte[]> fromFile(Value value, ReadContext context) {
+        return Scalars.PATH.read(value, "file: ca.key", context).flatMap(path -> {
+            var file = GivenFile.read(path);
+            if (!file.trouble().isEmpty()) {
+                context.error(value, file.trouble(), "correct the path");
+                return Optional.empty();
+            }
+            return Optional.of(file.bytes());
+        });
+    }
 
-private static Optional<byte[]> fromVariable(String name, Value value, ReadContext context) {
-                var text = context.variable(name);
-                if (text.isEmpty()) {
-                    context.error(
-                            value,
-                            "environment variable " + Shown.quoted(name) + " is not set",
-                            "set the variable in the environment that kha runs in, or correct its name");
-                } else if (text.get().indexOf('\ufffd') >= 0) {
-                    context.error(
-                            value,
-                            "environment variable " + Shown.quoted(name)
-                                    + " has characters that the locale of the process cannot represent",
-                            "run kha with LC_ALL=C.UTF-8, or use {file: PATH}");
-                    return Optional.empty();
-                }
-                return text.map(t -> t.getBytes(StandardCharsets.UTF_8));
-}
+    private static Optional<byte[]> fromVariable(String name, Value value, ReadContext context) {
+        var text = context.variable(name);
+        if (text.isEmpty()) {
+            context.error(
+                    value,
+                    "environment variable " + Shown.quoted(name) + " is not set",
+                    "set the variable in the environment that kha runs in, or correct its name");
+        } else if (text.get().indexOf('\ufffd') >= 0) {
+            context.error(
+                    value,
+                    "environment variable " + Shown.quoted(name)
+                            + " has characters that the locale of the process cannot represent",
+                    "run kha with LC_ALL=C.UTF-8, or use {file: PATH}");
+            return Optional.empty();
+        }
+        return text.map(t -> t.getBytes(StandardCharsets.UTF_8));
+    }
 
     private static Optional<byte[]> asked(String name, Value value, ReadContext context) {
         if (context.secrets().isEmpty()) {

@@ -43,7 +43,7 @@ final class EditScope {
         Stream.concat(listed, pooled()).forEach(host -> {
             var name = name(host);
             names.putIfAbsent(name, name);
-            names.putIfAbsent(host.path("address").asString(name), name);
+            names.putIfAbsent(asText(host.path("address"), name), name);
         });
     }
 
@@ -78,7 +78,7 @@ final class EditScope {
     }
 
     private String name(JsonNode host) {
-        var word = host.path("address").asString(asText(host));
+        var word = asText(host.path("address"), asText(host));
         return host.has("name")
                 ? asText(host.path("name"))
                 : names.getOrDefault(word, Host.of(word).name());

@@ -246,7 +246,7 @@ public final class Edits {
         for (var item : list) {
             var id = item.isValueNode()
                     ? asText(item)
-                    : item.path("name").asString(item.path("address").asString(item.toString()));
+                    : asText(item.path("name"), asText(item.path("address"), item.toString()));
             entries.put(entries.containsKey(id) ? id + " #" + entries.size() : id, item);
         }
         return entries;

@@ -19,7 +19,7 @@ import java.util.Map;
  * @param paths the text of each path by its absolute form
  * @param origins where each content came from
  * @param positions a problem with its position as data, by its {@code where} with the position in words
- * @param imported the warnings of an adoption or an inventory, which the released lists have only as text
+ * @param imported the warnings of an adoption or an inventory, which the lists have only as text
  * @param confined whether the document was not trusted
  */
 public record Sources(

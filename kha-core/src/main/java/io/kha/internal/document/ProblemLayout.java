@@ -136,7 +136,7 @@ public final class ProblemLayout {
 
     private static String place(Diagnostic it) {
         if (it.where().contains("line " + it.line().orElse(0) + ",")) {
-            return it.where(); // the released Problem can hold a position only in its place
+            return it.where(); // Problem can hold a position only in its place
         }
         var position = it.line().isEmpty()
                 ? it.source().orElse("")

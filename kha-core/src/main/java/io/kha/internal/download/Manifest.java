@@ -50,8 +50,8 @@ final class Manifest {
 
     /** The field is optional in OCI's documents. */
     String mediaType() {
-        return json.path("mediaType")
-                .asString("application/vnd.oci.image." + (isIndex() ? "index" : "manifest") + ".v1+json");
+        return asText(
+                json.path("mediaType"), "application/vnd.oci.image." + (isIndex() ? "index" : "manifest") + ".v1+json");
     }
 
     /** The digests of an index's images that a Linux machine can run, the one that all such machines run first; empty if there is none. */
@@ -84,8 +84,7 @@ final class Manifest {
     }
 
     static String platform(JsonNode node) {
-        return Shown.plain(node.path("os").asString("unknown") + "/"
-                + node.path("architecture").asString("unknown"));
+        return Shown.plain(asText(node.path("os"), "unknown") + "/" + asText(node.path("architecture"), "unknown"));
     }
 
     String config() throws Failed {

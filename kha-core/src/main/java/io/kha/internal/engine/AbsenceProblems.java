@@ -24,7 +24,7 @@ final class AbsenceProblems {
     private final Cluster cluster;
     private final Facts facts;
     private final Job job;
-    // By value, like the refusals in the same list: the released Problem has no id.
+    // By value, like the refusals in the same list: Problem has no id.
     private final Map<Problem, Host> errors = new HashMap<>();
 
     AbsenceProblems(Cluster cluster, Facts facts, Job job) {

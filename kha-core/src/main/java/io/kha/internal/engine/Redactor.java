@@ -345,7 +345,9 @@ public final class Redactor {
 
     /** Finds a word in the places of a password: after its name, or as all of a value or a line. */
     private static Pattern asPassword(String word) {
- return Pattern.compile(("(?m)(?i:pass(?:word|wd|phrase)?|pwd|secret|token)(?: is)?[\\\\\"' =:]{1,8}(%1$s)(?![\\w/-]|\\.\\w)"
-                    + "|(?:^|[=:])[\"' ]{0,8}(%1$s)[\"']?\\.?$").formatted(Pattern.quote(word)));
-}
+        return Pattern.compile(
+                ("(?m)(?i:pass(?:word|wd|phrase)?|pwd|secret|token)(?: is)?[\\\\\"' =:]{1,8}(%1$s)(?![\\w/-]|\\.\\w)"
+                                + "|(?:^|[=:])[\"' ]{0,8}(%1$s)[\"']?\\.?$")
+                        .formatted(Pattern.quote(word)));
+    }
 }

@@ -34,7 +34,7 @@ final class UnfitWorkers {
     private final Cluster cluster;
     private final Facts facts;
     private final Job job;
-    // By value, because these come from the released Decision.Refused, which has no id.
+    // By value, because these come from Decision.Refused, which has no id.
     private final Map<Problem, Set<Host>> causes = new HashMap<>();
 
     /** The errors that must not be avoided by leaving out workers. */

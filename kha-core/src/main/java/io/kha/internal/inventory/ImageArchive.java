@@ -2,6 +2,7 @@ package io.kha.internal.inventory;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.ErrorCode;
 import io.kha.KhaException;
@@ -137,7 +138,7 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
 
     /** The names with a digest that containerd takes from an OCI layout. Docker's list has no place for them. */
     private static List<String> pinned(byte[] index) throws IOException {
-        return JsonTrees.read(index).findValuesAsString("io.containerd.image.name").stream()
+        return findTexts(JsonTrees.read(index), "io.containerd.image.name").stream()
                 .filter(name -> name.contains("@sha256:"))
                 .toList();
     }

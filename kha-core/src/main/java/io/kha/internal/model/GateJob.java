@@ -50,7 +50,7 @@ public record GateJob(ObjectNode manifest) {
     }
 
     public String namespace() {
-        return manifest.at("/metadata/namespace").asString("default");
+        return asText(manifest.at("/metadata/namespace"), "default");
     }
 
     public String title() {

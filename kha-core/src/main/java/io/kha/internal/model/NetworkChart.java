@@ -1,5 +1,7 @@
 package io.kha.internal.model;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.Addon;
 import io.kha.Chart;
 import io.kha.Cni;
@@ -132,8 +134,8 @@ public enum NetworkChart {
     /** The images that Calico's operator starts, which its chart does not name; none for a release that kha does not know. */
     public static List<String> operatorImages(Chart chart, JsonNode values) {
         var given = values.path("installation");
-        var folder = given.path("registry").asString("quay.io").replaceFirst("/?$", "/")
-                + given.path("imagePath").asString("calico") + "/"
+        var folder = asText(given.path("registry"), "quay.io").replaceFirst("/?$", "/")
+                + asText(given.path("imagePath"), "calico") + "/"
                 + given.path("imagePrefix").asString("");
         return version(chart)
                 .filter(it -> of(chart).equals(Optional.of(CALICO)) && it.compareTo(CALICO.oldest()) >= 0)

@@ -125,7 +125,7 @@ public final class NetworkValues {
                     "the pools' encapsulation",
                     pools.isEmpty()
                             ? "the operator's choice"
-                            : pools.path(0).path("encapsulation").asString("IPIP"));
+                            : asText(pools.path(0).path("encapsulation"), "IPIP"));
         } else {
             Stream.of("ipam.mode", "routingMode").forEach(path -> all.put(path, asText(effective(values, path))));
             pools(project, values).keySet().stream()

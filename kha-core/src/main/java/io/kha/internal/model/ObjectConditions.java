@@ -1,6 +1,7 @@
 package io.kha.internal.model;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.objects.Doc;
@@ -50,7 +51,7 @@ public final class ObjectConditions {
             Op.AwaitCondition wait, String answer, BiPredicate<String, JsonNode> excused) {
         var condition = wait.condition();
         if (condition.equals(SERVED)) {
-            var served = JsonTrees.orMissing(answer).findValuesAsString("kind");
+            var served = findTexts(JsonTrees.orMissing(answer), "kind");
             return Optional.of(wait.names().stream()
                     .filter(kind -> !served.contains(kind))
                     .map(kind -> wait.path() + " has no kind " + kind)

@@ -73,7 +73,7 @@ public final class PodSecurity {
     public static Optional<String> ofNamespace(JsonNode object) {
         return Optional.ofNullable(object.at("/metadata/labels").get(LABEL))
                 .filter(_ ->
-                        object.path("kind").asString("Namespace").equals("Namespace")) // items of a list have no kind
+                        asText(object.path("kind"), "Namespace").equals("Namespace")) // items of a list have no kind
                 .map(JsonTrees::asText);
     }
 

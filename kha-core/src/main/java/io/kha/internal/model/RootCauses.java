@@ -32,7 +32,7 @@ public final class RootCauses {
     private static final int LONG = 240;
     private static final int NAMED = 10;
 
-    // The released Report lists only Finding records, so their symptoms are looked up by value.
+    // Report lists only Finding records, so their symptoms are looked up by value.
     private final Map<Finding, Symptom> known = new HashMap<>();
     private final Map<String, String> addresses = new HashMap<>();
     private final List<Symptom> symptoms;
@@ -191,7 +191,7 @@ public final class RootCauses {
                 general(finding.remedy(), host, addresses));
     }
 
-    /** A text with placeholders for its host. The released Finding and Decision.Refused show only by their text that two are alike. */
+    /** A text with placeholders for its host. Finding and Decision.Refused show only by their text that two are alike. */
     public static String general(String text, String host, Map<String, String> addresses) {
         var address = addresses.get(host);
         return address == null ? text : replaced(replaced(text, host, "HOST"), address, "ADDRESS");

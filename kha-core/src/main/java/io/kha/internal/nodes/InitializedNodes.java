@@ -1,6 +1,7 @@
 package io.kha.internal.nodes;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.internal.remedy.Help;
 import io.kha.internal.util.Lists;
@@ -21,7 +22,7 @@ public final class InitializedNodes {
     private InitializedNodes() {}
 
     public static boolean isWaiting(JsonNode node) {
-        return node.at("/spec/taints").findValuesAsString("key").contains(TAINT);
+        return findTexts(node.at("/spec/taints"), "key").contains(TAINT);
     }
 
     /** A line for each of the named nodes that still waits for the controller. */

@@ -2,6 +2,7 @@ package io.kha.internal.objects;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.util.Lists;
@@ -60,7 +61,7 @@ public record LiveObjects(Seen api) {
             return false;
         }
         var others = answers(List.of(new Read.Api("/apis/" + escaped(name.group())))).values().stream()
-                .flatMap(group -> group.findValuesAsString("groupVersion").stream())
+                .flatMap(group -> findTexts(group, "groupVersion").stream())
                 .map(version -> new ObjectName(version, name.kind(), name.namespace(), name.name()));
         return paths(others.toList()).isEmpty();
     }

@@ -1,5 +1,7 @@
 package io.kha.internal.objects;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import java.util.function.Predicate;
 
 /** What an object itself tells of whether it was there before kha. */
@@ -15,7 +17,7 @@ public final class TakenOver {
      * @param recorded the creationTimestamp of the record of manifests, which is written before kha makes any object
      */
     public static boolean shows(Doc object, String recorded) {
-        var made = object.node().at("/metadata/creationTimestamp").asString(recorded);
+        var made = asText(object.node().at("/metadata/creationTimestamp"), recorded);
         Predicate<Doc> first = entry -> entry.text("time").equals(made);
         var fields = ManagedFields.of(object, first.or(it -> it.text("manager").equals("before-first-apply")));
         return ManagedFields.entries(object).noneMatch(first.and(ManagedFields::isKhas))

@@ -3,6 +3,7 @@ package io.kha.internal.operations;
 import static io.kha.internal.operations.ProbeFindings.CLEANUP;
 import static io.kha.internal.operations.ProbeFindings.PODS;
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.Binaries;
 import io.kha.Cluster;
@@ -170,7 +171,7 @@ public final class DeepVerification {
             if (status == null) {
                 notTried(pod.node(), "somebody has deleted the test pod");
             } else if (asText(status.path("phase")).equals("Running") && !isStarting(status)) {
-                var addresses = status.path("podIPs").findValuesAsString("ip");
+                var addresses = findTexts(status.path("podIPs"), "ip");
                 running.add(new Running(pod, addresses.isEmpty() ? List.of(asText(status.path("podIP"))) : addresses));
             } else if (asText(status.path("reason")).equals("OutOfpods")) {
                 findings.warning(
@@ -192,8 +193,7 @@ public final class DeepVerification {
 
     private static String cause(JsonNode status, String warning) {
         var state = status.at("/containerStatuses/0/state");
-        return Lists.concat(
-                        List.of(asText(status.path("message"))), state.findValuesAsString("message"), List.of(warning))
+        return Lists.concat(List.of(asText(status.path("message"))), findTexts(state, "message"), List.of(warning))
                 .stream()
                 .filter(text -> !text.isBlank())
                 .map(text -> text.strip().replace("\n", "; "))

@@ -81,9 +81,9 @@ public final class Histories {
         var masters = new ArrayList<Host>();
         YamlTrees.ifReadable(entry.definition())
                 .forEach(tree -> tree.path("masters").forEach(it -> {
-                    var host = Host.of(it.path("address").asString(asText(it)));
+                    var host = Host.of(asText(it.path("address"), asText(it)));
                     masters.add(new Host(
-                            it.path("name").asString(host.name()),
+                            asText(it.path("name"), host.name()),
                             host.address(),
                             it.path("port").asInt(host.port())));
                 }));

@@ -2,12 +2,12 @@ package io.kha.internal.pki;
 
 import io.kha.Secret;
 import java.security.GeneralSecurityException;
-import java.util.Collections;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -4,7 +4,6 @@ import io.kha.Event;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.internal.util.Shown;
-import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,8 +94,7 @@ public final class Screen implements Consumer<Event> {
     public static boolean isAvailable() {
         var terminal = System.getenv("TERM");
         var console = System.console();
-        return terminal != null && !terminal.equals("dumb") && console != null
-                && console.isTerminal();
+        return terminal != null && !terminal.equals("dumb") && console != null && console.isTerminal();
     }
 
     @Override

@@ -77,7 +77,7 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
         if (!hosts.runs(hosts.named(step.host()))) {
             return Optional.of("not in the cluster yet, and will be set up");
         }
-        // The released Decision.Change and PlannedStep hold their reasons as one text.
+        // Decision.Change and PlannedStep hold their reasons as one text.
         if (step.reason().equals(DrainsPaced.UPCOMING)
                 || (StepId.DRAINS_ENDED.is(step) && StepId.DRAINS_PACED.isAmong(plan.steps()))) {
             return Optional.empty(); // the drains are among this plan's effects

@@ -28,7 +28,7 @@ public final class PlanIdentity {
                 .filter(placement -> placement.step() instanceof HostReset)
                 .flatMap(placement -> placement.where().apply(plan.cluster()).stream())
                 .flatMap(host -> ownership.whyNotReset(host).stream())
-                // The released Decision.Refused has no id that would tell whether a step has reported this.
+                // Decision.Refused has no id that would tell whether a step has reported this.
                 .filter(why -> plan.problems().stream()
                         .noneMatch(problem ->
                                 problem.what().equals(why.what()) && problem.severity() == Problem.Severity.ERROR))

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * What is wrong: a short headline, and details that get a line each.
  *
- * @param text all of it in one line, for the released records
+ * @param text all of it in one line, for the records
  */
 public record Statement(String text, String headline, List<String> details) {
     public static Statement of(String headline) {

@@ -105,7 +105,7 @@ public final class OlderDocuments {
     private static void pods(ObjectNode master) {
         var network = ((ObjectNode) master.path("networking")).remove("podSubnet");
         var flags = master.withObject("/controllerManagerExtraArgs");
-        if (!flags.path("allocate-node-cidrs").asString("true").equals("false")) {
+        if (!asText(flags.path("allocate-node-cidrs"), "true").equals("false")) {
             flags.put("allocate-node-cidrs", "true").set("cluster-cidr", network);
         }
     }

@@ -45,7 +45,7 @@ public final class Reported {
         return refused(fleet, Diagnostics.POSTPONED_PLACE, what, help);
     }
 
-    /** The released {@link Decision#postponed} can mark its record only by the place. All later code asks for the error code. */
+    /** {@link Decision#postponed} can mark its record only by the place. All later code asks for the error code. */
     public static boolean isPostponed(Decision decision) {
         return decision instanceof Decision.Refused it && it.where().equals(Diagnostics.POSTPONED_PLACE);
     }

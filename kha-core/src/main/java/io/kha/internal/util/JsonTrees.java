@@ -1,6 +1,7 @@
 package io.kha.internal.util;
 
 import java.io.IOException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
@@ -18,7 +19,7 @@ import tools.jackson.databind.json.JsonMapper;
  * Reads and writes JSON. The settings are those of Jackson 2, because stored files and the digests on hosts depend on the exact text.
  *
  * <p>Most trees come from other programs, and may have any type anywhere. Jackson's accessors throw on an unexpected type unless they get a
- * default, so use {@link #asText}, or an accessor with a default.
+ * default, so use the methods here, or an accessor with a default.
  */
 public final class JsonTrees {
     private static final int MAX_DEPTH = 1000;
@@ -80,5 +81,15 @@ public final class JsonTrees {
     /** Returns a scalar as text, and null as {@code "null"}. An object, a list and a missing node give the empty text. */
     public static String asText(JsonNode node) {
         return node.isNull() ? "null" : node.asString("");
+    }
+
+    /** As {@link #asText(JsonNode)}, with a default for a value that is missing or null. A value of the wrong type does not get the default. */
+    public static String asText(JsonNode node, String unset) {
+        return node.isMissingNode() || node.isNull() ? unset : node.asString("");
+    }
+
+    /** Returns the texts of all fields of this name, at any depth. */
+    public static List<String> findTexts(JsonNode node, String name) {
+        return node.findValues(name).stream().map(JsonTrees::asText).toList();
     }
 }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.base;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.Host;
 import io.kha.internal.adoption.Documents;
@@ -115,7 +116,7 @@ public final class ApiLists {
     }
 
     public static List<String> addresses(JsonNode node) {
-        return node.at("/status/addresses").findValuesAsString("address");
+        return findTexts(node.at("/status/addresses"), "address");
     }
 
     /** The names of these nodes, to their internal addresses. An unknown address is empty. */

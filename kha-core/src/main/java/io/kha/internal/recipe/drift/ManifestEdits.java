@@ -161,9 +161,13 @@ record ManifestEdits(StaticPod pod, Seen seen, Fleet fleet) {
         }
         var noted = group().flatMap(group -> Baseline.noted(group, seen, fleet));
         // The definition's certificatesDir may have changed since.
-        var folder = item(pod.container().path("volumeMounts"), "name", group().isEmpty() ? "etcd-certs" : "k8s-certs")
-                .path("mountPath")
-                .asString(PkiFiles.USUAL)
+        var folder = asText(
+                        item(
+                                        pod.container().path("volumeMounts"),
+                                        "name",
+                                        group().isEmpty() ? "etcd-certs" : "k8s-certs")
+                                .path("mountPath"),
+                        PkiFiles.USUAL)
                 .replaceFirst("/(etcd)?$", "");
         var bound = OwnUrls.bound(fleet.cluster()).stream().anyMatch(it -> it == InForce.COMPONENTS.get(pod.program()));
         Function<JsonNode, Map<String, String>> given = document -> {

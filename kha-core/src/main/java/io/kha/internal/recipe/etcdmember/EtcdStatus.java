@@ -54,7 +54,7 @@ public record EtcdStatus(
                 asText(status.at("/header/member_id")),
                 leader.equals("0") ? "" : leader,
                 asText(status.path("version")),
-                status.path("storageVersion").asString(asText(status.path("version"))),
+                asText(status.path("storageVersion"), asText(status.path("version"))),
                 status.path("dbSize").asLong(0),
                 status.path("dbSizeInUse").asLong(0),
                 asText(status.at("/header/revision")),

@@ -136,7 +136,7 @@ final class PodStandard {
         forbid(
                 field,
                 ofContainers,
-                context -> context.at("/" + field).asString(ofPod).isEmpty());
+                context -> asText(context.at("/" + field), ofPod).isEmpty());
     }
 
     private static boolean all(Iterable<JsonNode> values, String allowed) {

@@ -33,7 +33,7 @@ public final class TakenPorts {
         return Stream.of("containers", "initContainers")
                 .flatMap(list -> Lists.stream(pod.path(list)))
                 .flatMap(container -> Lists.stream(container.path("ports")))
-                .filter(port -> port.path("protocol").asString("TCP").equals("TCP"))
+                .filter(port -> asText(port.path("protocol"), "TCP").equals("TCP"))
                 .flatMap(port -> ServedPorts.named(
                         port.path(ofHost ? "containerPort" : "hostPort").asInt(0),
                         port.path("hostIP").asString(""),

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.node;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.Cluster;
 import io.kha.Host;
@@ -194,7 +195,7 @@ public final class Marks {
     /** An operation on a label or an annotation. A node without any has no map for them. */
     private ObjectNode entry(ArrayNode patch, String op, String map, String key) {
         var path = "/metadata/" + map;
-        if (!node.path("metadata").has(map) && !patch.findValuesAsString("path").contains(path)) {
+        if (!node.path("metadata").has(map) && !findTexts(patch, "path").contains(path)) {
             op(patch, "test", path).putNull("value");
             op(patch, "add", path).putObject("value");
         }

@@ -79,7 +79,7 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
                 .flatMap(definition -> Lists.stream(definition.path("masters")))
                 .map(host -> host.has("name")
                         ? Host.of(asText(host.path("name")), asText(host.path("address")))
-                        : Host.of(host.path("address").asString(asText(host))));
+                        : Host.of(asText(host.path("address"), asText(host))));
     }
 
     /** How to go on without a lost host. The data from before a restore still lists its member, and needs a quorum. */

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.workloads;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.Host;
 import io.kha.Loss;
@@ -56,7 +57,7 @@ final class LocalVolumes {
 
     /** The claims of a pod, as {@code namespace/name}. */
     static Stream<String> claims(JsonNode pod) {
-        return pod.at("/spec/volumes").findValuesAsString("claimName").stream()
+        return findTexts(pod.at("/spec/volumes"), "claimName").stream()
                 .map(claim -> asText(pod.at("/metadata/namespace")) + "/" + claim);
     }
 

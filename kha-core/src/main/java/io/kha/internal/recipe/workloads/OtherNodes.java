@@ -117,7 +117,7 @@ final class OtherNodes {
             return Optional.empty();
         }
         var certain =
-                pod.json.at("/spec/schedulerName").asString("default-scheduler").equals("default-scheduler")
+                asText(pod.json.at("/spec/schedulerName"), "default-scheduler").equals("default-scheduler")
                         && left.emptied().find(pod, Map.of(), other).isEmpty();
         var claims = LocalVolumes.claims(pod.json).filter(volumes::containsKey).toList();
         String words;

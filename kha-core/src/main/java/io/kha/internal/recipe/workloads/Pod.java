@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.workloads;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.Taint;
 import io.kha.internal.model.ReadyWorkloads;
@@ -45,8 +46,7 @@ final class Pod {
         add(amounts(spec.path("overhead")));
         requests.values().removeIf(amount -> amount == 0);
         // What a DeviceClass provides is not among the resources of nodes.
-        json.at("/status/extendedResourceClaimStatus")
-                .findValuesAsString("resourceName")
+        findTexts(json.at("/status/extendedResourceClaimStatus"), "resourceName")
                 .forEach(requests::remove);
         requests.put("pods", 1000.0);
     }

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.workloads;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.Host;
 import io.kha.Loss;
@@ -94,7 +95,7 @@ public record Workloads(Fleet fleet) {
     }
 
     static boolean isOfDaemonSet(JsonNode pod) {
-        return pod.at("/metadata/ownerReferences").findValuesAsString("kind").stream()
+        return findTexts(pod.at("/metadata/ownerReferences"), "kind").stream()
                 .anyMatch(kind -> kind.contains("DaemonSet"));
     }
 

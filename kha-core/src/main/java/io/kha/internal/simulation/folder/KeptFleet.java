@@ -25,7 +25,6 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A fleet that a folder keeps. The folder can have several, because two clusters may give their hosts the same names; addresses tell which

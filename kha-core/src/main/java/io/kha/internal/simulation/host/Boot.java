@@ -91,7 +91,7 @@ record Boot(Files files, Kernel kernel, Units units) {
                 .forEach(path -> Json.readAll(files.text(path)).forEach(settings::setAll));
         var previous = "/var/lib/cloud/data/previous-hostname";
         var had = files.text(files.isFile(previous) ? previous : HOST_NAME);
-        var name = settings.path("hostname").asString(had.strip());
+        var name = asText(settings.path("hostname"), had.strip());
         if (!settings.path("preserve_hostname").asBoolean(false) && had.equals(files.text(HOST_NAME))) {
             write(HOST_NAME, name + "\n"); // a name that the user has set stays
             write(previous, name + "\n");

@@ -44,8 +44,9 @@ final class KubeadmConfig {
     /** Where the images of a cluster come from. */
     static String repository(ObjectNode cluster) {
         int minor = KubernetesPrograms.minor(asText(cluster.path("kubernetesVersion")));
-        return cluster.path("imageRepository")
-                .asString(minor >= 25 ? "registry.k8s.io" : minor >= 10 ? "k8s.gcr.io" : "gcr.io/google_containers");
+        return asText(
+                cluster.path("imageRepository"),
+                minor >= 25 ? "registry.k8s.io" : minor >= 10 ? "k8s.gcr.io" : "gcr.io/google_containers");
     }
 
     /** How kubeadm refuses what it is told: with a status of its own in 1.20, with another word before it in 1.36. */
@@ -93,7 +94,7 @@ final class KubeadmConfig {
                 return asText(flag.path("value"));
             }
         }
-        return flags.path(name).asString(otherwise);
+        return asText(flags.path(name), otherwise);
     }
 
     /** The document of a kind; empty when there is none. */

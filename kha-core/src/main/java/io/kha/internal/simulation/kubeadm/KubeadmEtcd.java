@@ -1,5 +1,7 @@
 package io.kha.internal.simulation.kubeadm;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdCluster;
 import io.kha.internal.simulation.etcd.EtcdClusters;
@@ -78,7 +80,7 @@ public record KubeadmEtcd(SimulatedHost host, ObjectNode cluster) {
                         "name",
                         host.name(),
                         "data",
-                        local.path("dataDir").asString("/var/lib/etcd"),
+                        asText(local.path("dataDir"), "/var/lib/etcd"),
                         "url",
                         url(),
                         "members",

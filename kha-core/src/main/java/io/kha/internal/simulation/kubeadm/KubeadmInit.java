@@ -65,7 +65,7 @@ public final class KubeadmInit implements Program {
     private static String kubeletSettings(KubeadmConfig config, ObjectNode cluster) {
         return Json.yaml(config.document("KubeletConfiguration")
                 .deepCopy()
-                .put("clusterDomain", cluster.at("/networking/dnsDomain").asString("cluster.local")));
+                .put("clusterDomain", asText(cluster.at("/networking/dnsDomain"), "cluster.local")));
     }
 
     private static KubeadmChecks preflight(SimulatedHost host, ObjectNode init, ObjectNode cluster) {

@@ -84,7 +84,7 @@ public final class KubeadmJoin implements Program {
             checks.noControlPlane()
                     .port(join.at("/controlPlane/localAPIEndpoint/bindPort").asInt(6443), "kube-apiserver");
         } else {
-            checks.available(join.path("caCertPath").asString(Trust.PKI + "ca.crt"));
+            checks.available(asText(join.path("caCertPath"), Trust.PKI + "ca.crt"));
         }
         return checks;
     }
@@ -117,7 +117,7 @@ public final class KubeadmJoin implements Program {
             }
         }
         for (var file : List.of("caFile", "certFile", "keyFile")) {
-            var path = cluster.at("/etcd/external").path(file).asString(Trust.PKI + "etcd/ca.key");
+            var path = asText(cluster.at("/etcd/external").path(file), Trust.PKI + "etcd/ca.key");
             if (!host.file(path).isFile()) {
                 throw new OpFailure(1, "failure loading certificate: " + path + ": no such file or directory");
             }

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.kubeadm;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.render.KubeadmSettings;
@@ -92,7 +93,7 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
 
     /** Configures the kubelet and starts it anew. */
     void startKubelet(ObjectNode registration, String configuration) {
-        var folder = cluster.path("certificatesDir").asString(PkiFiles.USUAL);
+        var folder = asText(cluster.path("certificatesDir"), PkiFiles.USUAL);
         if (!folder.equals(PkiFiles.USUAL) && !host.file(folder + "/ca.crt").isFile()) {
             throw timedOut("the kubelet is not healthy, because " + folder + "/ca.crt is missing");
         }
@@ -122,8 +123,8 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
 
     /** Writes the static pod of a program of the control plane. */
     public void manifest(String pod, ObjectNode local) {
-        var address = local.at("/advertiseAddress").asString(host.address());
-        var port = local.at("/bindPort").asString("6443");
+        var address = asText(local.at("/advertiseAddress"), host.address());
+        var port = asText(local.at("/bindPort"), "6443");
         var etcd = new KubeadmEtcd(host, cluster).client();
         var values = Map.of(
                 "address", address,
@@ -171,7 +172,7 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
                 ? List.of(NodeRoles.MASTER, NodeRoles.CONTROL_PLANE)
                 : List.of(minor < 24 ? NodeRoles.MASTER : NodeRoles.CONTROL_PLANE);
         for (var key : registration.has("taints") ? List.<String>of() : keys) {
-            if (!node.at("/spec/taints").findValuesAsString("key").contains(key)) {
+            if (!findTexts(node.at("/spec/taints"), "key").contains(key)) {
                 node.withArray("/spec/taints").addObject().put("key", key).put("effect", "NoSchedule");
             }
         }

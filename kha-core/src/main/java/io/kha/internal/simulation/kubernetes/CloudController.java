@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.kubernetes;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.simulation.objects.ApiObjects;
@@ -19,7 +20,7 @@ final class CloudController {
             return;
         }
         for (var node : objects.list("nodes", "")) {
-            int taint = node.at("/spec/taints").findValuesAsString("key").indexOf(InitializedNodes.TAINT);
+            int taint = findTexts(node.at("/spec/taints"), "key").indexOf(InitializedNodes.TAINT);
             if (taint >= 0) {
                 var next = node.deepCopy();
                 next.withArray("/spec/taints").remove(taint);

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.kubernetes;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.internal.recipe.workloads.Budgets;
 import io.kha.internal.simulation.base.Json;
@@ -104,7 +105,7 @@ public final class Evictions {
     }
 
     private static boolean isEvicted(JsonNode pod) {
-        return !pod.at("/metadata/ownerReferences").findValuesAsString("kind").contains("DaemonSet")
+        return !findTexts(pod.at("/metadata/ownerReferences"), "kind").contains("DaemonSet")
                 && !pod.at("/metadata/annotations").has(Controllers.MIRROR)
                 && !asText(pod.at("/status/phase")).matches("Succeeded|Failed");
     }

@@ -1,5 +1,7 @@
 package io.kha.internal.simulation.kubernetes;
 
+import static io.kha.internal.util.JsonTrees.asText;
+
 import io.kha.internal.simulation.base.Flags;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.testing.SimulatedHost;
@@ -18,8 +20,8 @@ final class ManagerStates {
 
     private static String state(SimulatedHost host, JsonNode fields, String kind, String otherwise) {
         var flag = Flags.value(HostParts.of(host).kubeletOptions.words(), "--" + kind + "-manager-policy");
-        return "{\"policyName\":\""
-                + (flag.isEmpty() ? fields.path(kind + "ManagerPolicy").asString(otherwise) : flag) + "\"}";
+        return "{\"policyName\":\"" + (flag.isEmpty() ? asText(fields.path(kind + "ManagerPolicy"), otherwise) : flag)
+                + "\"}";
     }
 
     /** A kubelet that starts writes those that are missing. */

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.kubernetes;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.simulation.host.HostParts;
@@ -21,7 +22,7 @@ public final class Neighbourhood {
             var pod = HostParts.of(host).pods.manifest(host, name);
             if (pod != null
                     && host.unit("kubelet.service").isActive()
-                    && pod.findValuesAsString("path").stream()
+                    && findTexts(pod, "path").stream()
                             .allMatch(path -> !path.endsWith("admin.conf")
                                     || host.file(path).isFile())) {
                 out.append("runs:" + name + "\nin-pod:" + name + "\n");

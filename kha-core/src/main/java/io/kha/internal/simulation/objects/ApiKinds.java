@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.objects;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.internal.objects.Kinds;
 import io.kha.internal.simulation.base.Json;
@@ -74,7 +75,7 @@ public final class ApiKinds {
                     .filter(it -> asText(it.path("apiVersion")).equals(version)
                             && it.at("/metadata/annotations").has("meta.helm.sh/release-name"))
                     .map(it -> asText(it.path("kind")))
-                    .filter(kind -> !kinds.findValuesAsString("kind").contains(kind))
+                    .filter(kind -> !findTexts(kinds, "kind").contains(kind))
                     .forEach(kind -> add(kinds, plural(kind), kind, true));
         }
         return Optional.of(

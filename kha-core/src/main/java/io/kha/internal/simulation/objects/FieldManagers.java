@@ -171,8 +171,7 @@ public final class FieldManagers {
             for (var field : own) {
                 var node = tree;
                 for (var key : field) {
-                    // Jackson 2.15 has no withObjectProperty.
-                    node = node.get(key) instanceof ObjectNode there ? there : node.putObject(key);
+                    node = node.withObjectProperty(key);
                 }
             }
         });

@@ -1,6 +1,7 @@
 package io.kha.internal.simulation.scripts;
 
 import static io.kha.internal.util.JsonTrees.asText;
+import static io.kha.internal.util.JsonTrees.findTexts;
 
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
@@ -77,8 +78,7 @@ final class HelmScripts {
             if (mode.matches("server|kinds")) {
                 helm.makeMissing(kinds);
             }
-            var hooks = release.path("hooks").findValuesAsString("manifest").stream()
-                    .map("---\n"::concat);
+            var hooks = findTexts(release.path("hooks"), "manifest").stream().map("---\n"::concat);
             var text = "# " + mode.replace("kinds", "try") + " " + arguments.get(3) + "\n"
                     + hooks.collect(Collectors.joining("\n", "", "\n"))
                     + asText(release.path("manifest")) + "\n# kha: kinds\n" + kinds;
@@ -140,7 +140,7 @@ final class HelmScripts {
         }
         var release = new ChartTemplates(host, name, namespace).rendered(arguments);
         var wanted = Json.readAll(asText(release.path("manifest")));
-        release.path("hooks").findValuesAsString("manifest").stream() // Helm deletes what has a hook's name
+        findTexts(release.path("hooks"), "manifest").stream() // Helm deletes what has a hook's name
                 .filter(hook -> !earlier.isEmpty() && hook.contains("pre-upgrade"))
                 .forEach(hook -> objects.remove(path(Json.read(hook))));
         wanted.forEach(this::requireOurs);
@@ -308,7 +308,7 @@ final class HelmScripts {
                         && asText(it.at("/spec/scope")).equals("Cluster"));
         return path(
                 kind,
-                ofCluster ? "" : object.at("/metadata/namespace").asString(namespace),
+                ofCluster ? "" : asText(object.at("/metadata/namespace"), namespace),
                 asText(object.at("/metadata/name")));
     }
 

@@ -78,7 +78,7 @@ public final class Tunnels implements Reach {
             }
             try {
                 var answer = ask(request, server, these.get(at), deadlines.left(Duration.ofNanos(left)));
-                if (these == ways) {
+                if (these.equals(ways)) {
                     current = at;
                 }
                 return answer;

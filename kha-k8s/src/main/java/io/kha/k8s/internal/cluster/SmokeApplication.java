@@ -26,7 +26,23 @@ import java.util.stream.Stream;
  */
 public final class SmokeApplication extends ApiStep {
     private static final String PODS = "/api/v1/namespaces/kha-smoke/pods?labelSelector=app%3Dkha-smoke";
-    private static final String MANIFEST = """
+
+    private final String image;
+    private final int port;
+    private final int nodePort;
+
+    public SmokeApplication(String image, int port, int nodePort) {
+        super(StepId.SMOKE_APPLICATION, "a test application is reachable from outside");
+        this.image = image;
+        this.port = port;
+        this.nodePort = nodePort;
+    }
+
+    private List<Desired> desired(Cluster cluster) {
+        var apps = ApiRelease.of(cluster).deployments();
+        // The user's image may need root, which a hardened cluster's standard may forbid.
+        var labels = cluster.hardening().isPresent() ? ", labels: {pod-security.kubernetes.io/enforce: baseline}" : "";
+        return Desired.of("""
             apiVersion: v1
             kind: Namespace
             metadata: {name: kha-smoke%5$s}
@@ -54,24 +70,7 @@ public final class SmokeApplication extends ApiStep {
               type: NodePort
               selector: {app: kha-smoke}
               ports: [{port: %3$d, nodePort: %d, protocol: TCP}]
-            """;
-
-    private final String image;
-    private final int port;
-    private final int nodePort;
-
-    public SmokeApplication(String image, int port, int nodePort) {
-        super(StepId.SMOKE_APPLICATION, "a test application is reachable from outside");
-        this.image = image;
-        this.port = port;
-        this.nodePort = nodePort;
-    }
-
-    private List<Desired> desired(Cluster cluster) {
-        var apps = ApiRelease.of(cluster).deployments();
-        // The user's image may need root, which a hardened cluster's standard may forbid.
-        var labels = cluster.hardening().isPresent() ? ", labels: {pod-security.kubernetes.io/enforce: baseline}" : "";
-        return Desired.of(MANIFEST.formatted(apps, Doc.of(image), port, nodePort, labels));
+            """.formatted(apps, Doc.of(image), port, nodePort, labels));
     }
 
     @Override
