@@ -20,6 +20,7 @@ enum Release {
     R_BD489B69(Clusters.WITH_MANIFEST),
     R_A34943B50(Clusters.WITH_CHART);
 
+    @SuppressWarnings("ImmutableEnumChecker") // a Cluster is immutable
     private final Cluster prod;
 
     Release(Cluster prod) {

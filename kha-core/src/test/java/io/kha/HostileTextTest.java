@@ -39,7 +39,7 @@ class HostileTextTest {
     private static final List<String> LOOK_UP_HOSTS = List.of("retire", "takeOutForRepair", "bringBack", "forget");
 
     /** A part of a cluster, and how it becomes one. */
-    private record Part(Object value, BiConsumer<Cluster.Builder, Object> place) {
+    record Part(Object value, BiConsumer<Cluster.Builder, Object> place) {
         Stream<Setter> setters() {
             return Arrays.stream(value.getClass().getMethods())
                     .filter(m -> !Modifier.isStatic(m.getModifiers()) && m.getDeclaringClass() != Object.class)
@@ -50,7 +50,7 @@ class HostileTextTest {
         }
     }
 
-    private record Setter(Method method, Part part) {
+    record Setter(Method method, Part part) {
         Object call(Object on, String text) throws ReflectiveOperationException {
             Object argument = method.getParameterTypes()[0] == String.class ? text : new String[] {text};
             return method.invoke(on, argument);

@@ -179,7 +179,7 @@ class WrittenDefinitionTest {
                     random,
                     () -> c.pki(p ->
                             p.etcdCa(other.certificate(), other.key()).renewBefore(Duration.ofMillis(86_400_500))));
-            some(random, () -> c.pki(p -> p.caValidity(Duration.ofHours(24 * 1000))));
+            some(random, () -> c.pki(p -> p.caValidity(Duration.ofDays(1000))));
             some(
                     random,
                     () -> c.system(s -> s.repository("x.repo", "[x]\n# y: z\n").selinuxPermissive()));

@@ -37,13 +37,6 @@ final class YamlExamples {
             network: {flannel: 10.244.0.0/16}
             """;
 
-    private static final String JOB = """
-            apiVersion: batch/v1
-            kind: Job
-            metadata: {name: example-%s}
-            spec: {template: {spec: {containers: [{name: example, image: "example:1"}]}}}
-            """;
-
     /** Fits as a password and as a key for encryption. */
     private static final String SECRET = "A".repeat(43) + "=";
 
@@ -169,6 +162,15 @@ final class YamlExamples {
         } else if (name.matches(".*audit.*\\.yaml")) {
             return "apiVersion: audit.k8s.io/v1\nkind: Policy\nrules: [{level: Metadata}]\n";
         }
-        return name.matches(".*\\.ya?ml") ? JOB.formatted(Integer.toHexString(name.hashCode())) : SECRET;
+        return name.matches(".*\\.ya?ml") ? job(Integer.toHexString(name.hashCode())) : SECRET;
+    }
+
+    private static String job(String suffix) {
+        return """
+                apiVersion: batch/v1
+                kind: Job
+                metadata: {name: example-%s}
+                spec: {template: {spec: {containers: [{name: example, image: "example:1"}]}}}
+                """.formatted(suffix);
     }
 }

@@ -101,7 +101,7 @@ class FullDatabaseTest {
     }
 
     private void define(Consumer<Cluster.Builder> change) {
-        lab = new Lab(lab.cluster.with(change::accept), lab.fleet);
+        lab = new Lab(lab.cluster.with(change), lab.fleet);
     }
 
     private void defineQuota(long bytes) {

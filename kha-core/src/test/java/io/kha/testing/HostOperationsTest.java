@@ -13,6 +13,7 @@ import io.kha.transport.Op.Unit.Action;
 import io.kha.transport.PackageState;
 import io.kha.transport.Read;
 import io.kha.transport.RunState;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,7 +42,7 @@ class HostOperationsTest {
         assertTrue(sim.run(write("/opt/a/b", "x\n")).ok());
         var state = sim.read(Read.file("/opt/a/b"));
         assertEquals(
-                new FileState(FileState.Kind.FILE, "0640", "root:adm", 2, Digests.sha256("x\n".getBytes()), null, null),
+                new FileState(FileState.Kind.FILE, "0640", "root:adm", 2, Digests.sha256("x\n".getBytes(StandardCharsets.UTF_8)), null, null),
                 state);
         assertEquals("x\n", sim.read(Read.text("/opt/a/b")).text());
         assertEquals(Secret.of("x\n"), sim.read(Read.secret("/opt/a/b")).secret());
@@ -171,7 +172,7 @@ class HostOperationsTest {
     @Test
     void loadsImagesFromTheVeryFile(@TempDir Path folder) throws Exception {
         var file = Files.writeString(folder.resolve("a.tar"), "tar");
-        var archive = new Content.Local(file, 3, Digests.sha256("tar".getBytes()));
+        var archive = new Content.Local(file, 3, Digests.sha256("tar".getBytes(StandardCharsets.UTF_8)));
         var load = new Op.LoadImages(Engine.CONTAINERD, archive, List.of("registry.k8s.io/pause:3.10"));
         assertEquals(1, sim.run(load).exit(), "no runtime");
         assertFalse(sim.read(new Read.Images(Engine.CONTAINERD)).answers());

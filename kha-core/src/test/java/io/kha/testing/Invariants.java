@@ -147,6 +147,7 @@ final class Invariants implements Observer {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // equal operations can be under way at once
     public void after(SimulatedHost host, Op op, OpResult result) {
         var before = underWay.pop();
         while (before.op() != op || before.host() != host) { // those that lost power under them have no end

@@ -32,7 +32,7 @@ final class Operator {
 
     /** Plans and applies; returns the plan's problems and the failure. */
     interface Controller {
-        /** @param loses whether the operator means to give objects up */
+        /** Carries a plan out; {@code loses} is whether the operator means to give objects up. */
         List<Problem> carryOut(Function<Kha, Plan> planning, boolean loses);
     }
 
@@ -123,18 +123,21 @@ final class Operator {
     /** Does what one of the remedies says, the harmless ones first. Any other remedy is "plan and apply again". */
     private Cluster follow(Cluster cluster, List<Problem> all) {
         var problems = errors(all);
-        Optional<Problem> found;
-        Optional<Cluster> running;
         var unmounted = Site.NAMES.stream()
                 .filter(site::isUnmounted)
                 .filter(name -> problems.toString().contains(name))
                 .toList();
         if (saying(problems, "make h. reachable").isPresent()) {
             site.fleet.hosts().forEach(site.fleet::boot);
-        } else if (saying(problems, "mount (it|etcd's disk|its disk)").isPresent() && !unmounted.isEmpty()) {
+            return cluster;
+        }
+        if (saying(problems, "mount (it|etcd's disk|its disk)").isPresent() && !unmounted.isEmpty()) {
             log.add("mount " + unmounted);
             unmounted.forEach(site::mount);
-        } else if ((found = saying(problems, "take the other cluster's hosts out")).isPresent()) {
+            return cluster;
+        }
+        var found = saying(problems, "take the other cluster's hosts out");
+        if (found.isPresent()) {
             var masters = hostsIn(found.get().what());
             var identities = found.get().what().split("identity ");
             return without(
@@ -143,7 +146,8 @@ final class Operator {
                             .filter(master ->
                                     !identities[masters.indexOf(master) + 1].startsWith(identities[1].substring(0, 8)))
                             .toList());
-        } else if (saying(problems, "leave the host out of the definition until")
+        }
+        if (saying(problems, "leave the host out of the definition until")
                 .isPresent()) {
             return without(
                     cluster,
@@ -151,13 +155,15 @@ final class Operator {
                             .filter(problem -> problem.remedy().startsWith("leave the host out"))
                             .flatMap(problem -> hostsIn(problem.where()).stream())
                             .toList());
-        } else if ((found = saying(
-                        problems, "take the host out of|To reset the host|keep the host's role|leave the host out"))
-                .isPresent()) {
+        }
+        found = saying(
+                        problems, "take the host out of|To reset the host|keep the host's role|leave the host out");
+        if (found.isPresent()) {
             return without(
                     cluster,
                     hostsIn(found.get().where() + " " + found.get().what()).subList(0, 1));
-        } else if (saying(problems, "for a new cluster, delete|keep it among the masters")
+        }
+        if (saying(problems, "for a new cluster, delete|keep it among the masters")
                 .isPresent()) {
             var masters = Stream.concat(
                             cluster.masters().stream(),
@@ -165,12 +171,15 @@ final class Operator {
                                     .filter(host -> site.stored(host.name()).isPresent() && isMasterOf(cluster, host)))
                     .toList();
             return with(cluster, masters, cluster.workers(), List.of());
-        } else if ((found = saying(problems, "Then remove the host")).isPresent()) {
+        }
+        found = saying(problems, "Then remove the host");
+        if (found.isPresent()) {
             var host = cluster.host(found.get().where());
             return without(cluster, List.of(host))
                     .with(c -> c.leaving(Stream.concat(cluster.leaving().stream(), Stream.of(host))
                             .toList()));
-        } else if (saying(problems, "choose an unused address for the VIP").isPresent()) {
+        }
+        if (saying(problems, "choose an unused address for the VIP").isPresent()) {
             var former = Site.hosts(Site.NAMES).stream()
                     .filter(host -> !cluster.masters().contains(host))
                     .map(Host::name)
@@ -181,27 +190,46 @@ final class Operator {
                     .toList();
             log.add("installed anew: " + former);
             former.forEach(site::reinstall);
-        } else if ((running = asItRuns(cluster, problems)).isPresent()) {
+            return cluster;
+        }
+        var running = asItRuns(cluster, problems);
+        if (running.isPresent()) {
             return running.get();
-        } else if ((found = saying(problems, "define (1\\.\\S+) or a later")).isPresent()) {
+        }
+        found = saying(problems, "define (1\\.\\S+) or a later");
+        if (found.isPresent()) {
             var version = word(found.get(), "define (\\S+)");
             return cluster.with(c -> c.kubernetes(version));
-        } else if ((found = saying(problems, "finish the join first")).isPresent()) {
+        }
+        found = saying(problems, "finish the join first");
+        if (found.isPresent()) {
             var version = word(found.get(), "Kubernetes ([^,]+),");
             return cluster.with(c -> c.kubernetes(version));
-        } else if (saying(problems, "kha.undoRestore").isPresent()) {
+        }
+        if (saying(problems, "kha.undoRestore").isPresent()) {
             return inTurn(cluster, "undoRestore", true, kha -> kha.undoRestore(cluster));
-        } else if ((found = saying(problems, "kha.backup\\(cluster, backup, ")).isPresent()) {
+        }
+        found = saying(problems, "kha.backup\\(cluster, backup, ");
+        if (found.isPresent()) {
             return fromSurvivor(cluster, word(found.get(), "backup, \"(\\w+)"));
-        } else if ((found = saying(problems, COMMANDS.pattern())).isPresent()) {
+        }
+        found = saying(problems, COMMANDS.pattern());
+        if (found.isPresent()) {
             log.add("run " + found.get().remedy());
             run(site, found.get().remedy());
-        } else if ((found = saying(problems, "kha.restore|restore a backup")).isPresent()) {
+            return cluster;
+        }
+        found = saying(problems, "kha.restore|restore a backup");
+        if (found.isPresent()) {
             return restored(cluster, found.get());
-        } else if ((found = saying(problems, "Rotation\\.(\\w+)")).isPresent()) {
+        }
+        found = saying(problems, "Rotation\\.(\\w+)");
+        if (found.isPresent()) {
             var stage = Rotation.valueOf(word(found.get(), "Rotation\\.(\\w+)"));
             return inTurn(cluster, "rotate " + stage, false, kha -> kha.rotate(cluster, stage));
-        } else if ((found = saying(all, "leaving\\(")).isPresent()) {
+        }
+        found = saying(all, "leaving\\(");
+        if (found.isPresent()) {
             var going = new LinkedHashSet<>(cluster.leaving());
             going.addAll(hostsIn(found.get().where() + " " + found.get().what()));
             going.removeAll(cluster.hosts());

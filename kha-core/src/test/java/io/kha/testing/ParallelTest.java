@@ -88,7 +88,7 @@ class ParallelTest {
         var threads = Executors.newFixedThreadPool(2);
         try {
             // While another execution is under way a wait really waits.
-            threads.submit(() ->
+            var _ = threads.submit(() ->
                     other.execute(new Batch(List.of(new Op.Remove("/opt/x")), List.of(), epoch), new Watch() {
                         @Override
                         public void begin(int index) {

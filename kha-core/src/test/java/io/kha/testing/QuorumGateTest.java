@@ -198,7 +198,6 @@ class QuorumGateTest {
 
     /** One case: the members in their states, and what kha did to them. */
     private static final class Case implements Observer {
-        private final Cluster cluster;
         private final Lab lab;
         private final Set<String> unseen = new HashSet<>();
         private final List<String> wrong = new ArrayList<>();
@@ -207,7 +206,6 @@ class QuorumGateTest {
 
         /** @param made hosts on which etcd runs */
         Case(Cluster cluster, Lab made, List<State> states, Reason reason) {
-            this.cluster = cluster;
             lab = made;
             if (reason.certificates()) {
                 lab.nearTheEndOfCertificates();

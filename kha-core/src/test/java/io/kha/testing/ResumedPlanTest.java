@@ -36,7 +36,9 @@ class ResumedPlanTest {
                 .filter(e -> !e.what().contains(HistoryWrites.FILE) && !e.what().contains(HistoryWrites.INIT_COPY))
                 .forEach(e -> operations.merge(e.host(), 1, Integer::sum));
         for (int run = 0; run < RUNS; run++) {
-            goesOn(kind, operations, new Random(kind.ordinal() * 1000L + run), run % 2 == 0);
+            @SuppressWarnings("EnumOrdinal") // any number that differs by kind will do
+            long seed = kind.ordinal() * 1000L + run;
+            goesOn(kind, operations, new Random(seed), run % 2 == 0);
         }
     }
 

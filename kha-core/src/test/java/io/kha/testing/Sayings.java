@@ -24,7 +24,7 @@ final class Sayings {
     private record Call(List<String> argv, CommandAnswer answer) {}
 
     /** All of them, in order. */
-    TreeSet<String> all() {
+    Set<String> all() {
         return all;
     }
 

@@ -38,7 +38,7 @@ final class Trees {
                     all.add(path + ": recorded nothing, simulated " + field.getValue());
                 }
             }
-            return all;
+            return List.copyOf(all);
         }
         if (simulated.isArray() && recorded.isArray()) {
             return elements(at, recorded, simulated);

@@ -54,6 +54,7 @@ final class Trial {
         /** A bring-up whose first {@code kubeadm init} has failed, and whose second ends unseen. No seed has this kind by itself. */
         INIT_FAILED;
 
+        @SuppressWarnings("EnumOrdinal") // a seed picks its kind by position
         static Kind of(long seed) {
             if (seed < 0) {
                 return seed % 2 == 0 ? PROXIES_BROUGHT_UP : REPLACED_UNDER_PROXIES;

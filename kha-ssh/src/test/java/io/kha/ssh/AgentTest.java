@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -161,7 +162,7 @@ class AgentTest extends WithSshd {
                         }
                     }
                 } catch (Exception _) {
-                    Thread.yield(); // the end, or the login fails
+                    // the end, or the login fails
                 }
             });
             token.start();
@@ -188,7 +189,7 @@ class AgentTest extends WithSshd {
             byte[] touched = {1, 0, 0, 0, 9}; // and a counter
             var signer = Signature.getInstance("Ed25519");
             signer.initSign(pair.getPrivate());
-            signer.update(sha256.digest("ssh:".getBytes()));
+            signer.update(sha256.digest("ssh:".getBytes(StandardCharsets.UTF_8)));
             signer.update(touched);
             signer.update(data);
             byte[] signature = new Buffer.PlainBuffer()

@@ -28,7 +28,7 @@ class AttemptsTest {
     /** How often a host is tried that takes connections and ends them. */
     private static int attempts(Ssh ssh, boolean behind) throws Exception {
         var count = new AtomicInteger();
-        try (var server = new ServerSocket(0, 10, InetAddress.getByName(Sshd.ADDRESS))) {
+        try (var server = new ServerSocket(0, 10, InetAddress.ofLiteral(Sshd.ADDRESS))) {
             var hangUp = new Thread(() -> {
                 try {
                     while (true) {
@@ -36,7 +36,7 @@ class AttemptsTest {
                         count.incrementAndGet();
                     }
                 } catch (IOException _) {
-                    Thread.yield(); // the end
+                    // the end
                 }
             });
             hangUp.start();

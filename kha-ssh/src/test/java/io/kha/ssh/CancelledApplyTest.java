@@ -362,7 +362,7 @@ class CancelledApplyTest extends WithSshd {
             saved = kha.plan(CLUSTER).toJson();
         }
         var ssh = sshd.ssh();
-        try (var silent = new ServerSocket(0, 5, InetAddress.getByName(Sshd.ADDRESS))) {
+        try (var silent = new ServerSocket(0, 5, InetAddress.ofLiteral(Sshd.ADDRESS))) {
             transport = _ -> ssh.connect(sshd.host().port(silent.getLocalPort()));
             try (var kha = kha(waiting())) {
                 var plan = Plan.read(CLUSTER, saved);

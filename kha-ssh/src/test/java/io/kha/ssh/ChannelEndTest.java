@@ -43,7 +43,7 @@ class ChannelEndTest {
     @BeforeEach
     void a_tunnel_beside_a_command() throws Exception {
         sshd = Sshd.start(folder);
-        server = new ServerSocket(0, 10, InetAddress.getByName(Sshd.ADDRESS));
+        server = new ServerSocket(0, 10, InetAddress.ofLiteral(Sshd.ADDRESS));
         shell = sshd.ssh().reach(sshd.host());
         beside = shell.start("read x; echo got $x");
         tunnel = shell.tunnel(Sshd.ADDRESS, server.getLocalPort());

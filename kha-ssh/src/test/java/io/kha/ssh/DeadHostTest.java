@@ -56,7 +56,7 @@ class DeadHostTest {
         try (var sshd = Sshd.start(folder);
                 var slow = new Relay(sshd.host().port(), Duration.ofSeconds(6));
                 var dead = new FullPort();
-                var mute = new ServerSocket(0, 5, InetAddress.getByName(Sshd.ADDRESS))) {
+                var mute = new ServerSocket(0, 5, InetAddress.ofLiteral(Sshd.ADDRESS))) {
             var ssh = sshd.ssh().acceptUnknownHostKeysInsecurely();
             var errors = errors(host -> switch (host.name()) {
                 case "quick" -> ssh.connect(at(host, sshd.host().port()));

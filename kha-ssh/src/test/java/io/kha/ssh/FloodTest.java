@@ -70,7 +70,7 @@ class FloodTest extends WithSshd {
                     samples.incrementAndGet();
                 }
             } catch (InterruptedException _) {
-                Thread.yield(); // the end
+                // the end
             }
         });
         sampler.start();

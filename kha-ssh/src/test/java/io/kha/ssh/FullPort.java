@@ -10,7 +10,7 @@ import java.util.List;
 
 /** A port on the loopback whose backlog is full, so that packets to it vanish as those to a dead host do. */
 final class FullPort implements AutoCloseable {
-    private final ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName(Sshd.ADDRESS));
+    private final ServerSocket server = new ServerSocket(0, 1, InetAddress.ofLiteral(Sshd.ADDRESS));
     private final List<Socket> fillers = new ArrayList<>();
 
     FullPort() throws IOException {

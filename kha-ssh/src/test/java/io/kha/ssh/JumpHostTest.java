@@ -10,6 +10,7 @@ import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -106,7 +107,7 @@ class JumpHostTest extends WithSshd {
     /** A connection that sshd has greeted. At first, the one that waited for sshd's start may still have the only place. */
     private static java.net.Socket admitted(Sshd sshd) throws Exception {
         while (true) {
-            var socket = new java.net.Socket(Sshd.ADDRESS, sshd.port);
+            var socket = new java.net.Socket(InetAddress.ofLiteral(Sshd.ADDRESS), sshd.port);
             if (socket.getInputStream().read() == 'S') {
                 return socket;
             }
@@ -123,13 +124,13 @@ class JumpHostTest extends WithSshd {
             assertTrue(e.getMessage().contains("MaxStartups"), e.getMessage());
             assertTrue(e.getMessage().contains("PerSourcePenalties"), e.getMessage());
         }
-        try (var other = new ServerSocket(0, 1, InetAddress.getByName(Sshd.ADDRESS))) {
+        try (var other = new ServerSocket(0, 1, InetAddress.ofLiteral(Sshd.ADDRESS))) {
             var talk = new Thread(() -> {
                 try (var s = other.accept()) {
-                    s.getOutputStream().write("SSH-1.5-old\r\n".getBytes());
+                    s.getOutputStream().write("SSH-1.5-old\r\n".getBytes(StandardCharsets.UTF_8));
                     s.getInputStream().read();
                 } catch (java.io.IOException _) {
-                    Thread.yield(); // the test ends
+                    // the test ends
                 }
             });
             talk.start();

@@ -145,7 +145,7 @@ class LoginTest extends WithSshd {
     @Test
     void only_a_host_out_of_reach_is_tried_again() throws Exception {
         var accepted = new AtomicInteger();
-        try (var server = new ServerSocket(0, 10, InetAddress.getByName(Sshd.ADDRESS))) {
+        try (var server = new ServerSocket(0, 10, InetAddress.ofLiteral(Sshd.ADDRESS))) {
             var hangUp = new Thread(() -> {
                 try {
                     while (true) {
@@ -153,7 +153,7 @@ class LoginTest extends WithSshd {
                         accepted.incrementAndGet();
                     }
                 } catch (java.io.IOException _) {
-                    Thread.yield(); // closed
+                    // closed
                 }
             });
             hangUp.start();
@@ -223,7 +223,7 @@ class LoginTest extends WithSshd {
     @Tag("slow")
     @Test
     void a_host_that_says_nothing_is_given_up() throws Exception {
-        try (var server = new ServerSocket(0, 10, InetAddress.getByName(Sshd.ADDRESS))) {
+        try (var server = new ServerSocket(0, 10, InetAddress.ofLiteral(Sshd.ADDRESS))) {
             Host host = Host.of("here", Sshd.ADDRESS).port(server.getLocalPort());
             long start = System.nanoTime();
             Ssh ssh = Ssh.as("root").knownHosts().connectAttempts(1).keepAlive(Duration.ofSeconds(1));

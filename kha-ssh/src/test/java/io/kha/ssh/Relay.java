@@ -18,7 +18,7 @@ final class Relay implements AutoCloseable {
         SILENT
     }
 
-    private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getByName(Sshd.ADDRESS));
+    private final ServerSocket server = new ServerSocket(0, 50, InetAddress.ofLiteral(Sshd.ADDRESS));
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final List<Socket> dead = new CopyOnWriteArrayList<>();
     private final AtomicLong bytesLeft = new AtomicLong(Long.MAX_VALUE);
@@ -62,7 +62,7 @@ final class Relay implements AutoCloseable {
                 if (state == State.RESETTING) {
                     client.close();
                 } else if (state == State.UP) {
-                    var host = new Socket(Sshd.ADDRESS, target);
+                    var host = new Socket(InetAddress.ofLiteral(Sshd.ADDRESS), target);
                     sockets.add(host);
                     new Thread(() -> copy(client, host)).start();
                     new Thread(() -> copy(host, client)).start();

@@ -42,7 +42,7 @@ class SshTest extends WithSshd {
         for (String cipher :
                 List.of("aes256-gcm@openssh.com", "aes128-gcm@openssh.com", "aes256-ctr", "aes192-ctr", "aes128-ctr")) {
             try (var sshd = Sshd.start(folder, "Ciphers " + cipher, "RekeyLimit 1M");
-                    var server = new ServerSocket(0, 10, InetAddress.getByName(Sshd.ADDRESS));
+                    var server = new ServerSocket(0, 10, InetAddress.ofLiteral(Sshd.ADDRESS));
                     Connection c = sshd.ssh().connect(sshd.host());
                     var tunnel = c.tunnel(Sshd.ADDRESS, server.getLocalPort());
                     var there = server.accept()) {
@@ -120,7 +120,7 @@ class SshTest extends WithSshd {
 
     @Test
     void a_tunnel_that_does_not_open_fails_alone() throws Exception {
-        InetAddress here = InetAddress.getByName(Sshd.ADDRESS);
+        InetAddress here = InetAddress.ofLiteral(Sshd.ADDRESS);
         var fillers = new ArrayList<Socket>();
         try (var sshd = Sshd.start(folder);
                 var full = new ServerSocket(0, 1, here);
@@ -183,7 +183,7 @@ class SshTest extends WithSshd {
     void a_connection_that_ends_ends_the_wait_for_a_tunnel() throws Exception {
         var fillers = new ArrayList<Socket>();
         try (var sshd = Sshd.start(folder);
-                var full = new ServerSocket(0, 1, InetAddress.getByName(Sshd.ADDRESS))) {
+                var full = new ServerSocket(0, 1, InetAddress.ofLiteral(Sshd.ADDRESS))) {
             fill(full, fillers);
             var shell = sshd.ssh().reach(sshd.host());
             assertThrows(

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +49,7 @@ final class Sshd implements AutoCloseable {
             Files.copy(folder.resolve("user.pub"), folder.resolve("authorized"));
         }
         int port;
-        try (var free = new ServerSocket(0, 1, InetAddress.getByName(ADDRESS))) {
+        try (var free = new ServerSocket(0, 1, InetAddress.ofLiteral(ADDRESS))) {
             port = free.getLocalPort();
         }
         var lines = new ArrayList<String>(List.of(settings));
@@ -72,7 +73,7 @@ final class Sshd implements AutoCloseable {
                 .start();
         var sshd = new Sshd(folder, port, process);
         for (int i = 0; i < 100; i++) {
-            try (var _ = new Socket(ADDRESS, port)) {
+            try (var _ = new Socket(InetAddress.ofLiteral(ADDRESS), port)) {
                 return sshd;
             } catch (IOException _) {
                 Thread.sleep(50);
@@ -100,7 +101,7 @@ final class Sshd implements AutoCloseable {
         needsClient();
         var p = new ProcessBuilder(words).redirectErrorStream(true).start();
         p.getOutputStream().close();
-        String out = new String(p.getInputStream().readAllBytes());
+        String out = new String(p.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (!p.waitFor(30, TimeUnit.SECONDS) || p.exitValue() != exit) {
             throw new IllegalStateException(String.join(" ", words) + " ended with " + p.exitValue() + ": " + out);
         }

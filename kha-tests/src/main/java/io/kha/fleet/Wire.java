@@ -84,33 +84,35 @@ final class Wire implements AutoCloseable {
     }
 
     private void write(@Nullable Object value) throws IOException, ReflectiveOperationException {
-        if (value == null) {
-            out.write(Tag.NULL.ordinal());
-        } else if (value instanceof Secret secret) {
-            text(Tag.SECRET, Base64.getEncoder().encodeToString(secret.reveal()));
-        } else if (value instanceof Collection<?> items) {
-            out.write((value instanceof Set ? Tag.SET : Tag.LIST).ordinal());
-            out.writeInt(items.size());
-            for (var item : items) {
-                write(item);
+        switch (value) {
+            case null -> out.write(Tag.NULL.ordinal());
+            case Secret secret -> text(Tag.SECRET, Base64.getEncoder().encodeToString(secret.reveal()));
+            case Collection<?> items -> {
+                out.write((value instanceof Set ? Tag.SET : Tag.LIST).ordinal());
+                out.writeInt(items.size());
+                for (var item : items) {
+                    write(item);
+                }
             }
-        } else if (value instanceof Map<?, ?> map) {
-            out.write(Tag.MAP.ordinal());
-            out.writeInt(map.size());
-            for (var entry : map.entrySet()) {
-                write(entry.getKey());
-                write(entry.getValue());
+            case Map<?, ?> map -> {
+                out.write(Tag.MAP.ordinal());
+                out.writeInt(map.size());
+                for (var entry : map.entrySet()) {
+                    write(entry.getKey());
+                    write(entry.getValue());
+                }
             }
-        } else if (value instanceof Enum<?> constant) {
-            text(Tag.ENUM, constant.getDeclaringClass().getName());
-            out.write(constant.ordinal());
-        } else if (value instanceof Record) {
-            text(Tag.RECORD, value.getClass().getName());
-            for (var component : COMPONENTS.get(value.getClass())) {
-                write(component.getAccessor().invoke(value));
+            case Enum<?> constant -> {
+                text(Tag.ENUM, constant.getDeclaringClass().getName());
+                out.write(constant.ordinal());
             }
-        } else {
-            text(scalar(value.getClass()), value.toString());
+            case Record _ -> {
+                text(Tag.RECORD, value.getClass().getName());
+                for (var component : COMPONENTS.get(value.getClass())) {
+                    write(component.getAccessor().invoke(value));
+                }
+            }
+            default -> text(scalar(value.getClass()), value.toString());
         }
     }
 

@@ -70,11 +70,6 @@ class CalicoTest extends OnTheLab {
                   command: [sh, -c, 'trap exit TERM; echo hello >/tmp/index.html; busybox httpd -f -h /tmp & wait']}]}}}}
             """;
 
-    private static final String POLICY = """
-            {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: server},
-              spec: {podSelector: {matchLabels: {app: server}}, ingress: [{from: [{podSelector: {matchLabels: {app: %s}}}]}]}}
-            """;
-
     private Cluster init;
 
     @BeforeAll
@@ -221,7 +216,7 @@ class CalicoTest extends OnTheLab {
         eventually("Calico's IPAM has the pods' addresses", PATIENCE, this::unknownAddresses);
         var server = address("server");
         for (var allowed : List.of("stranger", "friend")) {
-            create(POLICY.formatted(allowed));
+            create(policyAllowing(allowed));
             eventually("the server answers only the " + allowed, PATIENCE, () -> {
                 for (var client : List.of("stranger", "friend")) {
                     var answer = exec(client, "busybox timeout 2 wget -qO- http://" + server + " || echo silence");
@@ -235,6 +230,13 @@ class CalicoTest extends OnTheLab {
         var route = script.ssh("master-1", "ip route get " + server);
         assertTrue(route.contains("dev vxlan.calico"), route);
         isWell(wanted);
+    }
+
+    private static String policyAllowing(String app) {
+        return """
+                {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: server},
+                  spec: {podSelector: {matchLabels: {app: server}}, ingress: [{from: [{podSelector: {matchLabels: {app: %s}}}]}]}}
+                """.formatted(app);
     }
 
     private String unknownAddresses() {

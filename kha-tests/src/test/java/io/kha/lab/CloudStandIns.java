@@ -37,23 +37,6 @@ final class CloudStandIns implements AutoCloseable {
               k taint node $node node.cloudprovider.kubernetes.io/uninitialized-
             done; true
             """;
-    private static final String CONNECT = """
-            mkdir -p /etc/cni/net.d && echo '{"cniVersion": "0.4.0", "name": "pods", "plugins": [{"type": "bridge", "bridge": "cni0", "isGateway": true, "hairpinMode": true,
-              "ipam": {"type": "host-local", "subnet": "10.244.%d.0/24", "routes": [{"dst": "0.0.0.0/0"}]}}]}' >/run/pods.conflist &&
-              { cmp -s /run/pods.conflist /etc/cni/net.d/10-pods.conflist || cp /run/pods.conflist /etc/cni/net.d/10-pods.conflist; } &&
-              ip route replace 10.244.%d.0/24 via %s && nft -f - <<END
-            table ip services
-            delete table ip services
-            table ip services {
-              chain services {
-                %s
-              }
-              chain pods { type nat hook prerouting priority -100; jump services; }
-              chain host { type nat hook output priority -100; jump services; }
-              chain back { type nat hook postrouting priority 100; ct status dnat ip saddr 10.244.0.0/16 masquerade; }
-            }
-            END
-            """;
 
     private final LabScript script = new LabScript();
     private final List<Host> two;
@@ -92,8 +75,28 @@ final class CloudStandIns implements AutoCloseable {
         for (int i = 0; i < 2; i++) {
             script.ssh(
                     two.get(i).name(),
-                    CONNECT.formatted(i, 1 - i, two.get(1 - i).address(), rules));
+                    connectScript(i, 1 - i, two.get(1 - i).address(), rules));
         }
+    }
+
+    private static String connectScript(int own, int other, String via, String rules) {
+        return """
+                mkdir -p /etc/cni/net.d && echo '{"cniVersion": "0.4.0", "name": "pods", "plugins": [{"type": "bridge", "bridge": "cni0", "isGateway": true, "hairpinMode": true,
+                  "ipam": {"type": "host-local", "subnet": "10.244.%d.0/24", "routes": [{"dst": "0.0.0.0/0"}]}}]}' >/run/pods.conflist &&
+                  { cmp -s /run/pods.conflist /etc/cni/net.d/10-pods.conflist || cp /run/pods.conflist /etc/cni/net.d/10-pods.conflist; } &&
+                  ip route replace 10.244.%d.0/24 via %s && nft -f - <<END
+                table ip services
+                delete table ip services
+                table ip services {
+                  chain services {
+                    %s
+                  }
+                  chain pods { type nat hook prerouting priority -100; jump services; }
+                  chain host { type nat hook output priority -100; jump services; }
+                  chain back { type nat hook postrouting priority 100; ct status dnat ip saddr 10.244.0.0/16 masquerade; }
+                }
+                END
+                """.formatted(own, other, via, rules);
     }
 
     /** Throws what has ended the thread early. */

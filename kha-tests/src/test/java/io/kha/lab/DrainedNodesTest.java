@@ -27,20 +27,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @Tag("kept")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DrainedNodesTest extends OnTheLab {
-    private static final String APPLICATION = """
-            apiVersion: apps/v1
-            kind: Deployment
-            metadata: {name: web}
-            spec:
-              replicas: 2
-              selector: {matchLabels: {app: web}}
-              template:
-                metadata: {labels: {app: web}}
-                spec:
-                  topologySpreadConstraints:
-                  - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor, labelSelector: {matchLabels: {app: web}}}
-                  containers: [{name: web, image: %s}]
-            """;
     private static final String WEBHOOK = """
             apiVersion: admissionregistration.k8s.io/v1
             kind: ValidatingWebhookConfiguration
@@ -64,7 +50,7 @@ class DrainedNodesTest extends OnTheLab {
         apply();
         var pause = script.ssh("worker-1", "ctr -n k8s.io images ls -q | grep -m 1 /pause:")
                 .strip();
-        kubectl(new String[] {"create", "-f", "-"}, APPLICATION.formatted(pause))
+        kubectl(new String[] {"create", "-f", "-"}, applicationManifest(pause))
                 .orFail("the application");
         persistently("rollout", "status", "deployment/web", "--timeout=2m");
         kubectl(new String[] {"create", "-f", "-"}, WEBHOOK).orFail("the webhook");
@@ -90,6 +76,23 @@ class DrainedNodesTest extends OnTheLab {
         persistently("rollout", "restart", "deployment/web"); // the ReplicaSet's next attempt may be minutes away
         become(newer);
         assertEquals("2", persistently("get", "deployment", "web", "-o", "jsonpath={.status.readyReplicas}"));
+    }
+
+    private static String applicationManifest(String image) {
+        return """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: web}
+                spec:
+                  replicas: 2
+                  selector: {matchLabels: {app: web}}
+                  template:
+                    metadata: {labels: {app: web}}
+                    spec:
+                      topologySpreadConstraints:
+                      - {maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, nodeTaintsPolicy: Honor, labelSelector: {matchLabels: {app: web}}}
+                      containers: [{name: web, image: %s}]
+                """.formatted(image);
     }
 
     /** The application's pods on a node, with their restarts and whether they are ready. */

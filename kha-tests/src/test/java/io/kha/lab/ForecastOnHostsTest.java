@@ -18,17 +18,6 @@ import org.junit.jupiter.api.Test;
 @Tag("proof")
 @Tag("kept")
 class ForecastOnHostsTest extends OnTheLab {
-    private static final String DEPLOYMENT = """
-            apiVersion: apps/v1
-            kind: Deployment
-            metadata: {name: %1$s}
-            spec:
-              replicas: %2$d
-              selector: {matchLabels: {app: %1$s}}
-              template:
-                metadata: {labels: {app: %1$s}}
-                spec: {containers: [{name: main, image: "%3$s", resources: {requests: {memory: %4$s}}}], %5$s}
-            """;
     private static final String VOLUME = """
             apiVersion: v1
             kind: PersistentVolume
@@ -108,8 +97,22 @@ class ForecastOnHostsTest extends OnTheLab {
     private void deploy(String name, int replicas, String memory, String spec) {
         var pause = script.ssh("worker-1", "ctr -n k8s.io images ls -q | grep -m 1 /pause:")
                 .strip();
-        kubectl(new String[] {"create", "-f", "-"}, DEPLOYMENT.formatted(name, replicas, pause, memory, spec))
+        kubectl(new String[] {"create", "-f", "-"}, deploymentManifest(name, replicas, pause, memory, spec))
                 .orFail(name);
+    }
+
+    private static String deploymentManifest(String name, int replicas, String image, String memory, String spec) {
+        return """
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: {name: %1$s}
+                spec:
+                  replicas: %2$d
+                  selector: {matchLabels: {app: %1$s}}
+                  template:
+                    metadata: {labels: {app: %1$s}}
+                    spec: {containers: [{name: main, image: "%3$s", resources: {requests: {memory: %4$s}}}], %5$s}
+                """.formatted(name, replicas, image, memory, spec);
     }
 
     private void budget(String name) {

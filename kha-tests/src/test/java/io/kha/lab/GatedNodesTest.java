@@ -41,16 +41,6 @@ class GatedNodesTest extends OnTheLab {
                     volumeMounts: [{name: srv, mountPath: /srv}]
                     readinessProbe: {exec: {command: [sh, -c, "test ! -e /srv/broken"]}, periodSeconds: 1, timeoutSeconds: 5}
             """;
-    private static final String JOB = """
-            apiVersion: batch/v1
-            kind: Job
-            metadata: {name: storage}
-            spec:
-              template:
-                spec:
-                  containers:
-                  - {name: check, image: "kha.lab/busybox:1", command: [sh, -c, 'echo "replicas of $KHA_NODE"; [ $KHA_NODE != %s ]']}
-            """;
     private static final String COMMAND = """
             while [ -e /srv/hold ]; do touch /srv/entered; sleep 1; done
             echo "the $KHA_ROLE $KHA_NODE isn't in sync, says $HOME"; test ! -e /srv/rebuilding
@@ -67,10 +57,23 @@ class GatedNodesTest extends OnTheLab {
     private static Cluster gated(String refused, int seconds) {
         return withBusybox()
                 .with(c -> c.maintenance(m -> m.hostUpdate("gated")
-                        .beforeDrain(Gate.job(JOB.formatted(refused)).timeout(Duration.ofSeconds(30)))
+                        .beforeDrain(Gate.job(jobRefusing(refused)).timeout(Duration.ofSeconds(30)))
                         .afterReturn(
                                 Gate.command(COMMAND).timeout(Duration.ofSeconds(seconds)),
                                 Gate.pause(Duration.ofSeconds(1)))));
+    }
+
+    private static String jobRefusing(String node) {
+        return """
+                apiVersion: batch/v1
+                kind: Job
+                metadata: {name: storage}
+                spec:
+                  template:
+                    spec:
+                      containers:
+                      - {name: check, image: "kha.lab/busybox:1", command: [sh, -c, 'echo "replicas of $KHA_NODE"; [ $KHA_NODE != %s ]']}
+                """.formatted(node);
     }
 
     /** The controller that is killed. */

@@ -58,16 +58,6 @@ class LoginsTest extends OnTheLab {
             kind: KubeSchedulerConfiguration
             profiles: [{schedulerName: default-scheduler}, {schedulerName: second}]
             """;
-    private static final String AUTHENTICATION = """
-            apiVersion: apiserver.config.k8s.io/v1beta1
-            kind: AuthenticationConfiguration
-            anonymous:
-              enabled: true
-              conditions: [{path: /livez}, {path: /readyz}, {path: /api/v1/namespaces/kube-public/configmaps/cluster-info}]
-            jwt:
-            - issuer: {url: "%s", audiences: [lab], certificateAuthority: "%s"}
-              claimMappings: {username: {claim: sub, prefix: "second:"}, groups: {claim: groups, prefix: "second:"}}
-            """;
 
     private TokenServer issuer;
 
@@ -93,7 +83,20 @@ class LoginsTest extends OnTheLab {
 
     private Cluster structured(Cluster cluster) {
         return cluster.with(c -> c.kubeadm(k -> k.authenticationConfig(
-                AUTHENTICATION.formatted(issuer.url(), issuer.certificate().replace("\n", "\\n")))));
+                authenticationConfig(issuer.url(), issuer.certificate().replace("\n", "\\n")))));
+    }
+
+    private static String authenticationConfig(String url, String certificate) {
+        return """
+                apiVersion: apiserver.config.k8s.io/v1beta1
+                kind: AuthenticationConfiguration
+                anonymous:
+                  enabled: true
+                  conditions: [{path: /livez}, {path: /readyz}, {path: /api/v1/namespaces/kube-public/configmaps/cluster-info}]
+                jwt:
+                - issuer: {url: "%s", audiences: [lab], certificateAuthority: "%s"}
+                  claimMappings: {username: {claim: sub, prefix: "second:"}, groups: {claim: groups, prefix: "second:"}}
+                """.formatted(url, certificate);
     }
 
     /** A cluster without workers, or with two members, has warnings of its own. */

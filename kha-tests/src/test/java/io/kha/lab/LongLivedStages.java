@@ -192,6 +192,10 @@ abstract class LongLivedStages extends LongLivedCluster {
     @Test
     @Order(8)
     void twoMinorVersionsPass_whileAWorkerIsOutForRepair() throws IOException {
+        passTwoMinorVersions();
+    }
+
+    private void passTwoMinorVersions() throws IOException {
         withBothWorkers();
         var out = now().with(c -> c.outForRepair("worker-2"));
         applied(kha.plan(out));
@@ -231,7 +235,7 @@ abstract class LongLivedStages extends LongLivedCluster {
     @Order(10)
     void itGoesBackByAPatchRelease() throws IOException {
         if (!now().kubernetes().toString().equals(upgrades.get(1))) {
-            twoMinorVersionsPass_whileAWorkerIsOutForRepair();
+            passTwoMinorVersions();
         }
         change(now().with(c -> c.kubernetes(upgrades.get(2))));
         says("\"v" + upgrades.get(2) + "\"", admin("get --raw /version"));

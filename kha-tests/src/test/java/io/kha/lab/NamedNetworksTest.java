@@ -40,17 +40,6 @@ class NamedNetworksTest extends OnTheLab {
     private static final String MOVED = "192.168.60.79";
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    /** The stand-ins need none of the kernel's mounts, settings and capabilities that the lab's hosts cannot give. */
-    private static final String CILIUM = """
-            image: {override: 'kha.lab/cilium:%1$s'}
-            operator: {image: {override: 'kha.lab/cilium:%1$s'}}
-            envoy: {image: {override: 'kha.lab/cilium:%1$s'}}
-            bpf: {autoMount: {enabled: false}}
-            cgroup: {autoMount: {enabled: false}}
-            sysctlfix: {enabled: false}
-            securityContext: {capabilities: {ciliumAgent: [NET_ADMIN, NET_RAW]}}
-            """;
-
     private NetworkStandIns standIns;
     private Cluster base;
     private Cluster last;
@@ -90,7 +79,20 @@ class NamedNetworksTest extends OnTheLab {
 
     private static Cni cilium(String version, String values) {
         return Cni.cilium(PODS, version)
-                .chart(c -> c.values(CILIUM.formatted(version) + values).timeout(TIMEOUT));
+                .chart(c -> c.values(ciliumValues(version) + values).timeout(TIMEOUT));
+    }
+
+    /** The stand-ins need none of the kernel's mounts, settings and capabilities that the lab's hosts cannot give. */
+    private static String ciliumValues(String version) {
+        return """
+                image: {override: 'kha.lab/cilium:%1$s'}
+                operator: {image: {override: 'kha.lab/cilium:%1$s'}}
+                envoy: {image: {override: 'kha.lab/cilium:%1$s'}}
+                bpf: {autoMount: {enabled: false}}
+                cgroup: {autoMount: {enabled: false}}
+                sysctlfix: {enabled: false}
+                securityContext: {capabilities: {ciliumAgent: [NET_ADMIN, NET_RAW]}}
+                """.formatted(version);
     }
 
     private static Cni calico(String version) {

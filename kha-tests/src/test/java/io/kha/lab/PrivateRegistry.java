@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpPrincipal;
 import io.kha.RegistryLogin;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ final class PrivateRegistry extends Authenticator implements AutoCloseable {
 
     PrivateRegistry(Path archives, Path folder) throws IOException, GeneralSecurityException {
         this.folder = Files.createDirectories(folder);
-        var server = OwnCertificate.server(new InetSocketAddress("127.0.0.1", PORT), "DNS:*.kha.test", folder);
+        var server = OwnCertificate.server(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), PORT), "DNS:*.kha.test", folder);
         server.createContext("/token", this::token);
         images = new ImageRegistry(archives, folder.resolve("blobs"), server, this);
     }

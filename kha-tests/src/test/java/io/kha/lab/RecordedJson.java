@@ -29,28 +29,25 @@ final class RecordedJson {
     private RecordedJson() {}
 
     static JsonNode of(Object value) {
-        if (value instanceof Content content) {
-            return content(content);
-        } else if (value instanceof Secret secret) {
-            return JSON.objectNode().put("secret", secret.reveal().length);
-        } else if (value instanceof String || value instanceof Enum || value instanceof Duration) {
-            return JSON.stringNode(value.toString());
-        } else if (value instanceof Boolean b) {
-            return JSON.booleanNode(b);
-        } else if (value instanceof Number n) {
-            return JSON.numberNode(n.longValue());
-        } else if (value instanceof Collection<?> all) {
-            var list = JSON.arrayNode();
-            all.stream().map(RecordedJson::of).forEach(list::add);
-            return list;
-        } else if (value instanceof Map<?, ?> all) {
-            var map = JSON.objectNode();
-            all.forEach((key, v) -> map.set(key.toString(), of(v)));
-            return map;
-        } else if (value instanceof Record) {
-            return record(value);
-        }
-        throw new IllegalArgumentException("there is no JSON for " + value.getClass());
+        return switch (value) {
+            case Content content -> content(content);
+            case Secret secret -> JSON.objectNode().put("secret", secret.reveal().length);
+            case String _, Enum<?> _, Duration _ -> JSON.stringNode(value.toString());
+            case Boolean b -> JSON.booleanNode(b);
+            case Number n -> JSON.numberNode(n.longValue());
+            case Collection<?> all -> {
+                var list = JSON.arrayNode();
+                all.stream().map(RecordedJson::of).forEach(list::add);
+                yield list;
+            }
+            case Map<?, ?> all -> {
+                var map = JSON.objectNode();
+                all.forEach((key, v) -> map.set(key.toString(), of(v)));
+                yield map;
+            }
+            case Record _ -> record(value);
+            default -> throw new IllegalArgumentException("there is no JSON for " + value.getClass());
+        };
     }
 
     private static JsonNode record(Object value) {

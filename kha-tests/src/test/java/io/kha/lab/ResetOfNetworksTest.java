@@ -20,63 +20,6 @@ class ResetOfNetworksTest extends OnTheLab {
     private static final String MASTER = "master-1";
     private static final String WORKER = "worker-1";
 
-    /** The second DaemonSet keeps a pod in the network on a drained node too. */
-    private static final String NETWORK = """
-            apiVersion: v1
-            kind: ConfigMap
-            metadata: {name: network, namespace: kube-system}
-            data:
-              start: |
-                if [ $NODE = master-1 ]; then own=1 other=2 via=%s; else own=2 other=1 via=%s; fi
-                mkdir -p /host/etc/cni/net.d
-                cat /lab/plugin >/host/opt/cni/bin/needs-api
-                busybox chmod 755 /host/opt/cni/bin/needs-api
-                sed "s/OWN/$own/" /lab/conflist >/host/etc/cni/net.d/10-calico.conflist
-                busybox chroot /host ip route replace 10.244.$other.0/24 via $via proto 12
-                sleep 1000000
-              plugin: |
-                #!/bin/sh
-                if [ "$CNI_COMMAND" = DEL ]; then
-                  kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout 5s get --raw /version </dev/null >/dev/null || exit 1
-                fi
-                exec /opt/cni/bin/bridge
-              conflist: |
-                {"cniVersion": "0.3.1", "name": "lab", "plugins": [{"type": "needs-api", "bridge": "cni0", "isDefaultGateway": true,
-                  "hairpinMode": true, "ipam": {"type": "host-local", "subnet": "10.244.OWN.0/24"}}]}
-            ---
-            apiVersion: apps/v1
-            kind: DaemonSet
-            metadata: {name: network, namespace: kube-system}
-            spec:
-              selector: {matchLabels: {app: network}}
-              template:
-                metadata: {labels: {app: network}}
-                spec:
-                  hostNetwork: true
-                  tolerations: [{operator: Exists}]
-                  containers:
-                    - name: network
-                      image: kha.lab/busybox:1
-                      command: [sh, /lab/start]
-                      env: [{name: NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
-                      securityContext: {privileged: true}
-                      volumeMounts: [{name: lab, mountPath: /lab}, {name: host, mountPath: /host}]
-                  volumes:
-                    - {name: lab, configMap: {name: network}}
-                    - {name: host, hostPath: {path: /}}
-            ---
-            apiVersion: apps/v1
-            kind: DaemonSet
-            metadata: {name: staying, namespace: kube-system}
-            spec:
-              selector: {matchLabels: {app: staying}}
-              template:
-                metadata: {labels: {app: staying}}
-                spec:
-                  tolerations: [{operator: Exists}]
-                  containers: [{name: staying, image: 'kha.lab/busybox:1', command: [sh, -c, sleep 1000000]}]
-            """;
-
     private static final String LEFTOVERS = """
             set -e
             ip link add vxlan-v6.calico type vxlan id 4097 dstport 4789
@@ -104,11 +47,70 @@ class ResetOfNetworksTest extends OnTheLab {
     private Cluster networked() {
         var archives = new TreeSet<>(cluster.images().archives());
         archives.add(Path.of(lab.get("LAB_IMAGES"), "busybox.tar"));
-        var manifest = NETWORK.formatted(
+        var manifest = networkManifest(
                 cluster.workers().getFirst().address(),
                 cluster.masters().getFirst().address());
         return cluster.with(c -> c.network(Cni.manifest(PODS, manifest))
                 .images(cluster.images().archives(archives.toArray(Path[]::new))));
+    }
+
+    /** The second DaemonSet keeps a pod in the network on a drained node too. */
+    private static String networkManifest(String workerAddress, String masterAddress) {
+        return """
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: {name: network, namespace: kube-system}
+                data:
+                  start: |
+                    if [ $NODE = master-1 ]; then own=1 other=2 via=%s; else own=2 other=1 via=%s; fi
+                    mkdir -p /host/etc/cni/net.d
+                    cat /lab/plugin >/host/opt/cni/bin/needs-api
+                    busybox chmod 755 /host/opt/cni/bin/needs-api
+                    sed "s/OWN/$own/" /lab/conflist >/host/etc/cni/net.d/10-calico.conflist
+                    busybox chroot /host ip route replace 10.244.$other.0/24 via $via proto 12
+                    sleep 1000000
+                  plugin: |
+                    #!/bin/sh
+                    if [ "$CNI_COMMAND" = DEL ]; then
+                      kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout 5s get --raw /version </dev/null >/dev/null || exit 1
+                    fi
+                    exec /opt/cni/bin/bridge
+                  conflist: |
+                    {"cniVersion": "0.3.1", "name": "lab", "plugins": [{"type": "needs-api", "bridge": "cni0", "isDefaultGateway": true,
+                      "hairpinMode": true, "ipam": {"type": "host-local", "subnet": "10.244.OWN.0/24"}}]}
+                ---
+                apiVersion: apps/v1
+                kind: DaemonSet
+                metadata: {name: network, namespace: kube-system}
+                spec:
+                  selector: {matchLabels: {app: network}}
+                  template:
+                    metadata: {labels: {app: network}}
+                    spec:
+                      hostNetwork: true
+                      tolerations: [{operator: Exists}]
+                      containers:
+                        - name: network
+                          image: kha.lab/busybox:1
+                          command: [sh, /lab/start]
+                          env: [{name: NODE, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}]
+                          securityContext: {privileged: true}
+                          volumeMounts: [{name: lab, mountPath: /lab}, {name: host, mountPath: /host}]
+                      volumes:
+                        - {name: lab, configMap: {name: network}}
+                        - {name: host, hostPath: {path: /}}
+                ---
+                apiVersion: apps/v1
+                kind: DaemonSet
+                metadata: {name: staying, namespace: kube-system}
+                spec:
+                  selector: {matchLabels: {app: staying}}
+                  template:
+                    metadata: {labels: {app: staying}}
+                    spec:
+                      tolerations: [{operator: Exists}]
+                      containers: [{name: staying, image: 'kha.lab/busybox:1', command: [sh, -c, sleep 1000000]}]
+                """.formatted(workerAddress, masterAddress);
     }
 
     private void hasOnlyItsOwn(String host) {

@@ -214,7 +214,7 @@ class RolloutTest extends OnTheLab {
         Queue<String> failed = new ConcurrentLinkedQueue<>();
         var asked = new AtomicInteger();
         var threads = Executors.newScheduledThreadPool(8);
-        threads.scheduleAtFixedRate(
+        var _ = threads.scheduleAtFixedRate(
                 () -> threads.execute(() -> {
                     var nodes = outside.addresses();
                     var said = get(nodes.get(asked.getAndIncrement() % nodes.size()), outside.port());

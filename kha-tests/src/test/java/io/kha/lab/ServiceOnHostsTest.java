@@ -14,15 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("proof")
 @Tag("kept")
 class ServiceOnHostsTest extends OnTheLab {
-    private static final String POD = """
-            apiVersion: v1
-            kind: Pod
-            metadata: {name: slow}
-            spec:
-              nodeName: worker-1
-              terminationGracePeriodSeconds: 900
-              containers: [{name: main, image: "%s", lifecycle: {preStop: {sleep: {seconds: 900}}}}]
-            """;
 
     @Test
     void oneJvmPlans_anotherIsStoppedDuringADrain_andAThirdFinishes(@TempDir Path data) throws Exception {
@@ -34,7 +25,7 @@ class ServiceOnHostsTest extends OnTheLab {
             first.await(build, "applied");
             script.emptyRepository(cluster);
             var pause = script.ssh("worker-1", "ctr -n k8s.io images ls -q | grep -m 1 /pause:");
-            kubectl(new String[] {"create", "-f", "-"}, POD.formatted(pause.strip()))
+            kubectl(new String[] {"create", "-f", "-"}, podManifest(pause.strip()))
                     .orFail("the pod");
             persistently("wait", "pod/slow", "--for=condition=Ready", "--timeout=2m");
             plan = first.plan(Definition.toYaml(updated));
@@ -58,6 +49,18 @@ class ServiceOnHostsTest extends OnTheLab {
         clean(updated, "healthy", Duration.ofMinutes(2));
         var rest = kha.plan(updated);
         assertTrue(rest.isUpToDate(), rest::diff);
+    }
+
+    private static String podManifest(String image) {
+        return """
+                apiVersion: v1
+                kind: Pod
+                metadata: {name: slow}
+                spec:
+                  nodeName: worker-1
+                  terminationGracePeriodSeconds: 900
+                  containers: [{name: main, image: "%s", lifecycle: {preStop: {sleep: {seconds: 900}}}}]
+                """.formatted(image);
     }
 
     private String cordoned() {

@@ -312,14 +312,14 @@ final class SampleOperations {
     }
 
     private void changedNetwork() {
-        var network = """
+        IntFunction<String> network = mtu -> """
                 {apiVersion: v1, kind: ConfigMap, metadata: {name: settings}, data: {mtu: "%d", pods: "{podSubnet}"}}
                 ---
                 {apiVersion: apps/v1, kind: DaemonSet, metadata: {name: canal}, spec: {template: {spec: {tolerations: [{operator: Exists}],
                   containers: [{name: agent, image: agent, envFrom: [{configMapRef: {name: settings}}]}]}}}}
-                """;
+                """.formatted(mtu);
         IntFunction<Cluster> withMtu =
-                mtu -> packaged.with(c -> c.network(Cni.manifest("10.244.0.0/16", network.formatted(mtu))));
+                mtu -> packaged.with(c -> c.network(Cni.manifest("10.244.0.0/16", network.apply(mtu))));
         try (var kha = Kha.over(SimulatedFleet.of(packaged))) {
             apply(kha, kha.plan(withMtu.apply(1400)));
             add(kha.plan(withMtu.apply(1300)));

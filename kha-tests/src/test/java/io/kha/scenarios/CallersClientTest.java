@@ -87,6 +87,7 @@ class CallersClientTest {
         }
     }
 
+    @SuppressWarnings("UnnecessaryMethodReference") // the hosts alone, without the simulated API and clock
     private Kha kha() {
         return Kha.over(
                 fleet::connect,

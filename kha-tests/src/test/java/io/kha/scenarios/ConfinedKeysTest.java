@@ -18,6 +18,7 @@ import io.kha.Manifests;
 import io.kha.internal.util.Diagnostics;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,7 @@ class ConfinedKeysTest {
         for (var path : List.of(file, folder)) {
             Files.setAttribute(path, "lastAccessTime", NEVER);
         }
-        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         server.createContext("/", exchange -> {
             requests.incrementAndGet();
             exchange.sendResponseHeaders(404, -1);

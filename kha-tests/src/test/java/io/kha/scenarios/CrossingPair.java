@@ -26,6 +26,7 @@ record CrossingPair(Layout layout, CrossingOperation operation, CrossingEvent ev
             CrossingOperation.REPLACE_MASTER,
             CrossingOperation.BUILD);
 
+    @SuppressWarnings("EnumOrdinal") // the positions only spread the sample evenly
     static List<CrossingPair> all() {
         var all = new ArrayList<CrossingPair>();
         for (var layout : Layout.values()) {

@@ -143,7 +143,7 @@ class DriftCrossingTest {
                 var outcome = kha.apply(plan);
                 assertFalse(outcome instanceof Outcome.Failed, outcome::toString);
                 // A renewal skips a node that lacks files, and leaves both the files and its certificates to an apply.
-                var next = start.command() == CrossingCommand.RENEW ? CrossingCommand.APPLY : start.command();
+                var next = start.command().equals(CrossingCommand.RENEW) ? CrossingCommand.APPLY : start.command();
                 plan = next.plan().apply(kha, site);
             }
             kha.apply(plan).orThrow();

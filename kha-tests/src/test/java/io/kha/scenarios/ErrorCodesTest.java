@@ -47,6 +47,7 @@ import io.kha.transport.TransportException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -276,7 +277,7 @@ class ErrorCodesTest extends WithSeededHosts {
     @ParameterizedTest
     @CsvSource({"503, download-failed", "404, download-refused", "200, invalid-definition"})
     void aManifestWhoseSiteIsDownIsRetried(int status, String id) throws IOException {
-        var site = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        var site = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         site.createContext("/", exchange -> {
             exchange.sendResponseHeaders(status, -1);
             exchange.close();

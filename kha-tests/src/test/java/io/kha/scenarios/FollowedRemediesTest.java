@@ -76,17 +76,13 @@ class FollowedRemediesTest {
 
     private static final Probe PLAN = of(CrossingCommand.APPLY);
     private static final Probe ROTATE = of(CrossingCommand.rotate(Rotation.TRUST_BOTH));
-    private static final Probe VERIFY =
-            (kha, site) -> kha.verify(site.definition).diagnostics();
-    private static final Probe APPLY =
-            (kha, site) -> kha.apply(kha.plan(site.definition)).diagnostics();
     private static final Probe TAKE_OVER = thrown(Kha::takeOver);
     private static final Probe REQUESTS = thrown(Kha::requests);
 
-    private interface Probe extends BiFunction<Kha, CrossingSite, List<Diagnostic>> {}
+    interface Probe extends BiFunction<Kha, CrossingSite, List<Diagnostic>> {}
 
     /** @param actions those that the remedy must have; after {@code =} comes a value that the user has to choose */
-    private record Row(String actions, Probe probe, Supplier<CrossingSite> start, List<Consumer<CrossingSite>> events) {
+    record Row(String actions, Probe probe, Supplier<CrossingSite> start, List<Consumer<CrossingSite>> events) {
 
         Row after(Consumer<CrossingSite> event) {
             return new Row(actions, probe, start, Lists.with(events, event));
@@ -121,41 +117,41 @@ class FollowedRemediesTest {
     // spotless:off
     private static List<Row> rows() {
         return List.of(
-            built("apply", VERIFY, "").after(site -> site.fleet.host("m1").delete(HandEdit.manifest("kube-scheduler"))),
+            built("apply", FollowedRemediesTest::verified, "").after(site -> site.fleet.host("m1").delete(HandEdit.manifest("kube-scheduler"))),
             built("apply-stages", PLAN, "").defining("kubernetes", "1.36.2"),
-            built("renew", VERIFY, "").after(site -> site.fleet.advance(Duration.ofDays(350))),
+            built("renew", FollowedRemediesTest::verified, "").after(site -> site.fleet.advance(Duration.ofDays(350))),
             built("rotate", of(CrossingCommand.rotate(Rotation.ISSUE_NEW)), ""),
-            built("take-over", APPLY, "").defining("kubeadm.kubelet.maxPods", "50").after(FollowedRemediesTest::lock),
+            built("take-over", FollowedRemediesTest::applied, "").defining("kubeadm.kubelet.maxPods", "50").after(FollowedRemediesTest::lock),
             built("take-over", TAKE_OVER, WORKER).after(site -> site.switchOff(CrossingSite.host("w1"))),
             built("adopt", PLAN, DIRECT).after(FollowedRemediesTest::forgetKha).defining("dnsDomain", "other.example"),
             built("undo-restore", PLAN, "").after(FollowedRemediesTest::interruptRestore),
             built("reset-cluster", PLAN, "").defining("network", "{bridge: 10.244.0.0/16}"),
             built("reset-hosts", PLAN, WORKER).after(FollowedRemediesTest::rollBackWithoutWorker),
-            built("reset-hosts, apply", VERIFY, WORKER).after(FollowedRemediesTest::rollBackWithoutWorker),
+            built("reset-hosts, apply", FollowedRemediesTest::verified, WORKER).after(FollowedRemediesTest::rollBackWithoutWorker),
             built("retry", PLAN, WORKER).losing("w1"),
-            built("remove-hosts outForRepair", VERIFY, WORKER).defining("outForRepair", "[w1]").running(CrossingCommand.APPLY),
-            built("move-hosts leaving", VERIFY, WORKER).defining("outForRepair", "[w1]").losing("w1"),
+            built("remove-hosts outForRepair", FollowedRemediesTest::verified, WORKER).defining("outForRepair", "[w1]").running(CrossingCommand.APPLY),
+            built("move-hosts leaving", FollowedRemediesTest::verified, WORKER).defining("outForRepair", "[w1]").losing("w1"),
             built("rename-host", PLAN, WORKER).defining("workers", "[{name: other, address: 10.0.0.21}]"),
             three("add-hosts outForRepair", PLAN).after(site -> site.fleet.host("m2").fillDisk()),
             three("add masters, set kubernetes", PLAN).after(site -> site.edit(c -> c.kubernetes("1.35.2"))).losing("m1"),
-            three("backup-survivor, move-hosts leaving, restore", VERIFY).losing("m2 m3"),
-            three("backup-survivor, remove-hosts, restore", VERIFY).defining("outForRepair", "[m3]").losing("m2 m3"),
+            three("backup-survivor, move-hosts leaving, restore", FollowedRemediesTest::verified).losing("m2 m3"),
+            three("backup-survivor, remove-hosts, restore", FollowedRemediesTest::verified).defining("outForRepair", "[m3]").losing("m2 m3"),
             three("move-hosts masters, backup-survivor, restore", PLAN).after(CrossingOperation.REPLACE_MASTER::prepare).losing("m2 m3"),
             three("add maintenance.acceptPdbs", PLAN).after(FollowedRemediesTest::blockDrains),
-            built("merge", VERIFY, "").after(site -> new HandEdit("m1", HandEdit.CONFIG, "", "", "\\z", "maxPods: 70\n").make(site.fleet)),
+            built("merge", FollowedRemediesTest::verified, "").after(site -> new HandEdit("m1", HandEdit.CONFIG, "", "", "\\z", "maxPods: 70\n").make(site.fleet)),
             built("set kubernetes", PLAN, "").defining("kubernetes", "1.33.4"),
-            built("set mastersRunPods", VERIFY, WORKER).after(site -> site.fleet.ask("PATCH", "/api/v1/nodes/m1", "application/merge-patch+json", "{spec: {taints: null}}")),
+            built("set mastersRunPods", FollowedRemediesTest::verified, WORKER).after(site -> site.fleet.ask("PATCH", "/api/v1/nodes/m1", "application/merge-patch+json", "{spec: {taints: null}}")),
             built("set system.containerd.root", PLAN, "").defining("system.containerd.root", "/srv/containerd"),
             built("set etcd.stacked", PLAN, "").defining("etcd", "{}"),
             built("set etcd = {}", PLAN, VIP).defining("etcd", "{stacked: true}"),
             built("set etcd.peerPort = 2380", PLAN, VIP).defining("etcd.peerPort", "2390"),
-            built("set etcd.extraArgs.quota-backend-bytes", APPLY, VIP).after(site -> Internals.fillEtcd(site.fleet, 2200L << 20, 2100L << 20, true)),
+            built("set etcd.extraArgs.quota-backend-bytes", FollowedRemediesTest::applied, VIP).after(site -> Internals.fillEtcd(site.fleet, 2200L << 20, 2100L << 20, true)),
             built("set etcd.mode", PLAN, DOCKER + ", etcd: {mode: unit}, endpoint: " + PACKAGED).defining("etcd.mode", "container"),
             built("set endpoint.nginx.mode", PLAN, DOCKER + ", etcd: {mode: unit}, endpoint: " + PACKAGED).defining("endpoint.nginx.mode", "container"),
             built("set endpoint", PLAN, DIRECT).after(FollowedRemediesTest::adoptWithLocalProxy).after(CrossingSite::addWorker),
             built("remove kubeadm.extraArgs.apiserver.bind-address", PLAN, DIRECT).after(FollowedRemediesTest::adoptWithLocalProxy).defining("kubeadm.extraArgs.apiserver.bind-address", "'{address}'"),
             built("set programs", PLAN, "").writing("/etc/systemd/system/kubelet.service.d/99-own.conf", "[Service]\nExecStart=\nExecStart=/usr/bin/kubelet $ARGS\n").after(site -> site.fleet.host("m1").delete("/opt/cni/bin/portmap")),
-            built("set pki.kubeletServingCertificates, remove kubeadm.extraArgs.apiserver.kubelet-certificate-authority", VERIFY, "").defining("kubeadm.extraArgs.apiserver.kubelet-certificate-authority", "/etc/kubernetes/pki/ca.crt").running(CrossingCommand.APPLY),
+            built("set pki.kubeletServingCertificates, remove kubeadm.extraArgs.apiserver.kubelet-certificate-authority", FollowedRemediesTest::verified, "").defining("kubeadm.extraArgs.apiserver.kubelet-certificate-authority", "/etc/kubernetes/pki/ca.crt").running(CrossingCommand.APPLY),
             built("set kubeadm.encryptionKeys", PLAN, "").after(CrossingOperation.ENCRYPTION::prepare).running(CrossingCommand.APPLY).after(site -> site.definition = site.former),
             built("set kubeadm.extraArgs = {}", ROTATE, "").defining("kubeadm.extraArgs.apiserver.client-ca-file", "/etc/kubernetes/pki/ca.crt").running(CrossingCommand.APPLY),
             built("remove kubeadm.certificatesDir", ROTATE, "kubeadm: {certificatesDir: /etc/kubernetes/ssl}"),
@@ -277,6 +273,14 @@ class FollowedRemediesTest {
 
     static Stream<Row> chosen() {
         return rows().stream().filter(row -> row.actions().matches(System.getProperty("kha.remedies", ".*")));
+    }
+
+    private static List<Diagnostic> verified(Kha kha, CrossingSite site) {
+        return kha.verify(site.definition).diagnostics();
+    }
+
+    private static List<Diagnostic> applied(Kha kha, CrossingSite site) {
+        return kha.apply(kha.plan(site.definition)).diagnostics();
     }
 
     @Tag("slow")

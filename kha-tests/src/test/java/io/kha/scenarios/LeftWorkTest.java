@@ -175,6 +175,10 @@ class LeftWorkTest {
 
     @Test
     void noMasterJoinsWithoutTheEncryptionThatTheOthersUse() {
+        allMastersEncryptAfterARestore();
+    }
+
+    private void allMastersEncryptAfterARestore() {
         var backup = backUp();
         kha.apply(kha.plan(define(c -> c.kubeadm(k -> k.encryptionKeys(KEY))))).orThrow();
         loseQuorum();
@@ -189,7 +193,7 @@ class LeftWorkTest {
         kha.apply(kha.restore(define(c -> c.kubeadm(k -> k.encryptionKeys(KEY))), first))
                 .orThrow();
         assertEquals(List.of(), mastersWith("--encryption-provider-config"));
-        noMasterJoinsWithoutTheEncryptionThatTheOthersUse();
+        allMastersEncryptAfterARestore();
     }
 
     private static List<String> ids(Plan plan) {

@@ -53,6 +53,7 @@ class MemoryTest {
 
     @Test
     void noKeyOfAClusterThatWasMade() throws Exception {
+        @SuppressWarnings("UnusedVariable") // it holds the hosts until it is assigned again
         var held = make(); // the hosts in memory have the keys, too
         var meanwhile = search.found();
         assertTrue(meanwhile.stream().anyMatch(f -> f.startsWith("PEM of")), "the net catches nothing: " + meanwhile);

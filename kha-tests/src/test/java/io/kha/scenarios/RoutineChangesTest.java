@@ -358,10 +358,10 @@ class RoutineChangesTest {
                 kind: Job
                 metadata: {name: migrate-20261231, namespace: default}
                 spec: {template: {spec: {restartPolicy: Never, containers: [{name: a, image: a}], %s}}}
-                """;
+                """.formatted(ON_W1);
         fleet.crash(fleet.host("w1"));
         fleet.advance(Duration.ofMinutes(6));
-        var cluster = inRepair(false, job.formatted(ON_W1));
+        var cluster = inRepair(false, job);
         says(assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(cluster))), "not Complete");
 
         // Simulated Jobs get no pods.

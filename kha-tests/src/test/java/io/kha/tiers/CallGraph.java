@@ -102,13 +102,12 @@ final class CallGraph {
     }
 
     private static List<Object> operands(AbstractInsnNode instruction) {
-        if (instruction instanceof MethodInsnNode call) {
-            return List.of(new Call(call.owner, call.name));
-        } else if (instruction instanceof FieldInsnNode field) {
-            return List.of(new Call(field.owner, "<clinit>"));
-        } else if (instruction instanceof InvokeDynamicInsnNode dynamic) {
-            return List.of(dynamic.bsmArgs);
-        }
-        return instruction instanceof LdcInsnNode constant ? List.of(constant.cst) : List.of();
+        return switch (instruction) {
+            case MethodInsnNode call -> List.of(new Call(call.owner, call.name));
+            case FieldInsnNode field -> List.of(new Call(field.owner, "<clinit>"));
+            case InvokeDynamicInsnNode dynamic -> List.of(dynamic.bsmArgs);
+            case LdcInsnNode constant -> List.of(constant.cst);
+            default -> List.of();
+        };
     }
 }

@@ -26,6 +26,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -147,7 +148,7 @@ class SettingsTest {
         assertEquals(new TreeMap<>(), wrong);
     }
 
-    private static <R, W> void examples(Section<R, W> section, TreeMap<String, String> wrong) {
+    private static <R, W> void examples(Section<R, W> section, Map<String, String> wrong) {
         for (var key : section.keys()) {
             var context = new ReadContext(java.util.Optional.empty(), Wording.JAVA, Purpose.CHANGE, null);
             var fields = YamlReader.read(key.toString(), context).orElseThrow();

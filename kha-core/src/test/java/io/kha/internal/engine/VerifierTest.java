@@ -62,10 +62,8 @@ class VerifierTest {
         }
     }
 
-    private static <T, R> Function<T, R> broken() {
-        return _ -> {
-            throw new IllegalStateException("broken\u001b[31m");
-        };
+    private static <T> List<T> broken(Object unused) {
+        throw new IllegalStateException("broken\u001b[31m");
     }
 
     private static Check good(String id) {
@@ -81,9 +79,9 @@ class VerifierTest {
         var number = new int[1];
         var checks = List.of(
                 good("own/first"),
-                new Given("own/hosts", broken(), _ -> List.of(), _ -> List.of()),
-                new Given("own/reads", Cluster::hosts, broken(), _ -> List.of()),
-                new Given("own/findings", Cluster::hosts, _ -> List.of(), broken()),
+                new Given("own/hosts", VerifierTest::broken, _ -> List.of(), _ -> List.of()),
+                new Given("own/reads", Cluster::hosts, VerifierTest::broken, _ -> List.of()),
+                new Given("own/findings", Cluster::hosts, _ -> List.of(), VerifierTest::broken),
                 new Given("own/asking", Cluster::hosts, _ -> List.of(), fleet -> {
                     fleet.seen(bench.cluster.host("m1")).get(Read.text("/opt/" + number[0]++));
                     return List.of();

@@ -106,7 +106,7 @@ class OpensslTest {
                     keyUsage = critical,keyCertSign
                     subjectKeyIdentifier = 00112233
                     """);
-            openssl(("req -config req.cnf -x509 -key g.key -subj /O=Site/CN=site -days 30 -out ca.crt").split(" "));
+            openssl("req -config req.cnf -x509 -key g.key -subj /O=Site/CN=site -days 30 -out ca.crt".split(" "));
             var given = CertificateAuthority.of(
                     Files.readString(folder.resolve("ca.crt")), Secret.of(Files.readAllBytes(folder.resolve("g.key"))));
             var leaf = issuer.leaf(given, LeafRequest.host(Profile.PEER, "m1", List.of("10.0.0.5")), now);

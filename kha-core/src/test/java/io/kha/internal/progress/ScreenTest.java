@@ -40,26 +40,29 @@ class ScreenTest {
             reset();
             for (int i = 0; i < text.length(); i++) {
                 var c = text.charAt(i);
-                if (c == '\033') {
-                    var end = i + 2;
-                    while (!Character.isLetter(text.charAt(end))) {
-                        end++;
+                switch (c) {
+                    case '\033' -> {
+                        var end = i + 2;
+                        while (!Character.isLetter(text.charAt(end))) {
+                            end++;
+                        }
+                        control(text.substring(i + 2, end), text.charAt(end));
+                        i = end;
                     }
-                    control(text.substring(i + 2, end), text.charAt(end));
-                    i = end;
-                } else if (c == '\n') {
-                    column = 0;
-                    if (++row == rows.size()) {
-                        rows.add(new StringBuilder());
+                    case '\n' -> {
+                        column = 0;
+                        if (++row == rows.size()) {
+                            rows.add(new StringBuilder());
+                        }
                     }
-                } else if (c == '\r') {
-                    column = 0;
-                } else {
-                    assertEquals(false, Character.isISOControl(c), () -> "control character " + (int) c);
-                    var line = rows.get(row);
-                    line.append(" ".repeat(Math.max(0, column + 1 - line.length())));
-                    line.setCharAt(column, c);
-                    column = Math.min(column + 1, 59);
+                    case '\r' -> column = 0;
+                    default -> {
+                        assertEquals(false, Character.isISOControl(c), () -> "control character " + (int) c);
+                        var line = rows.get(row);
+                        line.append(" ".repeat(Math.max(0, column + 1 - line.length())));
+                        line.setCharAt(column, c);
+                        column = Math.min(column + 1, 59);
+                    }
                 }
             }
         }

@@ -260,21 +260,15 @@ final class GivenHost {
             }
             return found;
         }
-        if (read instanceof Read.File) {
-            return FileState.ABSENT;
-        } else if (read instanceof Read.Unit) {
-            return UnitState.ABSENT;
-        } else if (read instanceof Read.Package) {
-            return PackageState.ABSENT;
-        } else if (read instanceof Read.Certificates || read instanceof Read.Sysctl) {
-            return "";
-        } else if (read instanceof Read.Images) {
-            return new ImageList(true, java.util.Set.of());
-        } else if (read instanceof Read.Container) {
-            return ContainerState.ABSENT;
-        } else if (read instanceof Read.Run) {
-            return RunState.ABSENT;
-        }
-        throw new IllegalArgumentException("not a read of a host: " + read);
+        return switch (read) {
+            case Read.File _ -> FileState.ABSENT;
+            case Read.Unit _ -> UnitState.ABSENT;
+            case Read.Package _ -> PackageState.ABSENT;
+            case Read.Certificates _, Read.Sysctl _ -> "";
+            case Read.Images _ -> new ImageList(true, java.util.Set.of());
+            case Read.Container _ -> ContainerState.ABSENT;
+            case Read.Run _ -> RunState.ABSENT;
+            default -> throw new IllegalArgumentException("not a read of a host: " + read);
+        };
     }
 }

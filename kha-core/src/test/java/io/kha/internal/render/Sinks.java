@@ -74,27 +74,30 @@ final class Sinks {
 
     private Object operation(Op op) {
         var parts = new LinkedHashMap<String, Object>();
-        if (op instanceof Op.WriteFile w) {
-            parts.put("file", undigested(w.path()) + " " + w.mode() + " " + w.owner());
-            if (!(w.content() instanceof Content.Later)) {
-                parts.put("content", file(w.path(), new String(w.content().inline(), StandardCharsets.UTF_8)));
+        switch (op) {
+            case Op.WriteFile w -> {
+                parts.put("file", undigested(w.path()) + " " + w.mode() + " " + w.owner());
+                if (!(w.content() instanceof Content.Later)) {
+                    parts.put("content", file(w.path(), new String(w.content().inline(), StandardCharsets.UTF_8)));
+                }
             }
-        } else if (op instanceof Op.RunContainer c) {
-            parts.put("container", c.spec().name());
-            parts.put("image", c.spec().image());
-            parts.put("command", c.spec().command());
-            parts.put("mounts", c.spec().mounts());
-            parts.put("labels", c.spec().labels().keySet().stream().toList());
-        } else if (op instanceof Op.Exec e) {
-            parts.put("argv", e.argv());
-            parts.put("input", e.input() == null ? "" : new String(e.input().inline(), StandardCharsets.UTF_8));
-        } else if (op instanceof Op.Await a) {
-            parts.put("what", a.what());
-            parts.put("condition", a.condition());
-        } else if (op instanceof Op.Install i) {
-            parts.put("versions", i.versions());
-        } else {
-            parts.put("operation", undigested(op.toString()));
+            case Op.RunContainer c -> {
+                parts.put("container", c.spec().name());
+                parts.put("image", c.spec().image());
+                parts.put("command", c.spec().command());
+                parts.put("mounts", c.spec().mounts());
+                parts.put("labels", c.spec().labels().keySet().stream().toList());
+            }
+            case Op.Exec e -> {
+                parts.put("argv", e.argv());
+                parts.put("input", e.input() == null ? "" : new String(e.input().inline(), StandardCharsets.UTF_8));
+            }
+            case Op.Await a -> {
+                parts.put("what", a.what());
+                parts.put("condition", a.condition());
+            }
+            case Op.Install i -> parts.put("versions", i.versions());
+            default -> parts.put("operation", undigested(op.toString()));
         }
         return parts;
     }

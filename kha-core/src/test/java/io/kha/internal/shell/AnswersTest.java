@@ -26,7 +26,7 @@ class AnswersTest {
         int space = line.indexOf(' ');
         String tag = space < 0 ? line : line.substring(0, space);
         String rest = space < 0 ? "" : line.substring(space + 1);
-        transcript.add(new Section(tag, rest, (String.join("\n", body)).getBytes(StandardCharsets.UTF_8)));
+        transcript.add(new Section(tag, rest, String.join("\n", body).getBytes(StandardCharsets.UTF_8)));
     }
 
     private Map<Read<?>, Object> answers(Read<?>... reads) {

@@ -72,7 +72,7 @@ class BackgroundThreadsTest {
         for (Thread next = null; next != t; ) { // each keeps its thread, until the one that is looked for has its turn
             var now = new CompletableFuture<Thread>();
             var was = new CompletableFuture<Boolean>();
-            background.start("kha-h1-next", () -> {
+            var _ = background.start("kha-h1-next", () -> {
                 now.complete(Thread.currentThread());
                 was.complete(Thread.currentThread().isInterrupted());
                 try {

@@ -32,6 +32,7 @@ import io.kha.transport.Reply;
 import io.kha.transport.TransportException;
 import io.kha.transport.Watch;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -128,10 +129,10 @@ class ShellConnectionTest {
     @ParameterizedTest
     @MethodSource("shells")
     void a_content_is_whole_or_not_there(List<String> shell) throws Exception {
-        var bytes = "x".repeat(Read.File.LIMIT).getBytes();
+        var bytes = "x".repeat(Read.File.LIMIT).getBytes(StandardCharsets.UTF_8);
         Files.write(folder.resolve("most"), java.util.Arrays.copyOf(bytes, bytes.length - 1));
         Files.write(folder.resolve("limit"), bytes);
-        Files.write(folder.resolve("more"), "x".repeat(Read.File.LIMIT + 1).getBytes());
+        Files.write(folder.resolve("more"), "x".repeat(Read.File.LIMIT + 1).getBytes(StandardCharsets.UTF_8));
         try (var c = connect(shell)) {
             var most = Read.text(path("most"));
             var limit = Read.text(path("limit"));

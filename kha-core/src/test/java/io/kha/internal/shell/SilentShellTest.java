@@ -115,6 +115,6 @@ class SilentShellTest {
         var reads = List.<Read<?>>of(new Read.Command(List.of("true"), Duration.ofSeconds(7)), Read.file("/etc/hosts"));
         assertEquals(Duration.ofSeconds(60 + 2 * 130), TimeLimits.USUAL.of(new Batch(List.of(op, op), List.of(), 1)));
         assertEquals(Duration.ofSeconds(60 + 7 + 300), TimeLimits.USUAL.of(Batch.reading(reads)));
-        assertEquals(Duration.ofSeconds(120), TimeLimits.USUAL.lease());
+        assertEquals(Duration.ofMinutes(2), TimeLimits.USUAL.lease());
     }
 }

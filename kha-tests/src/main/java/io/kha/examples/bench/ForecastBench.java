@@ -25,25 +25,6 @@ final class ForecastBench {
     private static final String CPU = "CPU, ms";
     private static final String ALLOCATED = "allocated, MB";
 
-    private static final String POD = """
-            {"metadata":{"name":"%1$s-%2$d","namespace":"shop","labels":{"app":"%1$s"},"ownerReferences":[{"kind":"StatefulSet","name":"%1$s","controller":true}]},
-            "spec":{%5$s"nodeName":"%3$s","containers":[{"resources":{"requests":{"cpu":"%4$dm"}}}]},
-            "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}]}}""";
-    private static final String SERVICE = """
-            {"metadata":{"name":"%1$s","namespace":"shop"},"spec":{"selector":{"app":"%1$s"}}}""";
-    private static final String BUDGET = """
-            {"metadata":{"name":"%1$s","namespace":"shop"},"spec":{"selector":{"matchLabels":{"app":"%1$s"}}},
-            "status":{"expectedPods":3,"currentHealthy":3,"desiredHealthy":2,"disruptionsAllowed":1}}""";
-    private static final String VOLUME = """
-            {"metadata":{"name":"%1$s"},"spec":{"claimRef":{"namespace":"shop","name":"%1$s"},
-            "nodeAffinity":{"required":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"kubernetes.io/hostname","operator":"In","values":["%2$s"]}]}]}}}}""";
-    private static final String CLAIM = """
-            "volumes":[{"persistentVolumeClaim":{"claimName":"%s"}}],""";
-    private static final String SELECTOR = """
-            "nodeSelector":{"kubernetes.io/hostname":"%s"},""";
-    private static final String APART = """
-            "affinity":{"podAntiAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":[{"topologyKey":"kubernetes.io/hostname","labelSelector":{"matchLabels":{"app":"%s"}}}]}},""";
-
     private final Cluster cluster;
     private final SimulatedFleet fleet;
     private final Map<String, List<String>> objects = new HashMap<>();
@@ -83,26 +64,65 @@ final class ForecastBench {
 
     private void addWorkload(int number) {
         var app = "app" + number;
-        add("/api/v1/services", SERVICE.formatted(app));
-        add("/apis/policy/v1/poddisruptionbudgets", BUDGET.formatted(app));
+        add("/api/v1/services", service(app));
+        add("/apis/policy/v1/poddisruptionbudgets", budget(app));
         for (int i = 0; i < 3; i++) {
             var node = cluster.workers()
                     .get((3 * number + i) % cluster.workers().size())
                     .name();
             var spec = switch (number % 10) {
                 case 0 -> {
-                    add("/api/v1/persistentvolumes", VOLUME.formatted(app + "-" + i, node));
-                    yield CLAIM.formatted(app + "-" + i);
+                    add("/api/v1/persistentvolumes", volume(app + "-" + i, node));
+                    yield claim(app + "-" + i);
                 }
-                case 1 -> SELECTOR.formatted(node);
-                case 2 -> APART.formatted(app);
+                case 1 -> selector(node);
+                case 2 -> apart(app);
                 default -> "";
             };
-            add("/api/v1/pods", POD.formatted(app, i, node, 900 + number % 199, spec));
+            add("/api/v1/pods", pod(app, i, node, 900 + number % 199, spec));
         }
         if (number % 10 < 2) {
             pinned.add("shop/StatefulSet/" + app);
         }
+    }
+
+    private static String service(String app) {
+        return """
+                {"metadata":{"name":"%1$s","namespace":"shop"},"spec":{"selector":{"app":"%1$s"}}}""".formatted(app);
+    }
+
+    private static String budget(String app) {
+        return """
+                {"metadata":{"name":"%1$s","namespace":"shop"},"spec":{"selector":{"matchLabels":{"app":"%1$s"}}},
+                "status":{"expectedPods":3,"currentHealthy":3,"desiredHealthy":2,"disruptionsAllowed":1}}""".formatted(app);
+    }
+
+    private static String volume(String name, String node) {
+        return """
+                {"metadata":{"name":"%1$s"},"spec":{"claimRef":{"namespace":"shop","name":"%1$s"},
+                "nodeAffinity":{"required":{"nodeSelectorTerms":[{"matchExpressions":[{"key":"kubernetes.io/hostname","operator":"In","values":["%2$s"]}]}]}}}}""".formatted(name, node);
+    }
+
+    private static String claim(String name) {
+        return """
+                "volumes":[{"persistentVolumeClaim":{"claimName":"%s"}}],""".formatted(name);
+    }
+
+    private static String selector(String node) {
+        return """
+                "nodeSelector":{"kubernetes.io/hostname":"%s"},""".formatted(node);
+    }
+
+    private static String apart(String app) {
+        return """
+                "affinity":{"podAntiAffinity":{"requiredDuringSchedulingIgnoredDuringExecution":[{"topologyKey":"kubernetes.io/hostname","labelSelector":{"matchLabels":{"app":"%s"}}}]}},""".formatted(app);
+    }
+
+    private static String pod(String app, int index, String node, int milliCpus, String spec) {
+        return """
+                {"metadata":{"name":"%1$s-%2$d","namespace":"shop","labels":{"app":"%1$s"},"ownerReferences":[{"kind":"StatefulSet","name":"%1$s","controller":true}]},
+                "spec":{%5$s"nodeName":"%3$s","containers":[{"resources":{"requests":{"cpu":"%4$dm"}}}]},
+                "status":{"phase":"Running","conditions":[{"type":"Ready","status":"True"}]}}""".formatted(app, index, node, milliCpus, spec);
     }
 
     private void add(String list, String object) {

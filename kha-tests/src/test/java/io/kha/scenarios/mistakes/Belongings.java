@@ -38,7 +38,6 @@ final class Belongings {
     private static final Pattern NAMED_FILE = Pattern.compile("(-config|-file|resolvConf)\"?[=:] *\"?(/[^\\s\",]+)");
     private static final Pattern SUBNET = Pattern.compile("\"subnet\" *: *\"([^\"]*)\"");
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Predicate<Loss> NEVER = _ -> false;
 
     /** Something that has to stay as it is, unless a confirmed plan has a loss that names it. */
     private record Thing(String content, Predicate<Loss> isNamedBy) {}
@@ -156,9 +155,9 @@ final class Belongings {
         var of = " of " + host.name();
         var files = host.snapshot();
         files.forEach((path, file) -> state.put(path + of, path.matches("/(run|var/lib/kha)(/.*)?") ? "" : file));
-        things.put(DATA + of, new Thing(host.text(DATA), NEVER));
+        things.put(DATA + of, new Thing(host.text(DATA), _ -> false));
         if (!host.text(TAKEN_OVER).isEmpty()) { // a definition may edit it
-            things.put(TAKEN_OVER + of, new Thing("", NEVER));
+            things.put(TAKEN_OVER + of, new Thing("", _ -> false));
         }
         for (var path : SECRET_FILES) {
             if (!host.text(path).isEmpty()) {
@@ -198,7 +197,7 @@ final class Belongings {
             boolean mounted = path.startsWith("/etc/kubernetes/files/"); // from a folder of another name
             if (!mounted && host.text(path).isEmpty()) {
                 troubles.put(
-                        "a flag or field of " + host.name() + " names " + path + ", which is no file or empty", NEVER);
+                        "a flag or field of " + host.name() + " names " + path + ", which is no file or empty", _ -> false);
             }
             if (flags.contains("--encryption-provider" + found.group())
                     && host.text(path).contains(ENCRYPTION_KEY)) {
@@ -214,7 +213,7 @@ final class Belongings {
             if (!other.equals(host)
                     && subnet.find()
                     && !routes.contains(subnet.group(1) + " via " + other.address() + " ")) {
-                troubles.put(host.name() + " has no route to the pods of " + name, NEVER);
+                troubles.put(host.name() + " has no route to the pods of " + name, _ -> false);
             }
         }
     }

@@ -40,19 +40,6 @@ class SysctlFilesTest {
             ";net.ipv4.ip_forward");
     private static final List<String> EXCLUDED =
             List.of("-net.ipv4.conf.default.forwarding", "-net/ipv4/conf/lo/forwarding");
-    private static final String SCRIPT = """
-            set -eu
-            cd "$1"
-            for c in $(ls | sort -n); do
-                for d in etc run usr/lib; do mkdir -p /$d/sysctl.d; mount --bind $c/$d /$d/sysctl.d; done
-                for k in all/forwarding default/forwarding lo/forwarding; do echo %s >/proc/sys/net/ipv4/conf/$k; done
-                echo 0 >/proc/sys/net/ipv4/conf/default/rp_filter
-                "$2" 2>/dev/null || true
-                (cd /proc/sys; cat %s) | tr -d '\\n'
-                echo
-                for d in etc run usr/lib; do umount /$d/sysctl.d; done
-            done
-            """;
 
     @TempDir
     Path folder;
@@ -75,7 +62,7 @@ class SysctlFilesTest {
                 expected.add(String.join("", SETTINGS.stream().map(kernel::get).toList()));
                 texts.add(files);
             }
-            var script = SCRIPT.formatted(before, String.join(" ", SETTINGS));
+            var script = script(before, String.join(" ", SETTINGS));
             var said = run("sh", "-c", script, "sh", cases.toString(), REAL.toString())
                     .orElseThrow()
                     .lines()
@@ -85,6 +72,22 @@ class SysctlFilesTest {
                 assertEquals(said.get(i), expected.get(i), texts.get(i)::toString);
             }
         }
+    }
+
+    private static String script(String before, String settings) {
+        return """
+                set -eu
+                cd "$1"
+                for c in $(ls | sort -n); do
+                    for d in etc run usr/lib; do mkdir -p /$d/sysctl.d; mount --bind $c/$d /$d/sysctl.d; done
+                    for k in all/forwarding default/forwarding lo/forwarding; do echo %s >/proc/sys/net/ipv4/conf/$k; done
+                    echo 0 >/proc/sys/net/ipv4/conf/default/rp_filter
+                    "$2" 2>/dev/null || true
+                    (cd /proc/sys; cat %s) | tr -d '\\n'
+                    echo
+                    for d in etc run usr/lib; do umount /$d/sysctl.d; done
+                done
+                """.formatted(before, settings);
     }
 
     private static Map<String, String> files(Random random) {

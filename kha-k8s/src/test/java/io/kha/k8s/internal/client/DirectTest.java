@@ -78,7 +78,7 @@ class DirectTest {
         try (var reach = direct(Duration.ofSeconds(20))) {
             size = 64 << 20;
             assertEquals(size, reach.ask(Request.get(PODS)).body().length());
-            size++;
+            size = (64 << 20) + 1;
             var e = assertThrows(TransportException.class, () -> reach.ask(Request.get(PODS)));
             assertEquals(Kind.PROTOCOL, e.kind());
             assertEquals(

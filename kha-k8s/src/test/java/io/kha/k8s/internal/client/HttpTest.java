@@ -35,8 +35,8 @@ class HttpTest {
         var headers = new LinkedHashMap<String, String>();
         headers.put("Host", "10.0.0.80:8443");
         headers.put("Authorization", "Bearer t");
-        var request = Request.of("PATCH", "/a?s=b c\u00e4", "application/merge-patch+json", "{}".getBytes());
-        var server = new ByteArrayInputStream("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n".getBytes());
+        var request = Request.of("PATCH", "/a?s=b c\u00e4", "application/merge-patch+json", "{}".getBytes(StandardCharsets.UTF_8));
+        var server = new ByteArrayInputStream("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n".getBytes(StandardCharsets.UTF_8));
         assertEquals(new ApiAnswer(200, ""), new Http(server, sent).ask(request, request.pathAndQuery(), headers));
         assertEquals("""
                 PATCH /a?s=b%20c%C3%A4 HTTP/1.1
@@ -70,10 +70,10 @@ class HttpTest {
 
     private static ApiAnswer write(ByteArrayOutputStream to, Random random, String text) throws IOException {
         if (random.nextInt(5) == 0) {
-            to.writeBytes("HTTP/1.1 103 Early Hints\r\nLink: </x>\r\n\r\n".getBytes());
+            to.writeBytes("HTTP/1.1 103 Early Hints\r\nLink: </x>\r\n\r\n".getBytes(StandardCharsets.UTF_8));
         }
         if (random.nextInt(10) == 0) {
-            to.writeBytes("HTTP/1.1 204 No Content\r\n\r\n".getBytes());
+            to.writeBytes("HTTP/1.1 204 No Content\r\n\r\n".getBytes(StandardCharsets.UTF_8));
             return new ApiAnswer(204, "");
         }
         var body = text.getBytes(StandardCharsets.UTF_8);
@@ -87,10 +87,10 @@ class HttpTest {
             body = packed.toByteArray();
         }
         if (random.nextBoolean()) {
-            to.writeBytes((head + "content-length:  " + body.length + " \r\n\r\n").getBytes());
+            to.writeBytes((head + "content-length:  " + body.length + " \r\n\r\n").getBytes(StandardCharsets.UTF_8));
             to.writeBytes(body);
         } else {
-            to.writeBytes((head + "Transfer-Encoding: chunked\r\n\r\n").getBytes());
+            to.writeBytes((head + "Transfer-Encoding: chunked\r\n\r\n").getBytes(StandardCharsets.UTF_8));
             chunks(to, random, body);
         }
         return new ApiAnswer(404, text);
@@ -99,12 +99,12 @@ class HttpTest {
     private static void chunks(ByteArrayOutputStream to, Random random, byte[] body) {
         for (int at = 0; at < body.length; ) {
             int n = Math.min(1 + random.nextInt(5000), body.length - at);
-            to.writeBytes(("%x%s\r\n".formatted(n, random.nextBoolean() ? "" : ";a=b")).getBytes());
+            to.writeBytes("%x%s\r\n".formatted(n, random.nextBoolean() ? "" : ";a=b").getBytes(StandardCharsets.UTF_8));
             to.write(body, at, n);
-            to.writeBytes("\r\n".getBytes());
+            to.writeBytes("\r\n".getBytes(StandardCharsets.UTF_8));
             at += n;
         }
-        to.writeBytes(("0\r\n" + (random.nextBoolean() ? "" : "Audit-Id: x\r\n") + "\r\n").getBytes());
+        to.writeBytes(("0\r\n" + (random.nextBoolean() ? "" : "Audit-Id: x\r\n") + "\r\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** A stream that gives as little at a time as it likes. */
@@ -130,7 +130,7 @@ class HttpTest {
 
     @Test
     void anAnswerWithoutALengthEndsWithTheConnection() throws IOException {
-        var http = new Http(new ByteArrayInputStream("HTTP/1.0 200 OK\r\n\r\nok".getBytes()), sent);
+        var http = new Http(new ByteArrayInputStream("HTTP/1.0 200 OK\r\n\r\nok".getBytes(StandardCharsets.UTF_8)), sent);
         assertEquals(new ApiAnswer(200, "ok"), http.ask(Request.get("/x"), "/x", Map.of()));
         assertFalse(http.lasting());
     }
@@ -142,7 +142,7 @@ class HttpTest {
                 Map.of("7", 7, "600", 32, "Wed, 21 Oct 2026 07:28:00 GMT", 0).entrySet()) {
             var said =
                     "HTTP/1.1 429 Too Many Requests\r\nRetry-After: " + each.getKey() + "\r\nContent-Length: 0\r\n\r\n";
-            new Http(new ByteArrayInputStream(said.getBytes()), sent).ask(request, "/x", Map.of());
+            new Http(new ByteArrayInputStream(said.getBytes(StandardCharsets.UTF_8)), sent).ask(request, "/x", Map.of());
             assertEquals(Duration.ofSeconds(each.getValue()), request.later());
         }
     }
@@ -150,7 +150,7 @@ class HttpTest {
     @Test
     void whatIsCutOffIsNoAnswer() {
         for (var said : List.of("", "HTTP/1.1 2", "HTTP/1.1 200 OK\r\nContent-Len")) {
-            var server = new ByteArrayInputStream(said.getBytes());
+            var server = new ByteArrayInputStream(said.getBytes(StandardCharsets.UTF_8));
             assertThrows(IOException.class, () -> new Http(server, sent).ask(Request.get("/x"), "/x", Map.of()), said);
         }
         assertThrows(IOException.class, () -> answer("HTTP/1.1 200 OK\nContent-Length: 5", "1234"));

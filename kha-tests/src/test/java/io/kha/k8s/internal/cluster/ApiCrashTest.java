@@ -130,7 +130,7 @@ class ApiCrashTest {
 
     private static void dies(Work work) {
         var died = new AtomicInteger();
-        int stride = work == BRING_UP ? Sample.stride(7) : 1;
+        int stride = work.equals(BRING_UP) ? Sample.stride(7) : 1;
         all(work.effects().size(), stride, (n, done) -> {
             var bringUp = work.begin().get();
             var controller = new Effects[1];
