@@ -5,6 +5,7 @@ import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Chart;
 import io.kha.ErrorCode;
+import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.model.ChartValues;
@@ -377,30 +378,41 @@ final class Revision {
     /** The record without the chart's templates and defaults. Its manifest is a list of texts, and its files are the texts in {@code crds}. */
     private ObjectNode release() {
         if (release == null) {
-            release = unpacked();
+            var read = unpacked();
+            try {
+                var chart = read.withObject("/chart").retain("metadata", "files");
+                var files = Lists.stream(chart.path("files"))
+                        .filter(file -> asText(file.path("name")).matches("crds/.*\\.(ya?ml|json)"))
+                        .map(file ->
+                                Base64.getDecoder().decode(file.path("data").asString("")))
+                        .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
+                files.forEach(chart.putArray("files")::add);
+            } catch (JacksonException | IllegalArgumentException _) {
+                throw notARecord();
+            }
+            split(asText(read.path("manifest"))).forEach(read.putArray("manifest")::add);
+            release = read;
         }
         return release;
     }
 
+    /** The whole record, as Helm has stored it. */
     private ObjectNode unpacked() {
         try {
             var base64 = Base64.getDecoder();
             var packed = base64.decode(base64.decode(asText(secret.at("/data/release"))));
-            var read = JSON.readTree(new GZIPInputStream(new ByteArrayInputStream(packed), 1 << 16))
+            return JSON.readTree(new GZIPInputStream(new ByteArrayInputStream(packed), 1 << 16))
                     .asObject();
-            var chart = read.withObject("/chart").retain("metadata", "files");
-            var files = Lists.stream(chart.path("files"))
-                    .filter(file -> asText(file.path("name")).matches("crds/.*\\.(ya?ml|json)"))
-                    .map(file -> Base64.getDecoder().decode(file.path("data").asString("")))
-                    .map(bytes -> new String(bytes, StandardCharsets.UTF_8));
-            files.forEach(chart.putArray("files")::add);
-            split(asText(read.path("manifest"))).forEach(read.putArray("manifest")::add);
-            return read;
-        } catch (IOException | JacksonException | IllegalArgumentException _) { // its message may quote values
-            throw ErrorCode.UNREADABLE_STATE.exception(
-                    "the Secret " + ObjectConditions.name(secret) + " is not a Helm release record that kha can read",
-                    "delete that Secret");
+        } catch (IOException | JacksonException | IllegalArgumentException _) {
+            throw notARecord();
         }
+    }
+
+    /** Has no cause, because a parser's message may quote the release's values. */
+    private KhaException notARecord() {
+        return ErrorCode.UNREADABLE_STATE.exception(
+                "the Secret " + ObjectConditions.name(secret) + " is not a Helm release record that kha can read",
+                "delete that Secret");
     }
 
     /** The patch that puts a record into its Secret. */
