@@ -42,7 +42,14 @@ class HostOperationsTest {
         assertTrue(sim.run(write("/opt/a/b", "x\n")).ok());
         var state = sim.read(Read.file("/opt/a/b"));
         assertEquals(
-                new FileState(FileState.Kind.FILE, "0640", "root:adm", 2, Digests.sha256("x\n".getBytes(StandardCharsets.UTF_8)), null, null),
+                new FileState(
+                        FileState.Kind.FILE,
+                        "0640",
+                        "root:adm",
+                        2,
+                        Digests.sha256("x\n".getBytes(StandardCharsets.UTF_8)),
+                        null,
+                        null),
                 state);
         assertEquals("x\n", sim.read(Read.text("/opt/a/b")).text());
         assertEquals(Secret.of("x\n"), sim.read(Read.secret("/opt/a/b")).secret());

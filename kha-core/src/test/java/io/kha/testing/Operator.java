@@ -147,8 +147,7 @@ final class Operator {
                                     !identities[masters.indexOf(master) + 1].startsWith(identities[1].substring(0, 8)))
                             .toList());
         }
-        if (saying(problems, "leave the host out of the definition until")
-                .isPresent()) {
+        if (saying(problems, "leave the host out of the definition until").isPresent()) {
             return without(
                     cluster,
                     problems.stream()
@@ -156,8 +155,7 @@ final class Operator {
                             .flatMap(problem -> hostsIn(problem.where()).stream())
                             .toList());
         }
-        found = saying(
-                        problems, "take the host out of|To reset the host|keep the host's role|leave the host out");
+        found = saying(problems, "take the host out of|To reset the host|keep the host's role|leave the host out");
         if (found.isPresent()) {
             return without(
                     cluster,

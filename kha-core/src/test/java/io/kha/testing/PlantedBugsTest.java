@@ -108,6 +108,7 @@ class PlantedBugsTest {
         };
 
         final Trial.Kind kind;
+
         @SuppressWarnings("ImmutableEnumChecker") // made by Set.of
         private final Set<String> invariants;
 

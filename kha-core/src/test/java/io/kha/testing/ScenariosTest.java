@@ -133,7 +133,8 @@ class ScenariosTest {
         host.delete("/etc/sysctl.d/90-kha.conf");
         host.sysctl("net.ipv4.ip_forward", "0");
         host.stop("kha-nginx.service");
-        host.write("/etc/kubernetes/pki/etcd/server.key", "0644", "root:root", "stolen".getBytes(StandardCharsets.UTF_8));
+        host.write(
+                "/etc/kubernetes/pki/etcd/server.key", "0644", "root:root", "stolen".getBytes(StandardCharsets.UTF_8));
         lab.apply().orThrow();
         assertEquals(
                 List.of(),
@@ -430,7 +431,9 @@ class ScenariosTest {
                                 && p.what().contains("1 MiB")),
                 problems::toString);
         assertThrows(KhaException.class, lab::apply);
-        assertEquals(Digests.sha256(text.getBytes(StandardCharsets.UTF_8)), host.file(path).sha256());
+        assertEquals(
+                Digests.sha256(text.getBytes(StandardCharsets.UTF_8)),
+                host.file(path).sha256());
         assertEquals(List.of(), lab.fleet.log());
         host.write(path, line);
         lab.apply().orThrow();

@@ -117,8 +117,8 @@ class AddonWalkTest extends WithAddons {
     private static Map<String, JsonNode> contents(String list) {
         var contents = new TreeMap<String, JsonNode>();
         for (var object : JsonTrees.orMissing(list).required("items")) {
-            var name = object.path("kind").asString() + "/"
-                    + object.at("/metadata/name").asString();
+            var name = object.path("kind").asString("") + "/"
+                    + object.at("/metadata/name").asString("");
             if (object.path("spec") instanceof ObjectNode spec) {
                 spec.remove(List.of("clusterIP", "clusterIPs"));
             }

@@ -75,8 +75,8 @@ class AnsibleAgreesTest {
 
     private static Set<String> members(JsonNode judge, String group) {
         var members = new TreeSet<String>();
-        judge.path(group).path("hosts").forEach(host -> members.add(host.asString()));
-        judge.path(group).path("children").forEach(child -> members.addAll(members(judge, child.asString())));
+        judge.path(group).path("hosts").forEach(host -> members.add(host.asString("")));
+        judge.path(group).path("children").forEach(child -> members.addAll(members(judge, child.asString(""))));
         return members;
     }
 

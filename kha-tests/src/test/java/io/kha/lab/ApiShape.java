@@ -65,7 +65,7 @@ final class ApiShape {
     private static void reduce(JsonNode node) {
         if (node instanceof ObjectNode object) {
             object.remove(LEFT_OUT);
-            if (object.path("kind").asString().equals("Secret")) {
+            if (object.path("kind").asString("").equals("Secret")) {
                 object.remove("data");
             }
             object.forEach(ApiShape::reduce);

@@ -52,8 +52,10 @@ class BehindProxyTest extends OnTheLab {
     private final PrintStream errors = System.err;
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();
     private final Needles needles = new Needles();
+
     @SuppressWarnings("JdkObsolete") // kha's threads append their events
     private final StringBuffer said = new StringBuffer();
+
     private PrivateRegistry registry;
     private Squid squid;
     private Cluster defined;

@@ -73,9 +73,7 @@ final class CloudStandIns implements AutoCloseable {
         var rules = "ip daddr 10.96.0.1 tcp dport 443 dnat to " + targets[0]
                 + (targets.length > 1 ? "; ip daddr 10.96.0.10 dnat to " + targets[1] : "");
         for (int i = 0; i < 2; i++) {
-            script.ssh(
-                    two.get(i).name(),
-                    connectScript(i, 1 - i, two.get(1 - i).address(), rules));
+            script.ssh(two.get(i).name(), connectScript(i, 1 - i, two.get(1 - i).address(), rules));
         }
     }
 

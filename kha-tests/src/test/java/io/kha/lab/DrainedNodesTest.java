@@ -50,8 +50,7 @@ class DrainedNodesTest extends OnTheLab {
         apply();
         var pause = script.ssh("worker-1", "ctr -n k8s.io images ls -q | grep -m 1 /pause:")
                 .strip();
-        kubectl(new String[] {"create", "-f", "-"}, applicationManifest(pause))
-                .orFail("the application");
+        kubectl(new String[] {"create", "-f", "-"}, applicationManifest(pause)).orFail("the application");
         persistently("rollout", "status", "deployment/web", "--timeout=2m");
         kubectl(new String[] {"create", "-f", "-"}, WEBHOOK).orFail("the webhook");
         var survivor = podsOn("worker-2");

@@ -83,12 +83,13 @@ final class ImageRegistry implements AutoCloseable {
             }
             var bytes = JSON.writeValueAsBytes(manifest);
             manifests.put(digest(bytes), bytes);
-            image.path("RepoTags").forEach(name -> manifests.put(name.asString().replaceFirst(".*/", ""), bytes));
+            image.path("RepoTags")
+                    .forEach(name -> manifests.put(name.asString("").replaceFirst(".*/", ""), bytes));
         }
     }
 
     private JsonNode blob(String type, Map<String, String> digests, JsonNode name) throws IOException {
-        var digest = digests.get(name.asString());
+        var digest = digests.get(name.asString(""));
         return JSON.createObjectNode()
                 .put("mediaType", type)
                 .put("size", Files.size(folder.resolve(digest)))

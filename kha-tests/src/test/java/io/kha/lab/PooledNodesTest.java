@@ -74,7 +74,7 @@ class PooledNodesTest extends OnTheLab {
         var found = get(node, "");
         var has = List.of(
                 found.at("/metadata/labels").properties().stream()
-                        .map(label -> label.getKey() + "=" + label.getValue().asString())
+                        .map(label -> label.getKey() + "=" + label.getValue().asString(""))
                         .filter(label -> label.matches("example.org/.*|.*/gpu="))
                         .sorted()
                         .collect(Collectors.joining(" ")),
@@ -83,7 +83,7 @@ class PooledNodesTest extends OnTheLab {
                         .filter(taint -> !taint.startsWith("node.kubernetes.io/"))
                         .sorted()
                         .collect(Collectors.joining(" ")),
-                get(node, "/proxy/configz").at("/kubeletconfig/maxPods").asInt());
+                get(node, "/proxy/configz").at("/kubeletconfig/maxPods").asInt(0));
         System.out.println("    " + node + ": " + has);
         assertEquals(List.of(labels, taints, maxPods), has, node);
     }
@@ -97,9 +97,9 @@ class PooledNodesTest extends OnTheLab {
                 40);
         is("worker-2", "example.org/tier=web", "web:PreferNoSchedule", 50);
         var web = get("worker-2", "/proxy/configz").path("kubeletconfig");
-        assertEquals(99, web.path("podsPerCore").asInt());
-        assertEquals("50Mi", web.at("/evictionHard/memory.available").asString());
-        assertEquals("10%", web.at("/evictionHard/nodefs.available").asString(), "the other signals stay");
+        assertEquals(99, web.path("podsPerCore").asInt(0));
+        assertEquals("50Mi", web.at("/evictionHard/memory.available").asString(""));
+        assertEquals("10%", web.at("/evictionHard/nodefs.available").asString(""), "the other signals stay");
     }
 
     @Test

@@ -198,8 +198,8 @@ class PopularAddonsTest extends OnTheLab {
                         """.formatted(Instant.now());
                 persistently(
                         "patch",
-                        "job/" + job.at("/metadata/name").asString(),
-                        "--namespace=" + job.at("/metadata/namespace").asString(),
+                        "job/" + job.at("/metadata/name").asString(""),
+                        "--namespace=" + job.at("/metadata/namespace").asString(""),
                         "--subresource=status",
                         "--type=merge",
                         "--patch=" + status);

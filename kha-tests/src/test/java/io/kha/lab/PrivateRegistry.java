@@ -29,7 +29,8 @@ final class PrivateRegistry extends Authenticator implements AutoCloseable {
 
     PrivateRegistry(Path archives, Path folder) throws IOException, GeneralSecurityException {
         this.folder = Files.createDirectories(folder);
-        var server = OwnCertificate.server(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), PORT), "DNS:*.kha.test", folder);
+        var server = OwnCertificate.server(
+                new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), PORT), "DNS:*.kha.test", folder);
         server.createContext("/token", this::token);
         images = new ImageRegistry(archives, folder.resolve("blobs"), server, this);
     }

@@ -41,7 +41,7 @@ class ServiceOnHostsTest extends OnTheLab {
         try (var third = start(data)) {
             pause(Duration.ofSeconds(15)); // it has to meet the drain while that still runs
             var waiting = third.get(plan + "/run");
-            assertTrue(waiting.required("approved").asBoolean(), waiting::toString);
+            assertTrue(waiting.required("approved").asBoolean(false), waiting::toString);
             persistently("delete", "pod/slow", "--force");
             System.out.println("    " + third.await(plan, "applied"));
         }

@@ -73,7 +73,7 @@ final class ServiceProcess implements AutoCloseable {
     /** Returns the path of a new plan. */
     String plan(String definition) throws Exception {
         return "/plans/"
-                + expect(200, "POST", "/plans", definition).required("id").asString();
+                + expect(200, "POST", "/plans", definition).required("id").asString("");
     }
 
     void approve(String plan) throws Exception {
@@ -89,7 +89,7 @@ final class ServiceProcess implements AutoCloseable {
     /** Follows a run to its end, and returns the outcome, which must be of this kind. */
     JsonNode await(String plan, String kind) throws Exception {
         var outcome = last(events(plan)).required("outcome");
-        assertEquals(kind, outcome.path("outcome").asString(), outcome::toString);
+        assertEquals(kind, outcome.path("outcome").asString(""), outcome::toString);
         return outcome;
     }
 
@@ -103,7 +103,7 @@ final class ServiceProcess implements AutoCloseable {
         var millis = (System.nanoTime() - begun) / 1_000_000;
         System.out.println("    the service ended " + millis + " ms after SIGTERM");
         assertTrue(millis < 30_000);
-        assertTrue(end.required("approved").asBoolean(), end::toString);
+        assertTrue(end.required("approved").asBoolean(false), end::toString);
     }
 
     private static JsonNode last(Stream<JsonNode> events) {

@@ -78,11 +78,11 @@ class ServiceTest {
     @Test
     void errorsAreTyped() throws Exception {
         var typo = refused(422, "invalid-definition", "/plans", definition.replace("workers", "wokers"));
-        assertEquals(4, typo.at("/diagnostics/0/line").asInt(), typo::toString);
+        assertEquals(4, typo.at("/diagnostics/0/line").asInt(0), typo::toString);
         refused(422, "invalid-definition", "/plans", "");
         refused(422, "invalid-definition", "/plans", definition + "\n".repeat(1 << 20));
         var down = refused(503, "host-unreachable", "/plans", definition.replace(".60.", ".60.1"));
-        assertTrue(down.required("retryable").asBoolean());
+        assertTrue(down.required("retryable").asBoolean(false));
         refused(404, "not-found", "/plans/" + UUID.randomUUID() + "/run", NO_LOSSES);
         service.expect(404, "GET", "/plans/" + UUID.randomUUID() + "/events", "");
     }
@@ -91,7 +91,7 @@ class ServiceTest {
     void aPlanIsCancelled_survivesARestart_andIsAppliedOnlyAsApproved() throws Exception {
         var plan = service.plan(definition);
         var outdated = service.plan(definition.replace("1.36.2", "1.36.4"));
-        assertTrue(service.get(plan).required("diff").asString().contains("kubeadm/init"));
+        assertTrue(service.get(plan).required("diff").asString("").contains("kubeadm/init"));
 
         service.approve(plan);
         awaitAStep(plan);
@@ -104,12 +104,12 @@ class ServiceTest {
         awaitAStep(plan);
         service.terminateDuring(plan);
         service = new ServiceProcess(data, SIMULATED, "--kha.latency-ms=0");
-        assertTrue(service.await(plan, "applied").required("changes").asInt() > 0);
+        assertTrue(service.await(plan, "applied").required("changes").asInt(0) > 0);
         assertTrue(service.get(outdated + "/run").required("outcome").isEmpty());
 
         service.approve(outdated);
         assertEquals(
-                "stale-plan", service.await(outdated, "failed").required("code").asString());
+                "stale-plan", service.await(outdated, "failed").required("code").asString(""));
 
         var shrink = service.plan(definition.replace(", 192.168.60.75", "") + "leaving: [192.168.60.75]\n");
         refused(422, "unsafe-change", shrink + "/run", NO_LOSSES);
@@ -128,37 +128,37 @@ class ServiceTest {
 
             var proposal = own.expect(200, "POST", built + "/workers?address=192.168.60.76", "");
             var wanted = text.replace(".75]", ".75, 192.168.60.76]");
-            assertEquals(wanted, proposal.required("definition").asString());
+            assertEquals(wanted, proposal.required("definition").asString(""));
             assertEquals(
                     List.of(
                             "-workers: [192.168.60.74, 192.168.60.75] # rack 1",
                             "+workers: [192.168.60.74, 192.168.60.75, 192.168.60.76] # rack 1"),
                     proposal.required("diff")
-                            .asString()
+                            .asString("")
                             .lines()
                             .filter(it -> it.matches("[-+]\\w.*"))
                             .toList());
             assertEquals(wanted, patched(other, text, proposal));
             var edit = proposal.at("/plan/highlights/0");
-            assertEquals("add [\"ip-192-168-60-76\"]", edit.path("action").asString() + " " + edit.path("hosts"));
+            assertEquals("add [\"ip-192-168-60-76\"]", edit.path("action").asString("") + " " + edit.path("hosts"));
 
-            var grown = "/plans/" + proposal.at("/plan/id").asString();
+            var grown = "/plans/" + proposal.at("/plan/id").asString("");
             own.approve(grown);
             own.await(grown, "applied");
-            assertTrue(own.get(grown + "/status").at("/hosts/5/ready").asBoolean());
+            assertTrue(own.get(grown + "/status").at("/hosts/5/ready").asBoolean(false));
 
             var windows = wanted.replace("\n", "\r\n").strip();
             var named = own.expect(200, "POST", own.plan(windows) + "/workers?address=192.168.60.77&name=w4", "");
-            assertEquals("w4", named.at("/plan/highlights/0/hosts/0").asString());
-            assertEquals(named.required("definition").asString(), patched(other, windows, named));
+            assertEquals("w4", named.at("/plan/highlights/0/hosts/0").asString(""));
+            assertEquals(named.required("definition").asString(""), patched(other, windows, named));
 
             for (var address : List.of("192.168.61.76", "w.example.org")) {
                 var error = own.expect(403, "POST", grown + "/workers?address=" + address, "");
-                assertEquals("not-allowed", error.path("code").asString());
+                assertEquals("not-allowed", error.path("code").asString(""));
             }
             for (var query : List.of("address=192.168.60.76", "address=", "address=192.168.60.77&name=a%0Ab:")) {
                 var error = own.expect(422, "POST", grown + "/workers?" + query, "");
-                assertEquals("invalid-definition", error.path("code").asString());
+                assertEquals("invalid-definition", error.path("code").asString(""));
             }
             own.expect(400, "POST", grown + "/workers", "");
             own.expect(404, "POST", "/plans/" + UUID.randomUUID() + "/workers?address=192.168.60.77", "");
@@ -167,7 +167,7 @@ class ServiceTest {
 
     private static String patched(Path folder, String text, JsonNode proposal) throws Exception {
         var file = Files.writeString(folder.resolve("cluster.yaml"), text);
-        Files.writeString(folder.resolve("patch"), proposal.required("diff").asString());
+        Files.writeString(folder.resolve("patch"), proposal.required("diff").asString(""));
         Command.run(List.of("git", "-C", folder.toString(), "apply", "patch")).orFail("git apply");
         return Files.readString(file);
     }
@@ -175,14 +175,14 @@ class ServiceTest {
     /** Leaves the stream early, which must not disturb the run. */
     private static void awaitAStep(String plan) throws Exception {
         try (var events = service.events(plan)) {
-            assertTrue(
-                    events.anyMatch(event -> event.at("/event/type").asString().equals("proven")));
+            assertTrue(events.anyMatch(
+                    event -> event.at("/event/type").asString("").equals("proven")));
         }
     }
 
     private static JsonNode refused(int status, String code, String path, String body) throws Exception {
         var error = service.expect(status, "POST", path, body);
-        assertEquals(code, error.path("code").asString(), error::toString);
+        assertEquals(code, error.path("code").asString(""), error::toString);
         return error;
     }
 }

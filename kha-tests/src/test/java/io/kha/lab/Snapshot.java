@@ -54,9 +54,9 @@ record Snapshot(Map<String, String> values) {
         var objects = test.persistently(argv.toArray(String[]::new));
         for (var object : new ObjectMapper().readTree(objects).path("items")) {
             var metadata = object.path("metadata");
-            var name = object.path("kind").asString() + " "
-                    + metadata.path("namespace").asString() + "/"
-                    + metadata.path("name").asString();
+            var name = object.path("kind").asString("") + " "
+                    + metadata.path("namespace").asString("") + "/"
+                    + metadata.path("name").asString("");
             values.put("API " + name, withoutStatus(object, OWN.matcher(name).matches()));
         }
         return new Snapshot(values);
@@ -72,7 +72,7 @@ record Snapshot(Map<String, String> values) {
         for (var entries = metadata.path("managedFields").iterator(); entries.hasNext(); ) {
             var entry = entries.next();
             if (entry.has("subresource")
-                    || CONTROLLERS.contains(entry.path("manager").asString())) {
+                    || CONTROLLERS.contains(entry.path("manager").asString(""))) {
                 entries.remove();
             }
         }

@@ -87,7 +87,8 @@ final class Registry implements AutoCloseable {
             entries.add(descriptor(manifestType(docker), image).replace("}", platform));
         }
         var type = docker ? "docker.distribution.manifest.list.v2+json" : "oci.image.index.v1+json";
-        var index = "{\"schemaVersion\":2,\n \"mediaType\":\"application/vnd.%s\",\"manifests\":%s}\n".formatted(type, entries);
+        var index = "{\"schemaVersion\":2,\n \"mediaType\":\"application/vnd.%s\",\"manifests\":%s}\n"
+                .formatted(type, entries);
         return new Index(manifest(repository, tag, index), images);
     }
 

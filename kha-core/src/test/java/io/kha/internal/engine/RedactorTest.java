@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is taken out of what hosts and the API say. */
 class RedactorTest {
-    private static final String DATA = Base64.getEncoder().encodeToString("correct horse".getBytes(StandardCharsets.UTF_8));
+    private static final String DATA =
+            Base64.getEncoder().encodeToString("correct horse".getBytes(StandardCharsets.UTF_8));
 
     @ParameterizedTest
     @ValueSource(

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,7 @@ class PerFileTest {
     @Test
     void aFailureIsNotKept() {
         var values = new PerFile<>(2, _ -> read.getFirst());
-        assertThrows(IndexOutOfBoundsException.class, () -> values.get(file("a")));
+        assertThrows(NoSuchElementException.class, () -> values.get(file("a")));
         read.add("digest");
         assertEquals("digest", values.get(file("a")));
     }

@@ -63,7 +63,7 @@ final class GivenCluster {
     }
 
     private void say(Cluster.Builder c, String what, JsonNode node) {
-        var text = node.asString();
+        var text = node.asString("");
         switch (what) {
             case "kubernetes" -> c.kubernetes(text);
             case "masters" -> c.masters(hosts(node));

@@ -113,7 +113,7 @@ final class GivenHost {
                     for (var engine : io.kha.transport.Engine.values()) {
                         values.put(
                                 new Read.Images(engine),
-                                node.asString().equals("unknown") ? UNKNOWN : new ImageList(true, names));
+                                node.asString("").equals("unknown") ? UNKNOWN : new ImageList(true, names));
                     }
                 }
                 case "runs" ->
@@ -132,7 +132,7 @@ final class GivenHost {
     }
 
     private void file(String path, JsonNode node) {
-        if (node.asString().equals("absent")) {
+        if (node.asString("").equals("absent")) {
             for (var depth : Read.Depth.values()) {
                 values.put(new Read.File(path, depth), FileState.ABSENT);
             }

@@ -197,7 +197,8 @@ final class Belongings {
             boolean mounted = path.startsWith("/etc/kubernetes/files/"); // from a folder of another name
             if (!mounted && host.text(path).isEmpty()) {
                 troubles.put(
-                        "a flag or field of " + host.name() + " names " + path + ", which is no file or empty", _ -> false);
+                        "a flag or field of " + host.name() + " names " + path + ", which is no file or empty",
+                        _ -> false);
             }
             if (flags.contains("--encryption-provider" + found.group())
                     && host.text(path).contains(ENCRYPTION_KEY)) {

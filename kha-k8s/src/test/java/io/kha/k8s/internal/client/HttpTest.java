@@ -35,8 +35,10 @@ class HttpTest {
         var headers = new LinkedHashMap<String, String>();
         headers.put("Host", "10.0.0.80:8443");
         headers.put("Authorization", "Bearer t");
-        var request = Request.of("PATCH", "/a?s=b c\u00e4", "application/merge-patch+json", "{}".getBytes(StandardCharsets.UTF_8));
-        var server = new ByteArrayInputStream("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+        var request = Request.of(
+                "PATCH", "/a?s=b c\u00e4", "application/merge-patch+json", "{}".getBytes(StandardCharsets.UTF_8));
+        var server = new ByteArrayInputStream(
+                "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n".getBytes(StandardCharsets.UTF_8));
         assertEquals(new ApiAnswer(200, ""), new Http(server, sent).ask(request, request.pathAndQuery(), headers));
         assertEquals("""
                 PATCH /a?s=b%20c%C3%A4 HTTP/1.1
@@ -99,12 +101,14 @@ class HttpTest {
     private static void chunks(ByteArrayOutputStream to, Random random, byte[] body) {
         for (int at = 0; at < body.length; ) {
             int n = Math.min(1 + random.nextInt(5000), body.length - at);
-            to.writeBytes("%x%s\r\n".formatted(n, random.nextBoolean() ? "" : ";a=b").getBytes(StandardCharsets.UTF_8));
+            to.writeBytes(
+                    "%x%s\r\n".formatted(n, random.nextBoolean() ? "" : ";a=b").getBytes(StandardCharsets.UTF_8));
             to.write(body, at, n);
             to.writeBytes("\r\n".getBytes(StandardCharsets.UTF_8));
             at += n;
         }
-        to.writeBytes(("0\r\n" + (random.nextBoolean() ? "" : "Audit-Id: x\r\n") + "\r\n").getBytes(StandardCharsets.UTF_8));
+        to.writeBytes(
+                ("0\r\n" + (random.nextBoolean() ? "" : "Audit-Id: x\r\n") + "\r\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /** A stream that gives as little at a time as it likes. */
@@ -130,7 +134,8 @@ class HttpTest {
 
     @Test
     void anAnswerWithoutALengthEndsWithTheConnection() throws IOException {
-        var http = new Http(new ByteArrayInputStream("HTTP/1.0 200 OK\r\n\r\nok".getBytes(StandardCharsets.UTF_8)), sent);
+        var http =
+                new Http(new ByteArrayInputStream("HTTP/1.0 200 OK\r\n\r\nok".getBytes(StandardCharsets.UTF_8)), sent);
         assertEquals(new ApiAnswer(200, "ok"), http.ask(Request.get("/x"), "/x", Map.of()));
         assertFalse(http.lasting());
     }
@@ -142,7 +147,8 @@ class HttpTest {
                 Map.of("7", 7, "600", 32, "Wed, 21 Oct 2026 07:28:00 GMT", 0).entrySet()) {
             var said =
                     "HTTP/1.1 429 Too Many Requests\r\nRetry-After: " + each.getKey() + "\r\nContent-Length: 0\r\n\r\n";
-            new Http(new ByteArrayInputStream(said.getBytes(StandardCharsets.UTF_8)), sent).ask(request, "/x", Map.of());
+            new Http(new ByteArrayInputStream(said.getBytes(StandardCharsets.UTF_8)), sent)
+                    .ask(request, "/x", Map.of());
             assertEquals(Duration.ofSeconds(each.getValue()), request.later());
         }
     }
