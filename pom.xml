@@ -207,6 +207,7 @@
             <configuration>
               <!-- Error Prone runs in Maven's own JVM: .mvn/jvm.config opens the compiler to it. -->
               <showWarnings>true</showWarnings>
+              <failOnWarning>true</failOnWarning>
               <compilerArgs>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>

@@ -53,6 +53,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-compiler-plugin</artifactId>
             <configuration>
+              <failOnWarning>true</failOnWarning>
               <compilerArgs>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>

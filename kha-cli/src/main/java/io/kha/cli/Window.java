@@ -1,6 +1,8 @@
 package io.kha.cli;
 
 import io.kha.internal.document.ProblemLayout;
+import java.io.Console;
+import java.util.Optional;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Breaks long lines between words, where a terminal would break them anywhere. */
@@ -13,8 +15,7 @@ record Window(int columns) {
 
     /** The window of this process. */
     static Window open() {
-        var console = System.console();
-        return console != null && console.isTerminal()
+        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()
                 ? new Window(new UsageMessageSpec().autoWidth(true).width())
                 : NONE;
     }

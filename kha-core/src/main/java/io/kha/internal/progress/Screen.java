@@ -4,6 +4,7 @@ import io.kha.Event;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.internal.util.Shown;
+import java.io.Console;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -93,8 +95,11 @@ public final class Screen implements Consumer<Event> {
     /** Whether standard output is a terminal that understands control sequences. */
     public static boolean isAvailable() {
         var terminal = System.getenv("TERM");
-        var console = System.console();
-        return terminal != null && !terminal.equals("dumb") && console != null && console.isTerminal();
+        return terminal != null
+                && !terminal.equals("dumb")
+                && Optional.ofNullable(System.console())
+                        .filter(Console::isTerminal)
+                        .isPresent();
     }
 
     @Override
