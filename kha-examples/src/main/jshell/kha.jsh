@@ -5,6 +5,5 @@ import io.kha.ssh.*
 import io.kha.step.*
 import io.kha.testing.*
 import io.kha.transport.*
-import io.kha.Failure
 import io.kha.Inventory
 // end::imports[]
