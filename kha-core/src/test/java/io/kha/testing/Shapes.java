@@ -95,7 +95,7 @@ final class Shapes {
         } else if (node.isArray()) {
             node.forEach(e -> fields(at, e, all));
         } else if (node.isNumber()) {
-            all.add(at + " " + (node.asLong() == 0 ? "0" : "<number>"));
+            all.add(at + " " + (node.asDouble() == 0 ? "0" : "<number>"));
         } else if (node.asString().isEmpty()) {
             all.add(at + " nothing");
         } else {

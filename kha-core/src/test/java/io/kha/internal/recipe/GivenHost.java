@@ -138,7 +138,7 @@ final class GivenHost {
             }
             return;
         }
-        if (node.asString().equals("folder")) {
+        if (node.asString("").equals("folder")) {
             values.put(
                     Read.file(path), new FileState(FileState.Kind.DIRECTORY, "0700", "root:root", 0, "", null, null));
             return;
