@@ -20,6 +20,8 @@
   <dependencies>
     <!-- What several libraries bring in several versions is left out there and named here: a program that uses kha has no dependencyManagement of it. -->
     <dependency><groupId>tools.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
+    <!-- Jackson 2 and 3 share this jar. Named here, it wins against the older one that another library's Jackson 2 brings. -->
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.bouncycastle</groupId><artifactId>bcpkix-jdk18on</artifactId></dependency>

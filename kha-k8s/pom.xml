@@ -13,6 +13,8 @@
 
   <dependencies>
     <dependency><groupId>io.kha</groupId><artifactId>kha-core</artifactId></dependency>
+    <!-- Named again, as in kha-core: Maven takes the version that is nearest to the program. -->
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>
     <dependency><groupId>org.yaml</groupId><artifactId>snakeyaml</artifactId></dependency>
     <dependency>

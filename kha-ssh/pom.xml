@@ -20,6 +20,8 @@
 
   <dependencies>
     <dependency><groupId>io.kha</groupId><artifactId>kha-core</artifactId></dependency>
+    <!-- Named again, as in kha-core: Maven takes the version that is nearest to the program. -->
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId></dependency>
     <!-- slf4j comes in one version, from kha-core. -->
     <dependency>
       <groupId>com.hierynomus</groupId><artifactId>sshj</artifactId>

@@ -2,15 +2,14 @@ package io.kha.internal.render;
 
 import static io.kha.internal.util.JsonTrees.JSON;
 
+import io.kha.internal.util.JsonTrees;
 import java.util.ArrayList;
 import java.util.Map;
 import java.util.regex.Pattern;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.core.util.DefaultIndenter;
 import tools.jackson.core.util.DefaultPrettyPrinter;
-import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.dataformat.yaml.YAMLFactory;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 import tools.jackson.dataformat.yaml.YAMLWriteFeature;
 import tools.jackson.dataformat.yaml.util.StringQuotingChecker;
@@ -20,8 +19,7 @@ import tools.jackson.dataformat.yaml.util.StringQuotingChecker;
  * a number. Buffers are not reused, because they would keep the keys of kubeconfigs in memory.
  */
 final class Yaml {
-    private static final YAMLMapper YAML = YAMLMapper.builder(YAMLFactory.builder()
-                    .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
+    private static final YAMLMapper YAML = YAMLMapper.builder(JsonTrees.yamlFactory()
                     .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER)
                     .disable(YAMLWriteFeature.SPLIT_LINES)
                     .stringQuotingChecker(new Names())

@@ -14,6 +14,8 @@ import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.dataformat.yaml.YAMLFactory;
+import tools.jackson.dataformat.yaml.YAMLFactoryBuilder;
 
 /**
  * Reads and writes JSON. The settings are those of Jackson 2, because stored files and the digests on hosts depend on the exact text.
@@ -24,7 +26,9 @@ import tools.jackson.databind.json.JsonMapper;
 public final class JsonTrees {
     private static final int MAX_DEPTH = 1000;
 
-    public static final JsonMapper JSON = mapper(factory()).build();
+    /** The first use of Jackson, so a version that does not fit is named here. */
+    public static final JsonMapper JSON =
+            Libraries.attempt(() -> mapper(factory()).build());
 
     private JsonTrees() {}
 
@@ -39,6 +43,11 @@ public final class JsonTrees {
                 .streamWriteConstraints(StreamWriteConstraints.builder()
                         .maxNestingDepth(MAX_DEPTH)
                         .build());
+    }
+
+    /** Starts a factory for YAML, which reuses no buffers either. */
+    public static YAMLFactoryBuilder yamlFactory() {
+        return YAMLFactory.builder().recyclerPool(JsonRecyclerPools.nonRecyclingPool());
     }
 
     /** Starts a mapper with kha's settings. */

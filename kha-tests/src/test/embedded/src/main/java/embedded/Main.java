@@ -5,6 +5,7 @@ import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.testing.SimulatedFleet;
+import io.kha.transport.Local;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -13,14 +14,14 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) throws Exception {
-        var cluster = Service.cluster();
-        var fleet = SimulatedFleet.of(cluster);
         try {
-            Kha.over(fleet).close();
+            Kha.over(Local.machine()).close();
         } catch (KhaException e) {
             System.out.println("refused: " + e.getMessage());
             return;
         }
+        var cluster = Service.cluster();
+        var fleet = SimulatedFleet.of(cluster);
         if (!Definition.parse(Definition.toYaml(cluster)).equals(cluster)) {
             throw new IllegalStateException("a written definition is read as another cluster");
         }

@@ -3,6 +3,7 @@ package io.kha.internal.simulation.base;
 import static io.kha.internal.util.JsonTrees.JSON;
 import static io.kha.internal.util.JsonTrees.asText;
 
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Resources;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlTrees;
@@ -13,20 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
-import tools.jackson.core.util.JsonRecyclerPools;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
-import tools.jackson.dataformat.yaml.YAMLFactory;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** Documents in JSON, or in YAML, which is more of it. */
 public final class Json {
-    private static final YAMLMapper YAML = YAMLMapper.builder(YAMLFactory.builder()
-                    .recyclerPool(JsonRecyclerPools.nonRecyclingPool())
-                    .build())
-            .build();
+    private static final YAMLMapper YAML =
+            YAMLMapper.builder(JsonTrees.yamlFactory().build()).build();
 
     private Json() {}
 
