@@ -365,6 +365,7 @@ final class Revision {
     private String spared(String text, Predicate<ObjectName> stays) {
         for (var document : LazySchemas.yaml(text)) {
             if (ObjectName.unlisted(document)
+                            .filter(JsonNode::isObject)
                             .map(object -> ObjectName.of(object, namespace()))
                             .anyMatch(stays)
                     && !Helm.keeps(document)) {
