@@ -386,7 +386,7 @@ class JsonFormsTest {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
                         "--module-path=" + modules,
-                        "--add-modules=io.kha.core,tools.jackson.databind",
+                        "--add-modules=io.kha.core,com.fasterxml.jackson.databind",
                         "--class-path=" + classes,
                         InModules.class.getName())
                 .redirectErrorStream(true)
