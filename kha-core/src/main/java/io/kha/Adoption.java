@@ -4,7 +4,6 @@ import io.kha.internal.definition.PrivateDocuments;
 import io.kha.internal.operations.AdoptionRun;
 import io.kha.internal.operations.EditsRun;
 import io.kha.internal.recipe.drift.EditsImport;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.step.Check;
@@ -40,12 +39,14 @@ final class Adoption {
                             e))
                     .orElse(e);
         }
-        var better = last.map(revision -> Statement.of("this definition is read from the hosts")
-                .detail(
+        var better = last.map(revision -> Diagnostic.warning(
+                        "history",
+                        "this definition is read from the hosts",
+                        "take the definition from the cluster's history, and provide what it needs")
+                .withDetail(
                         ", ",
                         "because the recorded definition of revision " + revision.number() + " needs "
-                                + needs(revision))
-                .warning("history", "take the definition from the cluster's history, and provide what it needs"));
+                                + needs(revision)));
         var warnings = Lists.concat(better.stream().toList(), found.warnings());
         return new Cluster(
                 found.cluster().draft,
@@ -91,9 +92,10 @@ final class Adoption {
         } catch (KhaException _) {
             return Optional.empty(); // the warning names what it needs
         }
-        var told = Statement.of(
-                        "the definition comes from revision " + revision.number() + ", whose apply has not finished")
-                .warning("history", "read its plan before you apply it");
+        var told = Diagnostic.warning(
+                "history",
+                "the definition comes from revision " + revision.number() + ", whose apply has not finished",
+                "read its plan before you apply it");
         var warnings = revision.ended() ? List.<Diagnostic>of() : List.of(told);
         return Optional.of(new Cluster(
                 cluster.draft.withoutLogins(),

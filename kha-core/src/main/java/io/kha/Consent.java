@@ -1,7 +1,7 @@
 package io.kha;
 
 import io.kha.internal.document.PlanParts;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import java.util.List;
 import java.util.function.Predicate;
@@ -55,10 +55,11 @@ final class Consent {
                 ? Remedy.ACCEPT_LOSSES.of(
                         losses.stream().map(Loss::kind).distinct().sorted().toList())
                 : Remedy.ACCEPT_ALL_LOSSES.of(cluster);
-        var help = Help.of("if these losses are intended, add this line before the apply: ", line);
+        var remedy = Remedies.of("if these losses are intended, add this line before the apply: ", line);
         var headline = "nothing was changed, because the plan has losses that the program has not accepted";
         var listed = LossText.lines(losses);
-        var error = help.error(ErrorCode.LOSS_NOT_ACCEPTED, Wording.JAVA, "", headline, listed.toArray(String[]::new));
+        var error =
+                remedy.error(ErrorCode.LOSS_NOT_ACCEPTED, Wording.JAVA, "", headline, listed.toArray(String[]::new));
         var message = listed.stream().collect(Collectors.joining("\n  ", headline + ":\n  ", "\n" + error.remedy()));
         return KhaException.about(error, message, null);
     }

@@ -2,6 +2,7 @@ package io.kha;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import io.kha.internal.document.Stored;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
@@ -218,6 +219,16 @@ public record Diagnostic(
             it.headline = headline;
             it.details = details;
         });
+    }
+
+    /** Returns this diagnostic with one more detail, unless that is empty. In {@link #what()}, it follows the separator. */
+    public Diagnostic withDetail(String separator, String detail) {
+        return detail.isEmpty() ? this : withText(what + separator + detail, headline, Lists.with(details, detail));
+    }
+
+    /** The same for a detail that {@link #what()} has in parentheses. */
+    public Diagnostic withAside(String detail) {
+        return detail.isEmpty() ? this : withText(what + " (" + detail + ")", headline, Lists.with(details, detail));
     }
 
     /** Returns this diagnostic about the hosts with these names. */

@@ -4,7 +4,6 @@ import io.kha.internal.engine.Engine;
 import io.kha.internal.operations.RecordedAddresses;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.DaemonThreads;
 import io.kha.internal.util.Ip;
 import io.kha.transport.Connection;
@@ -133,11 +132,11 @@ final class HostLookup extends ForwardingTransport {
     @Override
     public Connection connect(Host host, Cluster cluster) throws TransportException, InterruptedException {
         if (unresolved.test(host)) {
-            var what = Statement.of(failure(host, cluster))
-                    .detail(
+            var what = Diagnostic.error(host.name(), failure(host, cluster), "")
+                    .withDetail(
                             ": ",
                             "if the host is running, correct its DNS record or give its IP address in the definition");
-            throw new TransportException(TransportException.Kind.UNREACHABLE, what.at(host.name()), null);
+            throw new TransportException(TransportException.Kind.UNREACHABLE, what, null);
         }
         return super.connect(host, cluster);
     }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.fixtures.Plans;
 import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.document.Reports;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Diagnostics;
@@ -66,7 +66,7 @@ class FixTest {
 
     @Test
     void aSecretLeavesTextsAndArguments() {
-        var it = Help.of("write hunter2", Help.set("proxy.password", "hunter2"))
+        var it = Remedies.of("write hunter2", Remedies.set("proxy.password", "hunter2"))
                 .error(ErrorCode.DRIFT, Wording.JAVA, "m1", "it differs", "it has hunter2")
                 .redacted(text -> text.replace("hunter2", "***"));
         assertFalse(it.toJson().contains("hunter2"), it::toJson);

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.model.RootCauses;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Brief.Cause;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
+import io.kha.internal.util.Diagnostics;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -25,15 +25,17 @@ class MessagesTest {
 
     @Test
     void aProblemOfSeveralHostsIsOneBlock() {
-        var what = Statement.of("the kubelet does not start")
-                .detail(". ", "It has failed twice")
-                .aside("its log says: no disk; giving up. Bye");
-        var help = Help.of("run ", Help.command(List.of(), "sync; reboot"))
+        var what = Diagnostics.of("the kubelet does not start")
+                .withDetail(". ", "It has failed twice")
+                .withAside("its log says: no disk; giving up. Bye");
+        var remedies = Remedies.of("run ", Remedies.command(List.of(), "sync; reboot"))
                 .or("or set ", Remedy.CONTAINERD.ofDocument())
                 .line(" ", "and apply")
                 .or("or ", Remedy.RENEW.run(), " first");
-        var first = help.to(what.to(error("w1", "", "")), Wording.COMMAND);
-        var passedOn = Help.of(first).to(what.to(error("w2", "", "")), Wording.COMMAND);
+        var first =
+                remedies.to(what.as(Diagnostic.Severity.ERROR, "w1").withCode(ErrorCode.NODE_PROBLEM), Wording.COMMAND);
+        var passedOn = Remedies.of(first)
+                .to(what.as(Diagnostic.Severity.ERROR, "w2").withCode(ErrorCode.NODE_PROBLEM), Wording.COMMAND);
         assertEquals(
                 "w1: the kubelet does not start. It has failed twice (its log says: no disk; giving up. Bye): "
                         + "run `sync; reboot`; or set runtime: containerd and apply; or run `kha renew` first",
@@ -53,9 +55,9 @@ class MessagesTest {
 
     @Test
     void aSecretLeavesDetailsAndLines() {
-        var what = Statement.of("it has the token").detail(" ", "abc123");
-        var masked = Help.of("give the token ", Help.command("m1", "echo abc123"))
-                .to(what.at(""), Wording.COMMAND)
+        var what = Diagnostics.of("it has the token").withDetail(" ", "abc123");
+        var masked = Remedies.of("give the token ", Remedies.command("m1", "echo abc123"))
+                .to(what, Wording.COMMAND)
                 .redacted(text -> text.replaceAll("token .*", "token ***"));
         assertEquals("error: it has the token ***\n  help: give the token ***", Messages.of(List.of(masked)));
     }
@@ -64,7 +66,7 @@ class MessagesTest {
     void consequencesAreDetailsForPrograms_andLeftOutForPeople() {
         var found = new Symptom(Diagnostic.finding(Diagnostic.Severity.ERROR, "host/answers", "w1", "no route", ""))
                 .adding("; ", "so a check failed")
-                .helped(Help.of("wait"), Wording.JAVA)
+                .helped(Remedies.of("wait"), Wording.JAVA)
                 .redacted(text -> text);
         assertEquals("no route; so a check failed", found.finding().what());
         assertEquals("no route", found.diagnostic().headline());
@@ -77,7 +79,7 @@ class MessagesTest {
         var headline = "the API is down because too few members of etcd take part in a quorum";
         var more = "failed to start: ".repeat(10) + "no runc";
         var found = new Symptom(Diagnostic.finding(Diagnostic.Severity.ERROR, "etcd/healthy", "", "", "wait"))
-                .stating(Statement.of(headline).detail(": ", more));
+                .stating(Diagnostics.of(headline).withDetail(": ", more));
         assertEquals(headline, cause(found));
         assertEquals(
                 headline + ": ... " + "failed to start: ".repeat(5) + "no runc",
@@ -139,7 +141,7 @@ class MessagesTest {
 
     @Test
     void anExceptionIsLaidOutFromItsParts() {
-        var error = Help.of("wait")
+        var error = Remedies.of("wait")
                 .orAfter(", ", "or ", Remedy.RENEW.run())
                 .exception(ErrorCode.LOCKED, Wording.COMMAND, "busy", "a: 1", "b");
         assertEquals("busy: a: 1; b: wait, or run `kha renew`", error.getMessage());
@@ -157,7 +159,7 @@ class MessagesTest {
 
     @Test
     void aSecretThatIsKnownByItsContextLeavesTheAction() {
-        var masked = Help.of("write token=abc123", Help.set("flag", "abc123"))
+        var masked = Remedies.of("write token=abc123", Remedies.set("flag", "abc123"))
                 .error(ErrorCode.DRIFT, Wording.COMMAND, "", "differs")
                 .redacted(text -> text.replaceAll("token=\\w+", "token=***"));
         assertEquals(
@@ -168,7 +170,7 @@ class MessagesTest {
     @Test
     void aFindingKeepsItsDetailsThroughMasking() {
         var found = new Symptom(Diagnostic.finding(Diagnostic.Severity.ERROR, "etcd/healthy", "", "", ""))
-                .with(Help.NONE.error(ErrorCode.ETCD_QUORUM, Wording.JAVA, "", "no quorum", "a is off", "b says x"))
+                .with(Remedies.NONE.error(ErrorCode.ETCD_QUORUM, Wording.JAVA, "", "no quorum", "a is off", "b says x"))
                 .redacted(text -> text.replace("x", "***"));
         assertEquals(List.of("a is off", "b says ***"), found.diagnostic().details());
     }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.fixtures.Plans;
 import io.kha.internal.document.PlanParts;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +49,7 @@ class PlanWarningsTest {
 
     @Test
     void aSavedPlanKeepsItsLayout() {
-        var what = Statement.of("old").aside("by a day").at("");
+        var what = Diagnostic.error("", "old", "").withAside("by a day");
         var refused = plan.plus(List.of(Remedy.RENEW.run().to(what, Wording.COMMAND)));
         var read = Plan.read(CLUSTER, refused.toJson());
         assertEquals(refused.problems(), read.problems());

@@ -1,6 +1,6 @@
 package io.kha.step;
 
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.transport.Read;
@@ -42,8 +42,8 @@ public interface Step {
     default Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         var back = fleet.cluster().outForRepair().contains(unknown.host()) ? Remedy.END_REPAIR : Remedy.REACH;
         var first = unknown.why() == UnknownRead.Why.UNSETTLED
-                ? Help.manual("apply the definition's other changes first")
-                : Help.reach(unknown.host(), back.of("the host"));
+                ? Remedies.manual("apply the definition's other changes first")
+                : Remedies.reach(unknown.host(), back.of("the host"));
         return Reported.refused(
                 fleet, id(), "the step cannot be planned: " + unknown.getMessage(), first.and(", then ", Remedy.RETRY));
     }

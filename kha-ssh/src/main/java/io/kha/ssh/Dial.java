@@ -1,9 +1,10 @@
 package io.kha.ssh;
 
+import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.shell.BackgroundThreads;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Patience;
 import io.kha.ssh.SharedConnection.Share;
@@ -152,9 +153,9 @@ final class Dial {
         if (isMute(client, e)) {
             answer.mute();
             return unreachable(
-                    Statement.of(where + " accepted the connection, but sshd sent nothing for "
+                    Diagnostics.of(where + " accepted the connection, but sshd sent nothing for "
                                     + silence(settings).toSeconds() + " s")
-                            .aside("check the host's load and its disks"),
+                            .withAside("check the host's load and its disks"),
                     e);
         }
         if (e instanceof TimeoutException) {
@@ -166,7 +167,8 @@ final class Dial {
                     e);
         }
         if (e instanceof ConnectException) {
-            return unreachable(Statement.of(where + ": " + e.getMessage()).aside("check that sshd listens there"), e);
+            return unreachable(
+                    Diagnostics.of(where + ": " + e.getMessage()).withAside("check that sshd listens there"), e);
         }
         if (turnedAway(client, e)) {
             return new TurnedAwayException(host.name(), where, e);
@@ -177,22 +179,22 @@ final class Dial {
         }
         if (message.startsWith("Unable to reach a settlement")) {
             // sshj names first what kha speaks, then what sshd offers
-            var what = Statement.of("sshd offers no algorithm that kha supports")
-                    .detail(". ", "kha does not support algorithms that are known to be weak")
-                    .detail(". ", message)
-                    .aside(
+            var what = Diagnostics.of("sshd offers no algorithm that kha supports")
+                    .withDetail(". ", "kha does not support algorithms that are known to be weak")
+                    .withDetail(". ", message)
+                    .withAside(
                             "the first list is kha's and the second is sshd's, so update sshd, or allow an algorithm of the first list in sshd_config, or use "
                                     + Remedy.SYSTEM_SSH.in(settings.wording));
-            return new TransportException(Kind.REFUSED, what.at(host.name()), e);
+            return new TransportException(Kind.REFUSED, what.as(Diagnostic.Severity.ERROR, host.name()), e);
         }
-        return unreachable(Statement.of(where + ": " + message), e);
+        return unreachable(Diagnostics.of(where + ": " + message), e);
     }
 
     private TransportException silent(String whereAndHowLong, Exception cause) {
         return unreachable(
-                Statement.of("no answer from " + whereAndHowLong)
-                        .aside("check that the host is up and the address right")
-                        .detail(". ", "To wait longer, use " + Remedy.CONNECT_TIMEOUT.in(settings.wording)),
+                Diagnostics.of("no answer from " + whereAndHowLong)
+                        .withAside("check that the host is up and the address right")
+                        .withDetail(". ", "To wait longer, use " + Remedy.CONNECT_TIMEOUT.in(settings.wording)),
                 cause);
     }
 
@@ -205,13 +207,13 @@ final class Dial {
         return e.getCause() == null ? e : innermost(e.getCause());
     }
 
-    private TransportException unreachable(Statement what, Exception cause) {
+    private TransportException unreachable(Diagnostic what, Exception cause) {
         var otherWay = "If ssh reaches the host, use " + Remedy.SYSTEM_SSH.in(settings.wording)
                 + (settings.configGiven
                         ? ""
                         : ", or name your SSH configuration with " + Remedy.SSH_CONFIG.in(settings.wording));
         return new TransportException(
-                Kind.UNREACHABLE, what.detail(". ", otherWay).at(host.name()), cause);
+                Kind.UNREACHABLE, what.withDetail(". ", otherWay).as(Diagnostic.Severity.ERROR, host.name()), cause);
     }
 
     /** Whether the host took the connection and ended it before sshd said what it is. */

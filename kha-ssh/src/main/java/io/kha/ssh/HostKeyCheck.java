@@ -1,10 +1,11 @@
 package io.kha.ssh;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
+import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.util.Diagnostics;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import java.io.IOException;
@@ -78,21 +79,23 @@ final class HostKeyCheck implements HostKeyVerifier {
 
     @Override
     public boolean verify(String hostname, int port, PublicKey offered) {
-        Statement reason;
+        Diagnostic reason;
         if (ofSecurityKey(offered)) {
-            reason = Statement.of("the host key or its CA has the type of a security key, which kha did not ask for");
+            reason = Diagnostics.of("the host key or its CA has the type of a security key, which kha did not ask for");
         } else if (offered instanceof Certificate<?> certificate && !small(certificate.getKey())) {
             reason = judge(HostKey.inside(certificate), certificate);
         } else if (offered instanceof Certificate<?> || small(offered)) {
-            reason = Statement.of("the host key is an RSA key of less than " + SMALLEST_RSA + " bits")
-                    .detail(". ", "Make a new host key");
+            reason = Diagnostics.of("the host key is an RSA key of less than " + SMALLEST_RSA + " bits")
+                    .withDetail(". ", "Make a new host key");
         } else {
             reason = judge(HostKey.of(offered), null);
         }
         refusal = reason == null
                 ? null
                 : new TransportException(
-                        Kind.HOST_KEY, reason.detail(". ", "Nothing was sent.").at(host.name()), null);
+                        Kind.HOST_KEY,
+                        reason.withDetail(". ", "Nothing was sent.").as(Diagnostic.Severity.ERROR, host.name()),
+                        null);
         return reason == null;
     }
 
@@ -117,20 +120,20 @@ final class HostKeyCheck implements HostKeyVerifier {
     }
 
     /** Why a key is refused, or null. */
-    private @Nullable Statement judge(HostKey key, @Nullable Certificate<?> certificate) {
+    private @Nullable Diagnostic judge(HostKey key, @Nullable Certificate<?> certificate) {
         HostKey signer = certificate == null ? null : HostKey.signer(certificate);
         for (var line : known.anyPort(host.address(), host.port(), KnownHosts.Mark.REVOKED)) {
             if (line.key().equals(key) || line.key().equals(signer)) {
-                return Statement.of("the host key " + line.key() + " is revoked by " + line.place());
+                return Diagnostics.of("the host key " + line.key() + " is revoked by " + line.place());
             }
         }
         if (!pins.isEmpty()) {
             return pins.contains(key.fingerprint())
                     ? null
-                    : Statement.of("the host key is " + key)
-                            .detail(", ", "but the pinned key is " + String.join(" or ", pins))
-                            .detail(". ", "If the host was reinstalled, pin the new key")
-                            .detail("; ", "otherwise somebody may be intercepting the connection");
+                    : Diagnostics.of("the host key is " + key)
+                            .withDetail(", ", "but the pinned key is " + String.join(" or ", pins))
+                            .withDetail(". ", "If the host was reinstalled, pin the new key")
+                            .withDetail("; ", "otherwise somebody may be intercepting the connection");
         }
         if (certificate != null) {
             String place = authorities().stream()
@@ -142,7 +145,7 @@ final class HostKeyCheck implements HostKeyVerifier {
                 String flaw = flaw(certificate);
                 return flaw == null
                         ? null
-                        : Statement.of("the host certificate, signed by the CA in " + place + ", " + flaw);
+                        : Diagnostics.of("the host certificate, signed by the CA in " + place + ", " + flaw);
             }
         }
         List<KnownHosts.Line> lines = lines(KnownHosts.Mark.KEY);
@@ -151,19 +154,19 @@ final class HostKeyCheck implements HostKeyVerifier {
         }
         if (!lines.isEmpty()) {
             var line = lines.getFirst();
-            return Statement.of("the host key has changed")
-                    .detail(": ", "the host shows " + key + ", " + line.place() + " has " + line.key())
-                    .detail(
+            return Diagnostics.of("the host key has changed")
+                    .withDetail(": ", "the host shows " + key + ", " + line.place() + " has " + line.key())
+                    .withDetail(
                             ". ",
                             "If the host was reinstalled, remove the old key (ssh-keygen -f " + line.file() + " -R '"
                                     + KnownHosts.name(host.address(), host.port()) + "') and add the new key")
-                    .detail("; ", "otherwise somebody may be intercepting the connection");
+                    .withDetail("; ", "otherwise somebody may be intercepting the connection");
         }
         unknown = key;
         return unknownAccepted ? null : unknown(key);
     }
 
-    private Statement unknown(HostKey key) {
+    private Diagnostic unknown(HostKey key) {
         // With the port, for hosts behind one address; a shell would take brackets for a pattern.
         var pinned = KnownHosts.name(host.address(), host.port()).replaceFirst("^\\[([^:]*)]", "$1");
         var file = files.stream()
@@ -172,13 +175,13 @@ final class HostKeyCheck implements HostKeyVerifier {
                 .filter(name -> !name.matches("(?i)[/\\\\]dev[/\\\\]null|nul"))
                 .findFirst()
                 .orElse("FILE, and name that file with " + Remedy.KNOWN_HOSTS.in(wording));
-        return Statement.of("the host key " + key + " is not known")
-                .detail(
+        return Diagnostics.of("the host key " + key + " is not known")
+                .withDetail(
                         ". ",
                         "Compare the key with what ssh-keygen -lf /etc/ssh/ssh_host_"
                                 + key.type().replaceAll("^ssh-|-sha2.*$", "")
                                 + "_key.pub prints on the host's own console")
-                .detail(
+                .withDetail(
                         ". ",
                         "Then pin the key ("
                                 + Remedy.PIN.in(wording, pinned, key.fingerprint())

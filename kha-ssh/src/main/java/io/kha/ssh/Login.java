@@ -1,9 +1,10 @@
 package io.kha.ssh;
 
+import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.shell.BackgroundThreads;
+import io.kha.internal.util.Diagnostics;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import java.io.IOException;
@@ -99,22 +100,22 @@ final class Login {
         var system = Remedy.SYSTEM_SSH.in(settings.wording);
         if (client.getUserAuth().hadPartialSuccess()) {
             return refused(
-                    Statement.of("sshd wants a second factor from user " + settings.user + " ("
+                    Diagnostics.of("sshd wants a second factor from user " + settings.user + " ("
                                     + String.join(", ", takes) + ")")
-                            .detail(": ", "use the system's ssh, which can ask for it, with " + system),
+                            .withDetail(": ", "use the system's ssh, which can ask for it, with " + system),
                     e);
         }
         return refused(
-                Statement.of("refused user " + settings.user + " with " + String.join(" and ", means.names()))
-                        .detail(": ", inner.equals(e) ? "" : message)
-                        .detail("; ", takes.isEmpty() ? "" : "sshd takes " + String.join(", ", takes))
-                        .aside(
+                Diagnostics.of("refused user " + settings.user + " with " + String.join(" and ", means.names()))
+                        .withDetail(": ", inner.equals(e) ? "" : message)
+                        .withDetail("; ", takes.isEmpty() ? "" : "sshd takes " + String.join(", ", takes))
+                        .withAside(
                                 settings.agent != null && saysNo(inner)
                                         ? "each key of the agent counts for MaxAuthTries: name the right key with "
                                                 + Remedy.KEY.in(settings.wording)
                                         : "check that the key is in the user's ~/.ssh/authorized_keys there, and that the user may log in")
-                        .detail(". Also, ", String.join("; ", means.passedOver()))
-                        .detail(". ", "If ssh can log in, use " + system),
+                        .withDetail(". Also, ", String.join("; ", means.passedOver()))
+                        .withDetail(". ", "If ssh can log in, use " + system),
                 e);
     }
 
@@ -149,7 +150,7 @@ final class Login {
         return new TransportException(Kind.AUTHENTICATION, host.name(), why);
     }
 
-    private TransportException refused(Statement why, Exception cause) {
-        return new TransportException(Kind.AUTHENTICATION, why.at(host.name()), cause);
+    private TransportException refused(Diagnostic why, Exception cause) {
+        return new TransportException(Kind.AUTHENTICATION, why.as(Diagnostic.Severity.ERROR, host.name()), cause);
     }
 }

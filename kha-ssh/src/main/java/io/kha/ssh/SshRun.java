@@ -1,9 +1,10 @@
 package io.kha.ssh;
 
+import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.shell.Words;
+import io.kha.internal.util.Diagnostics;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import java.io.IOException;
@@ -149,16 +150,16 @@ record SshRun(Process process, SshArguments arguments, boolean succeeded, String
         };
         var unused = ConfiguredLogins.unusedLine(login.hostLines, host, arguments.alias());
         var what = unknownHost()
-                .map(name -> Statement.of("the host key of " + name + " is unknown")
-                        .detail(
+                .map(name -> Diagnostics.of("the host key of " + name + " is unknown")
+                        .withDetail(
                                 ": ",
                                 Remedy.HOST_KEYS.in(login.wording)
                                         + " lists the fingerprints of nodes, and ssh itself shows that of a bastion"))
-                .orElse(Statement.of(headline(kind))
-                        .detail(". ", said.substring(Math.max(0, said.length() - MOST_SHOWN))))
-                .aside(advice)
-                .detail(". Also, ", unused.orElse(""));
-        return new TransportException(kind, what.at(host.name()), null);
+                .orElse(Diagnostics.of(headline(kind))
+                        .withDetail(". ", said.substring(Math.max(0, said.length() - MOST_SHOWN))))
+                .withAside(advice)
+                .withDetail(". Also, ", unused.orElse(""));
+        return new TransportException(kind, what.as(Diagnostic.Severity.ERROR, host.name()), null);
     }
 
     private String headline(Kind kind) {

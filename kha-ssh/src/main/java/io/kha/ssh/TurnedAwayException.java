@@ -1,6 +1,6 @@
 package io.kha.ssh;
 
-import io.kha.internal.remedy.Statement;
+import io.kha.Diagnostic;
 import io.kha.transport.TransportException;
 
 /** A host took a connection and ended it before anything was said. Another try may succeed, and sooner is not better. */
@@ -10,11 +10,10 @@ final class TurnedAwayException extends TransportException {
     TurnedAwayException(String host, String where, Throwable cause) {
         super(
                 Kind.UNREACHABLE,
-                Statement.of(where + " closed the connection before sshd's greeting")
-                        .detail(
+                Diagnostic.error(host, where + " closed the connection before sshd's greeting", "")
+                        .withDetail(
                                 ". ",
-                                "The likely cause is too many connections at once (MaxStartups in sshd_config), or a temporary block after failed authentication (PerSourcePenalties)")
-                        .at(host),
+                                "The likely cause is too many connections at once (MaxStartups in sshd_config), or a temporary block after failed authentication (PerSourcePenalties)"),
                 cause);
     }
 }

@@ -330,7 +330,7 @@ class FollowedRemediesTest {
                 .flatMap(fix -> fix.actions().stream())
                 .filter(it -> List.of(Fix.Action.CALL, Fix.Action.EDIT).contains(it.kind()))
                 .forEach(it -> actions.add(new CrossingAdvice(it).name()));
-        var edit = Pattern.compile("Help\\s*\\.(set|remove)\\(\\s*\"?([^\",)]*)");
+        var edit = Pattern.compile("Remedies\\s*\\.(set|remove)\\(\\s*\"?([^\",)]*)");
         for (var module : List.of("kha-core", "kha-k8s")) {
             try (var files = Files.walk(Path.of("..", module, "src/main/java"))) {
                 for (var file : files.filter(Files::isRegularFile).toList()) {

@@ -5,7 +5,6 @@ import io.kha.ContainerRuntime;
 import io.kha.Diagnostic;
 import io.kha.HttpProxy;
 import io.kha.Secret;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.LoginFiles;
 import io.kha.internal.render.ProxyFiles;
@@ -42,19 +41,21 @@ public final class FoundAccess {
                 ? LoginFiles.inDocker(text(master, DOCKER))
                 : LoginFiles.inContainerd(text(master, CONTAINERD));
         if (proxy.isEmpty() && master.get(PROXY).exists()) {
-            warnings.accept(Statement.of(PROXY.path() + " differs from what kha writes")
-                    .detail(", ", "so the definition has no proxy and an apply removes the file")
-                    .warning(master.host().name(), "add system.proxy to the definition"));
+            warnings.accept(Diagnostic.warning(
+                            master.host().name(),
+                            PROXY.path() + " differs from what kha writes",
+                            "add system.proxy to the definition")
+                    .withDetail(", ", "so the definition has no proxy and an apply removes the file"));
         }
         var passwords = new ArrayList<String>();
         proxy.flatMap(HttpProxy::user).ifPresent(user -> passwords.add(user + " at the proxy"));
         logins.forEach((registry, login) -> passwords.add(login.user() + " at " + registry));
         if (!passwords.isEmpty()) {
-            warnings.accept(Statement.of("the definition refers to the passwords of these users as secrets")
-                    .detail(": ", String.join(", ", passwords))
-                    .warning(
+            warnings.accept(Diagnostic.warning(
                             master.host().name(),
-                            "for a definition in YAML, write each password into the file that the definition names"));
+                            "the definition refers to the passwords of these users as secrets",
+                            "for a definition in YAML, write each password into the file that the definition names")
+                    .withDetail(": ", String.join(", ", passwords)));
         }
         return found.with(c -> {
             proxy.ifPresent(known -> c.system(s -> s.proxy(known)));

@@ -9,7 +9,6 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Installed;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.TakenOver;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Corefile;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
@@ -89,13 +88,12 @@ public final class FoundAddons {
     public static Cluster added(Cluster cluster, Seen api, Consumer<Diagnostic> warnings) {
         var names = names(api, true);
         if (!names.isEmpty()) {
-            warnings.accept(
-                    Statement.of("kha cannot read back the add-ons that it has installed")
-                            .detail(", ", "so the definition neither changes nor removes them")
-                            .detail(": ", String.join(", ", names))
-                            .warning(
-                                    "addons.keep",
-                                    "to change one of these add-ons, define it under the same name and remove it from keep (an add-on that is only removed from keep is uninstalled)"));
+            warnings.accept(Diagnostic.warning(
+                            "addons.keep",
+                            "kha cannot read back the add-ons that it has installed",
+                            "to change one of these add-ons, define it under the same name and remove it from keep (an add-on that is only removed from keep is uninstalled)")
+                    .withDetail(", ", "so the definition neither changes nor removes them")
+                    .withDetail(": ", String.join(", ", names)));
         }
         return cluster.with(c ->
                 c.addons(cluster.addons().keep(names.toArray(String[]::new))).dns(_ -> dns(api)));

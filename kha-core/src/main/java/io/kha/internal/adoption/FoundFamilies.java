@@ -3,7 +3,6 @@ package io.kha.internal.adoption;
 import io.kha.Diagnostic;
 import io.kha.DualStack;
 import io.kha.ErrorCode;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Shown;
 import java.util.List;
@@ -34,20 +33,23 @@ record FoundFamilies(List<String> pods, List<String> services, List<JsonNode> no
             return List.of();
         }
         if (pods.size() != 2 || services.size() != 2 || !families(pods).equals(families(services))) {
-            return List.of(Statement.of("the pod network is " + Shown.plain(String.join(",", pods))
-                            + " and the service network is " + Shown.plain(String.join(",", services)))
-                    .detail(", ", "but kha needs both to have the same IP families in the same order")
-                    .error(ErrorCode.UNSUPPORTED, "kubeadm-config", "keep managing this cluster with kubeadm"));
+            return List.of(Diagnostic.error(
+                            "kubeadm-config",
+                            "the pod network is " + Shown.plain(String.join(",", pods)) + " and the service network is "
+                                    + Shown.plain(String.join(",", services)),
+                            "keep managing this cluster with kubeadm")
+                    .withDetail(", ", "but kha needs both to have the same IP families in the same order")
+                    .withCode(ErrorCode.UNSUPPORTED));
         }
         var order = pods.getFirst().contains(":") ? "IPV6,IPV4" : "IPV4,IPV6";
         return nodes.stream()
                 .filter(node -> !families(FoundCluster.addresses(node)).equals(families(pods)))
-                .map(node -> Statement.of("the node has the addresses " + FoundCluster.addresses(node))
-                        .detail(", ", "but needs one of each IP family, in the order of the networks")
-                        .error(
-                                ErrorCode.UNSUPPORTED,
+                .map(node -> Diagnostic.error(
                                 FoundCluster.host(node).name(),
-                                "give its kubelet the flag node-ip=" + order + " with the host's addresses"))
+                                "the node has the addresses " + FoundCluster.addresses(node),
+                                "give its kubelet the flag node-ip=" + order + " with the host's addresses")
+                        .withDetail(", ", "but needs one of each IP family, in the order of the networks")
+                        .withCode(ErrorCode.UNSUPPORTED))
                 .toList();
     }
 

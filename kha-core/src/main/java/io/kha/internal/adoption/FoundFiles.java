@@ -9,7 +9,6 @@ import io.kha.Hardening;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Oidc;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ApiserverProxy;
 import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
@@ -112,9 +111,11 @@ public final class FoundFiles {
         // Twice, because a flag such as audit-policy-file makes kha leave out others.
         var cluster = withMissingFlags(withMissingFlags(bare));
         if (!secret.isEmpty()) {
-            warnings.accept(Statement.of("the definition refers to these files as secrets")
-                    .detail(": ", String.join(", ", secret))
-                    .warning(master.host().name(), "keep their copies beside the definition out of version control"));
+            warnings.accept(Diagnostic.warning(
+                            master.host().name(),
+                            "the definition refers to these files as secrets",
+                            "keep their copies beside the definition out of version control")
+                    .withDetail(": ", String.join(", ", secret)));
         }
         return cluster;
     }

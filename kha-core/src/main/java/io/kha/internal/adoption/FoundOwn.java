@@ -9,7 +9,6 @@ import io.kha.ExistingEtcd;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.Secret;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.EtcdArguments;
@@ -71,8 +70,10 @@ public final class FoundOwn {
             return found.with(
                     c -> c.kubeadm(_ -> kubeadm.encryptSecrets(names.getFirst().equals(EncryptionConfig.OWN))));
         }
-        warnings.accept(Statement.of("the definition refers to the cluster's encryption keys as secrets")
-                .warning(master.host().name(), "keep their copies beside the definition out of version control"));
+        warnings.accept(Diagnostic.warning(
+                master.host().name(),
+                "the definition refers to the cluster's encryption keys as secrets",
+                "keep their copies beside the definition out of version control"));
         return found.with(c -> c.kubeadm(
                 _ -> kubeadm.encryptionKeys(keys.stream().map(Secret::of).toArray(Secret[]::new))));
     }

@@ -12,7 +12,6 @@ import io.kha.Taint;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Lists;
@@ -81,14 +80,12 @@ public final class FoundPools {
         } catch (InvalidClusterException e) {
             e.problems().stream()
                     .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR)
-                    .forEach(
-                            problem -> warn.accept(
-                                    Statement.of("the nodes' labels and taints are not in the definition")
-                                            .detail(", ", "because the node pools for them would be invalid")
-                                            .detail(": ", problem.what())
-                                            .warning(
-                                                    "pools",
-                                                    "define the pools yourself (until then, the nodes keep their labels and taints)")));
+                    .forEach(problem -> warn.accept(Diagnostic.warning(
+                                    "pools",
+                                    "the nodes' labels and taints are not in the definition",
+                                    "define the pools yourself (until then, the nodes keep their labels and taints)")
+                            .withDetail(", ", "because the node pools for them would be invalid")
+                            .withDetail(": ", problem.what())));
             return plain;
         }
     }

@@ -10,12 +10,12 @@ import io.kha.Kubeadm.Component;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.LeafCheck;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.CloudFlags;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.KubeadmValidity;
 import io.kha.internal.render.PoolKubelet;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
@@ -49,7 +49,7 @@ public final class Losses {
         losses.settings();
         losses.drift(() -> losses.warn(
                 "nodes",
-                Statement.of("these kubelets have another version than the control plane"),
+                Diagnostics.of("these kubelets have another version than the control plane"),
                 Obstacles.otherKubelets(found).entrySet().stream()
                         .map(it -> it.getKey() + " (" + it.getValue() + ")")
                         .toList(),
@@ -74,10 +74,11 @@ public final class Losses {
         all.subList(first, all.size()).replaceAll(it -> it.withCode(ErrorCode.DRIFT));
     }
 
-    private void warn(String where, Statement what, List<String> names, String remedy) {
+    private void warn(String where, Diagnostic what, List<String> names, String remedy) {
         if (!names.isEmpty()) {
-            var listed = Statement.of(what.headline()).detail(": ", String.join(", ", names));
-            all.add(listed.detail(". ", String.join(". ", what.details())).warning(where, remedy));
+            all.add(Diagnostic.warning(where, what.headline(), remedy)
+                    .withDetail(": ", String.join(", ", names))
+                    .withDetail(". ", String.join(". ", what.details())));
         }
     }
 
@@ -100,14 +101,14 @@ public final class Losses {
         Lists.grouped(owners.keySet(), name -> owners.getOrDefault(name, List.of()))
                 .forEach((hosts, names) -> warn(
                         "nodes",
-                        Statement.of("these settings of " + Lists.few(hosts) + " are not in the definition")
-                                .detail(". ", "They stay there, and new hosts do not get them"),
+                        Diagnostics.of("these settings of " + Lists.few(hosts) + " are not in the definition")
+                                .withDetail(". ", "They stay there, and new hosts do not get them"),
                         names,
                         "set them on each new host that needs them; the plan that adds one names them again"));
         warn(
                 "nodes",
-                Statement.of("containerd's configuration has no config_path on these hosts")
-                        .detail(". ", "It may ignore the mirrors in certs.d"),
+                Diagnostics.of("containerd's configuration has no config_path on these hosts")
+                        .withDetail(". ", "It may ignore the mirrors in certs.d"),
                 names(
                         nodes,
                         node -> !cluster.images().mirrors().isEmpty()
@@ -134,22 +135,22 @@ public final class Losses {
         }
         warn(
                 "kubeadm-config",
-                Statement.of("these settings are not in the definition")
-                        .detail(". ", "They are lost when kha changes a setting of the cluster"),
+                Diagnostics.of("these settings are not in the definition")
+                        .withDetail(". ", "They are lost when kha changes a setting of the cluster"),
                 lost,
                 "do without them, or keep the definition's settings as they are");
         warn(
                 "masters",
-                Statement.of("these volumes and flags name files that kha does not send to new masters"),
+                Diagnostics.of("these volumes and flags name files that kha does not send to new masters"),
                 files(),
                 "keep copies, and give them to a new master before it joins");
         if (asText(found.settings().path("controlPlaneEndpoint")).isEmpty()
                 && cluster.masters().size() == 1) {
             all.add(
-                    Statement.of("the cluster has no controlPlaneEndpoint, so all nodes depend on its only master")
-                            .warning(
-                                    "kubeadm-config",
-                                    "for high availability, add two masters and an endpoint (a VIP, node proxies or your own load balancer) to the definition. One apply does the rest"));
+                    Diagnostic.warning(
+                            "kubeadm-config",
+                            "the cluster has no controlPlaneEndpoint, so all nodes depend on its only master",
+                            "for high availability, add two masters and an endpoint (a VIP, node proxies or your own load balancer) to the definition. One apply does the rest"));
         }
     }
 
@@ -157,29 +158,29 @@ public final class Losses {
     private void installers(List<NodeFiles> nodes) {
         warn(
                 "nodes",
-                Statement.of("another installer's unit starts the kubelet, so kha refuses upgrades there"),
+                Diagnostics.of("another installer's unit starts the kubelet, so kha refuses upgrades there"),
                 names(nodes, node -> !node.takesKhasPrograms() && !new ForeignKubelet(node.seen()).isConvertible()),
                 "before an upgrade or a change of the kubelets' settings, " + NodeFiles.HAND_OVER);
         warn(
                 "nodes",
-                Statement.of("kha does not give kubeadm the patches in " + NodeFiles.PATCHES.path() + " on these hosts")
-                        .detail(". ", "The next upgrade or change of settings reverts them"),
+                Diagnostics.of("kha does not give kubeadm the patches in " + NodeFiles.PATCHES.path()
+                                + " on these hosts")
+                        .withDetail(". ", "The next upgrade or change of settings reverts them"),
                 names(nodes, node -> node.seen().get(NodeFiles.PATCHES).exists()),
                 "after the adoption, put what should stay into kubeadm.patches, and apply that first");
         warn(
                 "workers",
-                Statement.of(
+                Diagnostics.of(
                         "a machine-controller creates and replaces these nodes, so they are not in the definition"),
                 found.machines(),
                 "upgrade them by their MachineDeployments, after the control plane");
         if (found.kubelet().path("serverTLSBootstrap").asBoolean(false)) {
-            all.add(
-                    Statement.of("the kubelets request their serving certificates (serverTLSBootstrap)")
-                            .detail(". ", "kha does not approve these CSRs")
-                            .detail(". ", "Without a certificate, `kubectl logs` and `kubectl exec` fail")
-                            .warning(
-                                    "kubelet-config",
-                                    "run an approver in the cluster, or use `kubectl certificate approve` after each join and before a certificate expires"));
+            all.add(Diagnostic.warning(
+                            "kubelet-config",
+                            "the kubelets request their serving certificates (serverTLSBootstrap)",
+                            "run an approver in the cluster, or use `kubectl certificate approve` after each join and before a certificate expires")
+                    .withDetail(". ", "kha does not approve these CSRs")
+                    .withDetail(". ", "Without a certificate, `kubectl logs` and `kubectl exec` fail"));
         }
     }
 
@@ -216,8 +217,8 @@ public final class Losses {
         var flags = Documents.differences(own, settings.kubeletArgs());
         warn(
                 name,
-                Statement.of("these flags of the kubelet are not in the definition")
-                        .detail(". ", "They are lost when the host rejoins"),
+                Diagnostics.of("these flags of the kubelet are not in the definition")
+                        .withDetail(". ", "They are lost when the host rejoins"),
                 flags.stream()
                         .filter(flag -> !extra.containsKey(flag))
                         .filter(flag -> !flag.equals(PoolKubelet.TAINTS)
@@ -239,8 +240,8 @@ public final class Losses {
                 .forEach(each -> each.keySet().removeAll(node.poolFields().keySet()));
         warn(
                 name,
-                Statement.of(NodeFiles.KUBELET_PATH + " differs from the ConfigMap kubelet-config")
-                        .detail(". ", "The next upgrade or change of settings reverts the difference"),
+                Diagnostics.of(NodeFiles.KUBELET_PATH + " differs from the ConfigMap kubelet-config")
+                        .withDetail(". ", "The next upgrade or change of settings reverts the difference"),
                 Documents.differences(Given.tree(name, fields), Given.tree(name, kept)),
                 "after the adoption, put what should stay into kubeadm.kubelet or a pool; a plan that would lose it says so");
     }
@@ -253,8 +254,8 @@ public final class Losses {
                     told.contains(edit + " in " + StaticPod.file(program).path()));
             warn(
                     master.host().name(),
-                    Statement.of("these edits in the manifest of " + program + " are not in the definition")
-                            .detail(". ", "They stay on this host until an upgrade or a change of settings"),
+                    Diagnostics.of("these edits in the manifest of " + program + " are not in the definition")
+                            .withDetail(". ", "They stay on this host until an upgrade or a change of settings"),
                     edits,
                     "after the first apply, verify tells how to keep each");
         }
@@ -264,14 +265,16 @@ public final class Losses {
         try {
             warn(
                     master.host().name(),
-                    Statement.of("these names are only in the apiserver's certificate")
-                            .detail(". ", "They are lost when it is regenerated"),
+                    Diagnostics.of("these names are only in the apiserver's certificate")
+                            .withDetail(". ", "They are lost when it is regenerated"),
                     InForce.furtherNames(LeafCheck.names(master.get(InForce.CERTIFICATE)), cluster),
                     "to give them to all masters, add them to kubeadm.certSans");
         } catch (BadPemException e) {
-            all.add(Statement.of("the names in " + InForce.CERTIFICATE.path() + " are unknown")
-                    .detail(": ", String.valueOf(e.getMessage()))
-                    .warning(master.host().name(), "check the file on the host"));
+            all.add(Diagnostic.warning(
+                            master.host().name(),
+                            "the names in " + InForce.CERTIFICATE.path() + " are unknown",
+                            "check the file on the host")
+                    .withDetail(": ", String.valueOf(e.getMessage())));
         }
     }
 }

@@ -4,7 +4,6 @@ import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Cluster;
 import io.kha.Diagnostic;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.Templates;
 import io.kha.internal.util.Lists;
@@ -115,18 +114,20 @@ public final class Neighbours {
                 .map(it -> String.join(" and ", it.getKey()) + " on " + Lists.few(names(it.getValue().stream())))
                 .toList();
         if (!found.isEmpty()) {
-            all.add(Statement.of("kha keeps these static pods, but does not put them on new hosts")
-                    .detail(": ", String.join("; ", found))
-                    .warning(
+            all.add(Diagnostic.warning(
                             "nodes",
-                            "copy their manifests, and the files that they mount, to each host that needs them"));
+                            "kha keeps these static pods, but does not put them on new hosts",
+                            "copy their manifests, and the files that they mount, to each host that needs them")
+                    .withDetail(": ", String.join("; ", found)));
         }
         var keeping = names(
                 nodes.stream().filter(node -> !of(node.seen()).withSuperAdmin().isEmpty()));
         if (!keeping.isEmpty()) {
-            all.add(Statement.of("kha keeps and renews super-admin.conf, because a static pod mounts it")
-                    .detail(". ", "The file's credentials bypass RBAC")
-                    .warning(Lists.few(keeping), "let the pod mount admin.conf, then delete the file"));
+            all.add(Diagnostic.warning(
+                            Lists.few(keeping),
+                            "kha keeps and renews super-admin.conf, because a static pod mounts it",
+                            "let the pod mount admin.conf, then delete the file")
+                    .withDetail(". ", "The file's credentials bypass RBAC"));
         }
         return all;
     }

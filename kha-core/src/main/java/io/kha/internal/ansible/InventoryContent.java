@@ -4,7 +4,6 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Shown;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -31,11 +30,11 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
         try {
             content.fill(InventoryFiles.read(file, problems), problems);
         } catch (Limits.Exceeded e) {
-            problems.add(Statement.of(String.valueOf(e.getMessage()))
-                    .error(
-                            ErrorCode.INVALID_DEFINITION,
+            problems.add(Diagnostic.error(
                             content.where,
-                            "give kha an inventory with only this cluster's hosts and variables"));
+                            String.valueOf(e.getMessage()),
+                            "give kha an inventory with only this cluster's hosts and variables")
+                    .withCode(ErrorCode.INVALID_DEFINITION));
         }
         return content;
     }
@@ -47,9 +46,10 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
     private void fill(Groups read, List<Diagnostic> problems) {
         var circles = read.circles();
         if (!circles.isEmpty()) {
-            problems.add(Statement.of("these groups contain each other")
-                    .detail(": ", shown(circles))
-                    .error(ErrorCode.INVALID_DEFINITION, where, "remove one of them from the other's children"));
+            problems.add(Diagnostic.error(
+                            where, "these groups contain each other", "remove one of them from the other's children")
+                    .withDetail(": ", shown(circles))
+                    .withCode(ErrorCode.INVALID_DEFINITION));
             return;
         }
         var hosts = new LinkedHashMap<String, InventoryHost>();
@@ -60,25 +60,29 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
                         read.members(List.of(name)).stream().map(hosts::get).toList()));
         if (hosts.isEmpty()
                 && problems.stream().noneMatch(problem -> problem.severity() == Diagnostic.Severity.ERROR)) {
-            problems.add(Statement.of("the inventory has no host")
-                    .error(ErrorCode.INVALID_DEFINITION, where, "name the file that lists the hosts"));
+            problems.add(Diagnostic.error(where, "the inventory has no host", "name the file that lists the hosts")
+                    .withCode(ErrorCode.INVALID_DEFINITION));
         }
         var unreadable = new TreeMap<String, Set<String>>();
         hosts().forEach(each -> each.unreadable()
                 .forEach(name -> unreadable
                         .computeIfAbsent(name, _ -> new TreeSet<>())
                         .add(each.host().name())));
-        unreadable.forEach((name, names) -> problems.add(Statement.of(name + " is not imported")
-                .detail(". ", "Its value is a template, is encrypted, or has an unexpected format for " + shown(names))
-                .warning(where, "write a literal value in the inventory; or add the setting to the definition")));
+        unreadable.forEach((name, names) -> problems.add(Diagnostic.warning(
+                        where,
+                        name + " is not imported",
+                        "write a literal value in the inventory; or add the setting to the definition")
+                .withDetail(
+                        ". ",
+                        "Its value is a template, is encrypted, or has an unexpected format for " + shown(names))));
         var empty = groups.keySet().stream()
                 .filter(name -> groups.getOrDefault(name, List.of()).isEmpty()
                         && !read.group(name).inline.isEmpty())
                 .toList();
         if (!empty.isEmpty()) {
-            problems.add(Statement.of("these groups have variables, but no host")
-                    .detail(": ", shown(empty))
-                    .warning(where, "check how their names are spelled"));
+            problems.add(Diagnostic.warning(
+                            where, "these groups have variables, but no host", "check how their names are spelled")
+                    .withDetail(": ", shown(empty)));
         }
     }
 
@@ -89,13 +93,13 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
                 .collect(Collectors.groupingBy(name -> name.startsWith("ansible_"), TreeMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
-                .map(ofLogin -> Statement.of("kha does not import these variables")
-                        .detail(": ", shown(ofLogin.getValue()))
-                        .warning(
+                .map(ofLogin -> Diagnostic.warning(
                                 where,
+                                "kha does not import these variables",
                                 ofLogin.getKey()
                                         ? Remedy.PASSWORDS_AND_JUMPS.in(wording) + ", if you need them"
-                                        : "add the settings that the cluster needs to its definition"))
+                                        : "add the settings that the cluster needs to its definition")
+                        .withDetail(": ", shown(ofLogin.getValue())))
                 .toList();
     }
 

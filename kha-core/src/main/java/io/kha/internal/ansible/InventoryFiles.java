@@ -2,7 +2,6 @@ package io.kha.internal.ansible;
 
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.LocalPaths;
@@ -111,7 +110,7 @@ final class InventoryFiles {
 
     private void error(Object where, String what, String remedy) {
         limits.errors.add(1);
-        problems.add(Statement.of(what).error(ErrorCode.INVALID_DEFINITION, where.toString(), remedy));
+        problems.add(Diagnostic.error(where.toString(), what, remedy).withCode(ErrorCode.INVALID_DEFINITION));
     }
 
     private Optional<String> text(boolean listsHosts) {
@@ -135,10 +134,10 @@ final class InventoryFiles {
             return Optional.empty();
         }
         if (text.startsWith("$ANSIBLE_VAULT")) {
-            problems.add(Statement.of("the file is encrypted, so its variables are not imported")
-                    .warning(
-                            file.toString(),
-                            "give kha a decrypted copy if the file sets host addresses or SSH settings"));
+            problems.add(Diagnostic.warning(
+                    file.toString(),
+                    "the file is encrypted, so its variables are not imported",
+                    "give kha a decrypted copy if the file sets host addresses or SSH settings"));
             return Optional.empty();
         }
         return Optional.of(text);
@@ -260,9 +259,11 @@ final class InventoryFiles {
             }
         }
         if (!undefined.isEmpty()) {
-            problems.add(Statement.of("Ansible refuses children that have no section")
-                    .detail(". ", "kha treats these child groups as empty: " + InventoryContent.shown(undefined))
-                    .warning(file.toString(), "check how their names are spelled"));
+            problems.add(Diagnostic.warning(
+                            file.toString(),
+                            "Ansible refuses children that have no section",
+                            "check how their names are spelled")
+                    .withDetail(". ", "kha treats these child groups as empty: " + InventoryContent.shown(undefined)));
         }
     }
 

@@ -7,7 +7,6 @@ import io.kha.ErrorCode;
 import io.kha.Pool;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
@@ -102,18 +101,19 @@ public record InventoryRoles(InventoryContent content, Map<Role, List<String>> n
         for (var role : Role.values()) {
             for (var group : groups(role)) {
                 if (members(group).isEmpty()) {
-                    problems.add(Statement.of("no host is in a group " + Shown.quoted(group))
-                            .error(
-                                    ErrorCode.INVALID_DEFINITION,
+                    problems.add(Diagnostic.error(
                                     content.where(),
-                                    "choose the " + role + " from one of these groups: " + shown(filledGroups())));
+                                    "no host is in a group " + Shown.quoted(group),
+                                    "choose the " + role + " from one of these groups: " + shown(filledGroups()))
+                            .withCode(ErrorCode.INVALID_DEFINITION));
                 } else if (!named.containsKey(role) && role.isGeneric(group)) {
-                    problems.add(Statement.of("kha guessed that the group " + group + " has the " + role)
-                            .detail(". ", "The group's name is generic, and its hosts are: " + names(members(group)))
-                            .warning(
+                    problems.add(Diagnostic.warning(
                                     content.where(),
+                                    "kha guessed that the group " + group + " has the " + role,
                                     "check that these are the right hosts; or name the groups: "
-                                            + Remedy.INVENTORY_GROUPS.in(wording)));
+                                            + Remedy.INVENTORY_GROUPS.in(wording))
+                            .withDetail(
+                                    ". ", "The group's name is generic, and its hosts are: " + names(members(group))));
                 }
             }
         }
@@ -121,12 +121,11 @@ public record InventoryRoles(InventoryContent content, Map<Role, List<String>> n
         var without =
                 content.hosts().stream().filter(each -> !placed.contains(each)).toList();
         if (!without.isEmpty()) {
-            problems.add(Statement.of("these hosts are in no group of masters, workers or etcd")
-                    .detail(": ", names(without))
-                    .warning(
+            problems.add(Diagnostic.warning(
                             content.where(),
-                            "if they belong to the cluster, name their groups: "
-                                    + Remedy.INVENTORY_GROUPS.in(wording)));
+                            "these hosts are in no group of masters, workers or etcd",
+                            "if they belong to the cluster, name their groups: " + Remedy.INVENTORY_GROUPS.in(wording))
+                    .withDetail(": ", names(without)));
         }
         return problems;
     }
@@ -134,12 +133,12 @@ public record InventoryRoles(InventoryContent content, Map<Role, List<String>> n
     /** An error if no group gives masters. */
     public List<Diagnostic> lackOfMasters(Wording wording) {
         return masters().isEmpty()
-                ? List.of(Statement.of("kha cannot tell which of these groups has the masters")
-                        .detail(": ", shown(filledGroups()))
-                        .error(
-                                ErrorCode.INVALID_DEFINITION,
+                ? List.of(Diagnostic.error(
                                 content.where(),
-                                "name the groups: " + Remedy.INVENTORY_GROUPS.in(wording)))
+                                "kha cannot tell which of these groups has the masters",
+                                "name the groups: " + Remedy.INVENTORY_GROUPS.in(wording))
+                        .withDetail(": ", shown(filledGroups()))
+                        .withCode(ErrorCode.INVALID_DEFINITION))
                 : List.of();
     }
 

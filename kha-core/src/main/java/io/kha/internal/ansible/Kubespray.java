@@ -5,7 +5,6 @@ import io.kha.Cni;
 import io.kha.Diagnostic;
 import io.kha.InvalidClusterException;
 import io.kha.internal.model.NetworkChart;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YesNo;
@@ -110,9 +109,10 @@ public final class Kubespray {
         var cluster = with.apply(taken);
         NetworkChart.named(cluster.network())
                 .filter(chart -> taken.containsKey(PLUGIN) && !taken.containsKey(chart + "_version"))
-                .ifPresent(chart -> warnings.add(Statement.of(
-                                "kha chose release " + chart.example() + " of " + chart + ", with its default settings")
-                        .warning(where, "check that it supports Kubernetes " + cluster.kubernetes())));
+                .ifPresent(chart -> warnings.add(Diagnostic.warning(
+                        where,
+                        "kha chose release " + chart.example() + " of " + chart + ", with its default settings",
+                        "check that it supports Kubernetes " + cluster.kubernetes())));
         return cluster;
     }
 
@@ -142,9 +142,9 @@ public final class Kubespray {
 
     private void leaveOut(String name, String why, String remedy) {
         var value = taken.remove(name);
-        warnings.add(Statement.of(name + (value == null ? "" : " " + Shown.quoted(value)) + " is not imported")
-                .detail(": ", why)
-                .warning(where, remedy));
+        warnings.add(Diagnostic.warning(
+                        where, name + (value == null ? "" : " " + Shown.quoted(value)) + " is not imported", remedy)
+                .withDetail(": ", why));
     }
 
     private static void set(Cluster.Builder cluster, Cni otherwise, Map<String, String> values) {

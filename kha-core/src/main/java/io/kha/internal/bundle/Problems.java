@@ -3,7 +3,6 @@ package io.kha.internal.bundle;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
-import io.kha.internal.remedy.Statement;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -34,6 +33,6 @@ final class Problems {
 
     static Diagnostic error(ErrorCode code, String head, String remedy, List<String> problems) {
         var details = problems.stream().distinct().flatMap(String::lines).toList();
-        return Statement.of(head).error(code, "", remedy).withText(head, details);
+        return Diagnostic.error("", head, remedy).withCode(code).withText(head, details);
     }
 }

@@ -11,7 +11,7 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.Artifacts;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.ReadErrors;
 import io.kha.internal.util.NameForms;
@@ -179,13 +179,13 @@ final class AddonCheck implements Check {
             findings.error(
                     "addons.helm",
                     "the cluster has a chart, but no Helm binary is given",
-                    Help.of(
+                    Remedies.of(
                             "download Helm for the masters from https://helm.sh, and name its file: ",
                             findings.edit(Remedy.HELM),
                             draft.version().map(Artifacts::existFor).orElse(true)
-                                    ? Help.alternative(
+                                    ? Remedies.alternative(
                                             "; ", "or let kha download it: ", findings.edit(Remedy.DOWNLOADS))
-                                    : Help.NONE));
+                                    : Remedies.NONE));
         }
         helm.filter(path -> isArchive(path) || !Architecture.all(path).stream().allMatch(Files::isRegularFile))
                 .ifPresent(path -> findings.missing(

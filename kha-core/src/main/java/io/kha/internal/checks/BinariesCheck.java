@@ -7,7 +7,7 @@ import io.kha.Programs;
 import io.kha.Version;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.AcceptedSettings;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Shown;
 import io.kha.transport.Engine;
@@ -61,7 +61,7 @@ final class BinariesCheck implements Check {
             findings.error(
                     "binaries.packages",
                     "`binaries.packages` and `programs` both name a source for the Kubernetes binaries",
-                    Help.of("set ", findings.edit(Remedy.SET_PRESENT)).orAfter(", ", "or remove the packages"));
+                    Remedies.of("set ", findings.edit(Remedy.SET_PRESENT)).orAfter(", ", "or remove the packages"));
         }
         names.stream()
                 .filter(name -> !name.matches("[A-Za-z0-9][A-Za-z0-9+._-]{0,126}[A-Za-z0-9]"))
@@ -96,7 +96,7 @@ final class BinariesCheck implements Check {
             findings.error(
                     where,
                     "flanneld as a systemd unit needs the pod network flannel, with IPv4 and without custom container images",
-                    Help.of("set ", findings.edit(Remedy.SET_FLANNEL)));
+                    Remedies.of("set ", findings.edit(Remedy.SET_FLANNEL)));
         }
         findings.warning(
                 where,

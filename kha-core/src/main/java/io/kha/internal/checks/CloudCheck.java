@@ -5,10 +5,10 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.userfiles.ReadErrors;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
@@ -72,10 +72,10 @@ final class CloudCheck implements Check {
         if (!unnamed.isEmpty()) {
             findings.error(
                     WHERE,
-                    Statement.of(
+                    Diagnostics.of(
                                     "the cloud controller manager cannot find the machines of nodes that are named after their addresses")
-                            .detail(": ", String.join(", ", unnamed)),
-                    Help.of("give these hosts the names that their machines have in the cloud, or their ids: "
+                            .withDetail(": ", String.join(", ", unnamed)),
+                    Remedies.of("give these hosts the names that their machines have in the cloud, or their ids: "
                             + findings.syntax(Remedy.PROVIDER_ID)));
         }
     }

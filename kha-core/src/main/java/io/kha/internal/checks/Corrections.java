@@ -1,6 +1,6 @@
 package io.kha.internal.checks;
 
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.NameForms;
@@ -17,23 +17,24 @@ final class Corrections {
     private Corrections() {}
 
     /** For the address of a host, which people write as they do for {@code ssh} or {@code ip}. */
-    static Help host(String text, Findings findings) {
+    static Remedies host(String text, Findings findings) {
         var range = Ip.DASHED_RANGE.matcher(text);
         if (range.matches()) {
-            return Help.of("write a range as ", findings.syntax(Remedy.HOST_RANGE, range.replaceFirst("$1[$2:$3]")));
+            return Remedies.of(
+                    "write a range as ", findings.syntax(Remedy.HOST_RANGE, range.replaceFirst("$1[$2:$3]")));
         }
         var parts = PARTS.matcher(text);
         var address = !parts.matches() ? "" : parts.group(parts.group("six") == null ? "host" : "six");
         if (Ip.trouble(address).isPresent() && !(address.contains(".") && Ip.isDnsName(address))) {
-            return Help.of("use the host's IPv4 or IPv6 address, or its DNS name");
+            return Remedies.of("use the host's IPv4 or IPv6 address, or its DNS name");
         }
         var port = parts.group("port");
         var host = port == null
                 ? address
                 : findings.syntax(
                         Remedy.HOST_PORT, address, port, address.contains(":") ? '"' + address + '"' : address);
-        var user = Help.of(", and give the user ", findings.document ? "as " : "to ", findings.edit(Remedy.USER));
-        return Help.of("write ", host, user.when(parts.group("user") != null));
+        var user = Remedies.of(", and give the user ", findings.document ? "as " : "to ", findings.edit(Remedy.USER));
+        return Remedies.of("write ", host, user.when(parts.group("user") != null));
     }
 
     static String vip(String text) {

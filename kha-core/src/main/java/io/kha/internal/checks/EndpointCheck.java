@@ -8,7 +8,7 @@ import io.kha.Nginx;
 import io.kha.NodeProxy;
 import io.kha.Vip;
 import io.kha.internal.model.Draft;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.NameForms;
@@ -28,7 +28,7 @@ final class EndpointCheck implements Check {
                 findings.error(
                         "endpoint",
                         "several masters need a common address for the Kubernetes API",
-                        Help.of("set an endpoint, for example ", findings.edit(Remedy.SET_VIP))
+                        Remedies.of("set an endpoint, for example ", findings.edit(Remedy.SET_VIP))
                                 .orAfter(", ", "or in a cloud ", findings.edit(Remedy.NODE_PROXY)));
             }
             return;
@@ -104,7 +104,7 @@ final class EndpointCheck implements Check {
             findings.error(
                     "endpoint.nginx",
                     "nginx in a container needs Docker, but the runtime is containerd",
-                    Help.of("use ", findings.edit(Remedy.NGINX_PACKAGED)));
+                    Remedies.of("use ", findings.edit(Remedy.NGINX_PACKAGED)));
         }
         if (!nginx.image().equals(Nginx.IMAGE)
                 && draft.effectiveRuntime().filter(r -> !nginx.containers(r)).isPresent()) {

@@ -6,7 +6,7 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.EtcdFlags;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
@@ -86,7 +86,7 @@ final class EtcdCheck implements Check {
             findings.error(
                     "etcd",
                     "etcd in a container needs Docker, but the runtime is containerd",
-                    Help.of("use ", findings.edit(Remedy.ETCD_UNIT)));
+                    Remedies.of("use ", findings.edit(Remedy.ETCD_UNIT)));
         }
     }
 
@@ -117,7 +117,7 @@ final class EtcdCheck implements Check {
             findings.error(
                     "etcd.programs",
                     "etcd runs in containers, which use the binaries in their image",
-                    Help.of("remove `programs`", Help.remove("etcd.programs"))
+                    Remedies.of("remove `programs`", Remedies.remove("etcd.programs"))
                             .orAfter(", ", "or use ", findings.edit(Remedy.ETCD_UNIT)));
         } else if (!etcd.containers(runtime) && etcd.image().isPresent()) {
             findings.error(

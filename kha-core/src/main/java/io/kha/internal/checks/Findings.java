@@ -3,10 +3,10 @@ package io.kha.internal.checks;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Wording;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.userfiles.GivenManifest;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
@@ -38,20 +38,21 @@ final class Findings {
     }
 
     /** The same words, with the edit that they stand for. */
-    Help edit(Remedy setting, Object... arguments) {
+    Remedies edit(Remedy setting, Object... arguments) {
         return document ? setting.ofDocument(arguments) : setting.of(arguments);
     }
 
     void error(String where, String what, String remedy) {
-        error(where, what, Help.of(remedy));
+        error(where, what, Remedies.of(remedy));
     }
 
-    void error(String where, String what, Help help) {
-        problems.add(help.error(ErrorCode.INVALID_DEFINITION, wording, where, what));
+    void error(String where, String what, Remedies remedies) {
+        problems.add(remedies.error(ErrorCode.INVALID_DEFINITION, wording, where, what));
     }
 
-    void error(String where, Statement what, Help help) {
-        problems.add(help.to(what.error(ErrorCode.INVALID_DEFINITION, where, ""), wording));
+    void error(String where, Diagnostic what, Remedies remedies) {
+        problems.add(
+                remedies.to(what.as(Diagnostic.Severity.ERROR, where).withCode(ErrorCode.INVALID_DEFINITION), wording));
     }
 
     /** A file that an apply sends to hosts is missing or unusable. */
@@ -79,8 +80,8 @@ final class Findings {
 
     /** Adds the problems of files as problems of the setting that names the files. */
     void beneath(String where, Findings files) {
-        files.problems.forEach(p ->
-                problems.add(Statement.of(p).prefixed(p.where() + ": ").to(p).as(p.severity(), where)));
+        files.problems.forEach(
+                p -> problems.add(Diagnostics.prefixed(p.where() + ": ", p).as(p.severity(), where)));
     }
 
     void port(String where, int port) {

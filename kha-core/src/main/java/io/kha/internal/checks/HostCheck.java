@@ -4,7 +4,7 @@ import inet.ipaddr.IPAddress;
 import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.internal.model.Draft;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
@@ -36,7 +36,7 @@ final class HostCheck implements Check {
             findings.error(
                     "masters",
                     "no master is defined",
-                    Help.of("define one or, better, three: ", findings.edit(Remedy.MASTERS)));
+                    Remedies.of("define one or, better, three: ", findings.edit(Remedy.MASTERS)));
         }
         var all = new ArrayList<Named>();
         add(all, Role.MASTER, "masters", draft.masters());
@@ -188,9 +188,9 @@ final class HostCheck implements Check {
         }
     }
 
-    private static Help leave(Named listed, Findings findings) {
+    private static Remedies leave(Named listed, Findings findings) {
         var host = listed.host();
-        return Help.of("to remove that host, delete " + listed.where() + " and write this entry as "
+        return Remedies.of("to remove that host, delete " + listed.where() + " and write this entry as "
                 + findings.syntax(Remedy.HOST, Shown.plain(host.name()), Shown.plain(host.address())));
     }
 

@@ -5,10 +5,10 @@ import io.kha.SnapshotTimer;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.GateJob;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.userfiles.ReadErrors;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.Shown;
@@ -147,11 +147,11 @@ final class MaintenanceCheck implements Check {
             if (YesNo.declines(name)) {
                 findings.error(
                         "maintenance.hostUpdate",
-                        Statement.of(Shown.quoted(name) + " does not turn updates off")
-                                .detail(
+                        Diagnostics.of(Shown.quoted(name) + " does not turn updates off")
+                                .withDetail(
                                         ": ",
                                         "it would be used as the name of a new update of the hosts' operating system, so every host would be drained and updated"),
-                        Help.of("remove the " + findings.syntax(Remedy.SETTER) + " if you want no update"));
+                        Remedies.of("remove the " + findings.syntax(Remedy.SETTER) + " if you want no update"));
             } else if (!name.matches("[A-Za-z0-9][A-Za-z0-9 ._:-]{0,99}")) {
                 findings.error(
                         "maintenance.hostUpdate",

@@ -8,7 +8,7 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.model.PodSubnetPlaced;
 import io.kha.internal.model.PolicyController;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.ReadErrors;
 import io.kha.internal.util.Ip;
@@ -36,7 +36,7 @@ final class NetworkCheck implements Check {
             findings.error(
                     "network",
                     "no pod network is set",
-                    Help.of("set a network, for example ", findings.edit(Remedy.SET_FLANNEL)));
+                    Remedies.of("set a network, for example ", findings.edit(Remedy.SET_FLANNEL)));
         } else if (cni.name().equals("existing")) {
             if (!cni.equals(Cni.existing()) || draft.dualStack() != null || draft.binaries() != null) {
                 findings.error(
@@ -74,8 +74,8 @@ final class NetworkCheck implements Check {
             findings.error(
                     where,
                     Shown.quoted(text) + " is more than one network",
-                    Help.of(
-                            Help.manual("give one network here"),
+                    Remedies.of(
+                            Remedies.manual("give one network here"),
                             "; for both IPv4 and IPv6, set the second family with ",
                             findings.edit(Remedy.SET_DUAL_STACK)));
             return network;

@@ -4,7 +4,7 @@ import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.OwnUrls;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
@@ -130,10 +130,10 @@ public final class OwnAddresses implements Check {
                         findings.warning(path, what, "remove it, so that each host advertises its own");
                         return;
                     }
-                    var help = forAll(name, value.toString(), host.address())
-                            .map(all -> Help.of("to listen on all addresses, use " + all, Help.set(path, all)))
-                            .orElse(Help.of("remove the setting", Help.remove(path)));
-                    findings.error(path, what + ", and could not listen there", help);
+                    var remedy = forAll(name, value.toString(), host.address())
+                            .map(all -> Remedies.of("to listen on all addresses, use " + all, Remedies.set(path, all)))
+                            .orElse(Remedies.of("remove the setting", Remedies.remove(path)));
+                    findings.error(path, what + ", and could not listen there", remedy);
                 }));
     }
 }

@@ -8,7 +8,7 @@ import io.kha.internal.releases.AptPackages;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.ProgramFolder;
 import io.kha.internal.userfiles.ReadErrors;
@@ -66,7 +66,7 @@ final class ProgramCheck implements Check {
                 findings.error(
                         "programs",
                         "a cluster from binaries needs kube-apiserver, which Kubernetes' own packages lack",
-                        Help.of("remove `programs`, and kha downloads the binaries", Help.remove("programs"))
+                        Remedies.of("remove `programs`, and kha downloads the binaries", Remedies.remove("programs"))
                                 .or("or give the release's server archive: ", findings.edit(Remedy.SET_ARCHIVE))
                                 .or("or use a directory, or binaries that are already on the hosts"));
             case AptPrograms apt -> apt(apt, draft, findings);

@@ -3,7 +3,7 @@ package io.kha.internal.checks;
 import io.kha.Version;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Shown;
 import io.kha.transport.Engine;
@@ -23,7 +23,7 @@ final class VersionCheck implements Check {
             findings.error(
                     "kubernetes",
                     "no version is set",
-                    Help.of("set a version, for example ", findings.edit(Remedy.VERSION)));
+                    Remedies.of("set a version, for example ", findings.edit(Remedy.VERSION)));
             return;
         }
         var version = draft.version();
@@ -62,13 +62,13 @@ final class VersionCheck implements Check {
             findings.error(
                     "runtime",
                     "Kubernetes " + v + " has no dockershim, and kha does not support cri-dockerd",
-                    Help.of("use ", findings.edit(Remedy.CONTAINERD)).orAfter(", ", "or Kubernetes before 1.24"));
+                    Remedies.of("use ", findings.edit(Remedy.CONTAINERD)).orAfter(", ", "or Kubernetes before 1.24"));
         }
         if (!v.atLeast(1, 15) && draft.runtime() != null && draft.runtime().engine() != Engine.DOCKER) {
             findings.error(
                     "runtime",
                     "kha installs Kubernetes before 1.15 with Docker only",
-                    Help.of("use ", findings.edit(Remedy.DOCKER)).orAfter(", ", "or Kubernetes 1.15 or later"));
+                    Remedies.of("use ", findings.edit(Remedy.DOCKER)).orAfter(", ", "or Kubernetes 1.15 or later"));
         }
     }
 

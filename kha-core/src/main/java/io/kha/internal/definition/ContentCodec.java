@@ -1,13 +1,14 @@
 package io.kha.internal.definition;
 
 import io.kha.ErrorCode;
+import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.internal.model.UnreadSecrets;
 import io.kha.internal.pki.DerText;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.userfiles.ArmouredKey;
 import io.kha.internal.userfiles.GivenFile;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.Shown;
 import java.nio.charset.StandardCharsets;
@@ -267,13 +268,13 @@ record ContentCodec<T>(
         }
         var reference = references.of(where, value);
         if (reference == null || reference.size() != 1 || !KINDS.keySet().containsAll(reference.keySet())) {
-            throw Statement.of(where + " is a secret, which cannot be written into a definition")
-                    .detail(
+            throw KhaException.about(Diagnostics.of(where + " is a secret, which cannot be written into a definition")
+                    .withDetail(
                             ". ",
                             "Name the file, the environment"
                                     + " variable or the secret that has the key:"
                                     + " Definition.toYaml(cluster, where -> Map.of(\"file\", where)), or \"env\" or \"secret\"")
-                    .exception(ErrorCode.UNSUPPORTED);
+                    .withCode(ErrorCode.UNSUPPORTED));
         }
         return reference;
     }

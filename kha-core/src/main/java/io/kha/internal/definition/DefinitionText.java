@@ -4,13 +4,14 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
+import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.SshLogin;
 import io.kha.Wording;
 import io.kha.internal.checks.Validation;
 import io.kha.internal.model.Draft;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.userfiles.GivenManifest;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.SecretRule;
 import java.net.URI;
 import java.nio.file.Path;
@@ -128,10 +129,10 @@ public final class DefinitionText {
 
     private static String withoutKeys(String text) {
         if (SecretRule.hasPrivateKey(text)) {
-            throw Statement.of(
+            throw KhaException.about(Diagnostics.of(
                             "a flag or field of the cluster has a private key, which cannot be written into a definition")
-                    .detail(". ", "Put the key in a file, and give the component the path of that file")
-                    .exception(ErrorCode.UNSUPPORTED);
+                    .withDetail(". ", "Put the key in a file, and give the component the path of that file")
+                    .withCode(ErrorCode.UNSUPPORTED));
         }
         return text;
     }

@@ -7,7 +7,6 @@ import io.kha.Host;
 import io.kha.Wording;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
@@ -96,7 +95,9 @@ public final class ProblemLayout {
     /** The first problem's headline, then the indented lines of its details and of the other problems. */
     public static List<String> what(List<Diagnostic> alike) {
         var lines = new ArrayList<String>();
-        for (var it : alike.stream().map(Statement::of).distinct().toList()) {
+        for (var it : Lists.grouped(alike, Diagnostic::what).values().stream()
+                .map(List::getFirst)
+                .toList()) {
             lines.add((lines.isEmpty() ? "" : "  also: ") + it.headline());
             it.details().forEach(detail -> lines.add("  " + detail));
         }

@@ -8,7 +8,6 @@ import io.kha.Health;
 import io.kha.Report;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.model.Verdict;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Brief;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
@@ -56,7 +55,7 @@ public final class Reports {
     private static Report.Group group(List<Symptom> alike) {
         return new Report.Group(
                 alike.stream()
-                        .map(it -> Statement.of(it.brief().found()).to(it.diagnostic()))
+                        .map(it -> Symptom.worded(it.diagnostic(), it.brief().found()))
                         .toList(),
                 alike.stream().mapToInt(it -> it.brief().consequences()).sum());
     }

@@ -2,7 +2,7 @@ package io.kha.internal.download;
 
 import io.kha.ErrorCode;
 import io.kha.KhaException;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.TextDigest;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -204,12 +204,12 @@ public final class DownloadCache {
         }
         var expected =
                 wanted.checksums().map(list -> Addresses.shown(list) + " says ").orElse("the pinned one is ");
-        return Statement.of(address + " has the SHA-256 " + found)
-                .detail(", ", "but " + expected + sha256)
-                .detail(", ", "so kha has discarded the file")
-                .detail(". ", "Check that the server has the original file")
-                .detail(". ", "If you built the file yourself, put its digest in downloads.digests")
-                .exception(ErrorCode.CHECKSUM_MISMATCH);
+        return KhaException.about(Diagnostics.of(address + " has the SHA-256 " + found)
+                .withDetail(", ", "but " + expected + sha256)
+                .withDetail(", ", "so kha has discarded the file")
+                .withDetail(". ", "Check that the server has the original file")
+                .withDetail(". ", "If you built the file yourself, put its digest in downloads.digests")
+                .withCode(ErrorCode.CHECKSUM_MISMATCH));
     }
 
     private Path file(Wanted wanted, String sha256) {

@@ -2,7 +2,7 @@ package io.kha.internal.download;
 
 import io.kha.Diagnostic;
 import io.kha.Fix;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.RetryAfter;
 import java.io.IOException;
@@ -29,13 +29,13 @@ public final class Failed extends IOException {
 
     /** {@code said} is what a program or a library has reported, and may be empty. */
     record Reason(String what, String said, String remedy) implements Serializable {
-        Statement statement() {
-            return Statement.of(what).aside(said);
+        String text() {
+            return Diagnostics.of(what).withAside(said).what();
         }
     }
 
     private Failed(Reason reason, List<String> notes, Retry retry, @Nullable URI missing) {
-        super(String.join(". ", Lists.concat(List.of(reason.statement().text() + ": " + reason.remedy), notes)));
+        super(String.join(". ", Lists.concat(List.of(reason.text() + ": " + reason.remedy), notes)));
         this.reason = reason;
         this.notes = notes;
         this.missing = missing;
@@ -69,8 +69,7 @@ public final class Failed extends IOException {
 
     /** Adds this failure to the details and remedies of an error. */
     Diagnostic addedTo(Diagnostic error, String prefix) {
-        var details = Lists.concat(
-                error.details(), List.of(prefix + reason.statement().text()), notes);
+        var details = Lists.concat(error.details(), List.of(prefix + reason.text()), notes);
         var remedies = Lists.with(error.remedies(), Fix.of(reason.remedy, List.of())).stream()
                 .distinct()
                 .toList();

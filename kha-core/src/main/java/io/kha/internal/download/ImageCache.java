@@ -1,8 +1,8 @@
 package io.kha.internal.download;
 
+import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.TextDigest;
 import java.io.IOException;
@@ -114,7 +114,7 @@ public final class ImageCache {
         var failures = new Failed[servers.size()];
         for (int round = 1; ; round++) {
             var again = false;
-            var error = Statement.of("cannot pull " + name).error(ErrorCode.DOWNLOAD_REFUSED, "", "");
+            var error = Diagnostic.error("", "cannot pull " + name, "").withCode(ErrorCode.DOWNLOAD_REFUSED);
             var message = new StringBuilder(error.headline());
             for (int i = 0; i < failures.length; i++) {
                 if (round == 1 || failures[i].isPassing()) {

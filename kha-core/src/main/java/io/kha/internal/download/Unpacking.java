@@ -2,7 +2,7 @@ package io.kha.internal.download;
 
 import io.kha.ErrorCode;
 import io.kha.KhaException;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Shown;
 import java.io.EOFException;
 import java.io.IOException;
@@ -149,10 +149,10 @@ final class Unpacking {
     }
 
     private KhaException refused(String what) {
-        return Statement.of(archive + " has " + what)
-                .detail(". ", "kha does not unpack this archive")
-                .detail(". ", "Use an archive without this entry")
-                .exception(ErrorCode.INVALID_FILE);
+        return KhaException.about(Diagnostics.of(archive + " has " + what)
+                .withDetail(". ", "kha does not unpack this archive")
+                .withDetail(". ", "Use an archive without this entry")
+                .withCode(ErrorCode.INVALID_FILE));
     }
 
     private KhaException tooLarge(String limit) {

@@ -5,9 +5,9 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Fix;
 import io.kha.Host;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Ip;
 import io.kha.step.Fleet;
 import java.util.Collection;
@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /** What a plan says of hosts that do not answer or are left out. */
 final class AbsenceProblems {
-    private static final Help AGAIN = Help.of(", then ", Remedy.RETRY);
+    private static final Remedies AGAIN = Remedies.of(", then ", Remedy.RETRY);
 
     private final Cluster cluster;
     private final Facts facts;
@@ -38,21 +38,21 @@ final class AbsenceProblems {
         if (leftOut != null || silence == null || host.equals(Fleet.API)) {
             return Optional.ofNullable(leftOut);
         }
-        var why = facts.whySilent(host).aside(lostLogin(host));
+        var why = facts.whySilent(host).withAside(lostLogin(host));
         if (cluster.leaving().contains(host) && !facts.refuses(host)) {
             var check = Ip.isDnsName(host.address())
                     ? "check the spelling, because kha knows no host of this name. If the name is right, keep the host switched off"
                     : "check the address, and keep the host switched off";
             return warning(
                     host,
-                    why.prefixed("the leaving host is neither drained nor reset: "),
-                    Help.of(check)
+                    Diagnostics.prefixed("the leaving host is neither drained nor reset: ", why),
+                    Remedies.of(check)
                             .line("; ", "if the host comes back, keep it in `leaving` and apply again to reset it"));
         }
         if (job.absent().contains(host.name())) {
             return warning(
                     host,
-                    facts.whySilent(host).prefixed("the host is left out as requested: "),
+                    Diagnostics.prefixed("the host is left out as requested: ", facts.whySilent(host)),
                     Remedy.REACH.of(host).as("bring the host back").and(job.onceBack()));
         }
         var lost = cluster.etcdMembers().stream()
@@ -60,25 +60,24 @@ final class AbsenceProblems {
                 .toList();
         var instead = facts.refuses(host)
                 ? AGAIN.and(ifGone(host).when(cluster.leaving().contains(host)))
-                : job.silentAdvice(host, lost, fleet, Remedies.canLeave(host, cluster, facts));
+                : job.silentAdvice(host, lost, fleet, FailureRemedies.canLeave(host, cluster, facts));
         var error = job.keptOff(host, fleet)
                 .orElse(facts.remedy(host).and(instead))
-                .to(why.error(facts.trouble(host).code(), host.name(), ""), cluster.wording());
+                .to(why.withCode(facts.trouble(host).code()), cluster.wording());
         errors.put(error, host);
         return Optional.of(error);
     }
 
     /** The address of a leaving host may already belong to somebody else's machine. */
-    private static Help ifGone(Host host) {
-        return Help.alternative(
+    private static Remedies ifGone(Host host) {
+        return Remedies.alternative(
                 "; ",
                 "if the host is gone and another machine has its address, plan without it: ",
                 Remedy.PLAN_WITHOUT.of(List.of(host)));
     }
 
-    private Optional<Diagnostic> warning(Host host, Statement what, Help help) {
-        var it = help.to(what.at(""), cluster.wording());
-        return Optional.of(it.as(Diagnostic.Severity.WARNING, host.name()));
+    private Optional<Diagnostic> warning(Host host, Diagnostic what, Remedies remedies) {
+        return Optional.of(remedies.to(what.as(Diagnostic.Severity.WARNING, host.name()), cluster.wording()));
     }
 
     /** A likely reason why a host cannot be reached any more. */
@@ -136,7 +135,10 @@ final class AbsenceProblems {
                         && (cluster.masters().contains(host)
                                 || cluster.etcdMembers().contains(host))
                 ? facts.remedy(host)
-                        .and(AGAIN, Remedies.ifLost(host, cluster).when(Remedies.canLeave(host, cluster, facts)))
+                        .and(
+                                AGAIN,
+                                FailureRemedies.ifLost(host, cluster)
+                                        .when(FailureRemedies.canLeave(host, cluster, facts)))
                         .to(problem, cluster.wording())
                 : problem;
     }

@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import io.kha.step.Step;
@@ -17,8 +17,8 @@ import java.util.Set;
  */
 record AbsentHosts(Cluster cluster, Graph graph, Facts facts, Set<String> accepted) {
     static Diagnostic outForRepair(Host host, Cluster cluster) {
-        return Help.of("when it is repaired, ", Remedy.END_REPAIR.of("it").on(host), Remedy.APPLY.as(" and apply"))
-                .and(Remedies.ifLost(host, cluster))
+        return Remedies.of("when it is repaired, ", Remedy.END_REPAIR.of("it").on(host), Remedy.APPLY.as(" and apply"))
+                .and(FailureRemedies.ifLost(host, cluster))
                 .error(
                         ErrorCode.UNKNOWN,
                         cluster.wording(),

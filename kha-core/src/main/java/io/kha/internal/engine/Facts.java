@@ -4,9 +4,8 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -165,9 +164,10 @@ final class Facts {
     }
 
     /** The {@link #silence} with its details, unless masking has changed it. */
-    Statement whySilent(Host host) {
+    Diagnostic whySilent(Host host) {
         var it = trouble(host).diagnostics().getFirst();
-        return it.what().equals(silence(host)) ? Statement.of(it) : Statement.of(String.valueOf(silence(host)));
+        var plain = Diagnostic.error(host.name(), String.valueOf(silence(host)), "");
+        return it.what().equals(silence(host)) ? plain.withText(it.what(), it.headline(), it.details()) : plain;
     }
 
     /** The {@link #silence} as an exception. */
@@ -214,20 +214,20 @@ final class Facts {
     }
 
     /** What to do about a host that is silent. */
-    Help remedy(Host host) {
+    Remedies remedy(Host host) {
         return remedy(host, of(host).kind);
     }
 
-    static Help remedy(Host host, TransportException.@Nullable Kind kind) {
+    static Remedies remedy(Host host, TransportException.@Nullable Kind kind) {
         if (kind == TransportException.Kind.HOST_KEY) {
-            return Help.manual("find out which machine answers at this address before you do anything else");
+            return Remedies.manual("find out which machine answers at this address before you do anything else");
         }
         if (!isRefusal(kind) || host.equals(Fleet.API)) {
-            return Remedies.reach(host);
+            return FailureRemedies.reach(host);
         }
         return kind == TransportException.Kind.AUTHENTICATION
                 ? Remedy.FIX_LOGIN.on(host)
-                : Help.manual("fix the cause that this error names");
+                : Remedies.manual("fix the cause that this error names");
     }
 
     boolean refusesLogin(Host host) {

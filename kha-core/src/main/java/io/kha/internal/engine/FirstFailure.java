@@ -7,7 +7,7 @@ import io.kha.Event;
 import io.kha.Host;
 import io.kha.internal.logs.LastErrors;
 import io.kha.internal.model.ReadName;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.Failures;
@@ -46,7 +46,7 @@ final class FirstFailure {
         var cause = first != null && silentApi ? LastErrors.text(SilentApi.causes(cluster, facts, survey)) : "";
         return first == null || cause.isEmpty()
                 ? first
-                : Remedies.of(cause)
+                : FailureRemedies.of(cause)
                         .to(
                                 Failures.withOutput(first, first.output() + "\n" + clean(cause))
                                         .withCode(ErrorCode.CONTROL_PLANE_PROBLEM),
@@ -76,7 +76,7 @@ final class FirstFailure {
     /** Notes a refusal, or a postponement, which comes too late once the apply runs. */
     void refused(Graph.Node node, Diagnostic why) {
         var code = Diagnostics.coded(ErrorCodes.ofStep(node.step().id()), why).code();
-        of(code, node, "", why.where() + ": " + why.what(), Help.of(why));
+        of(code, node, "", why.where() + ": " + why.what(), Remedies.of(why));
     }
 
     /** Notes that an operation has failed. */
@@ -85,10 +85,10 @@ final class FirstFailure {
         var said = cause.after(redactor.output(own));
         var fenced = result.exit() == OpResult.FENCED;
         var remedy = fenced
-                ? Remedies.thenPlanAgain("wait until the run that has taken over this host has finished")
-                : Remedies.of(node.host(), op, result, cause, cluster)
-                        .or(Remedies.wayBack(node.step().id()));
-        var code = Remedies.code(node.host(), op, result, cause);
+                ? FailureRemedies.thenPlanAgain("wait until the run that has taken over this host has finished")
+                : FailureRemedies.of(node.host(), op, result, cause, cluster)
+                        .or(FailureRemedies.wayBack(node.step().id()));
+        var code = FailureRemedies.code(node.host(), op, result, cause);
         of(code, node.host().name(), node.step().id(), op.describe(), fenced ? -1 : result.exit(), said, remedy);
     }
 
@@ -110,7 +110,7 @@ final class FirstFailure {
                 what + ": " + why,
                 u.why() == UnknownRead.Why.UNREACHABLE
                         ? facts.remedy(u.host()).and(", then ", Remedy.RETRY)
-                        : Remedies.thenPlanAgain(Remedies.of(u)));
+                        : FailureRemedies.thenPlanAgain(FailureRemedies.of(u)));
     }
 
     /** Notes that a host which a step needs does not answer. */
@@ -123,22 +123,22 @@ final class FirstFailure {
         of(code, node.host().name(), node.step().id(), operation, -1, said, remedy);
     }
 
-    void of(ErrorCode code, Graph.Node node, String operation, String said, Help help) {
-        of(code, node.host().name(), node.step().id(), operation, -1, said, help);
+    void of(ErrorCode code, Graph.Node node, String operation, String said, Remedies remedies) {
+        of(code, node.host().name(), node.step().id(), operation, -1, said, remedies);
     }
 
     void of(ErrorCode code, String host, String step, String operation, int exit, String said, String remedy) {
-        of(code, host, step, operation, exit, said, Help.of(remedy));
+        of(code, host, step, operation, exit, said, Remedies.of(remedy));
     }
 
     void of(Diagnostic why) {
-        of(why.code(), why.where(), why.step(), why.operation(), why.exit(), why.output(), Help.of(why));
+        of(why.code(), why.where(), why.step(), why.operation(), why.exit(), why.output(), Remedies.of(why));
     }
 
     /** Removes the secrets first, because escaping the text could hide them. */
-    void of(ErrorCode code, String host, String step, String operation, int exit, String said, Help help) {
+    void of(ErrorCode code, String host, String step, String operation, int exit, String said, Remedies remedies) {
         if (failure == null) {
-            var masked = help.error(code, cluster.wording(), host, "").redacted(redactor::masked);
+            var masked = remedies.error(code, cluster.wording(), host, "").redacted(redactor::masked);
             var first = Failures.of(code, host, step, clean(operation), exit, clean(said))
                     .withRemedies(masked.remedy(), masked.remedies());
             failure = first;

@@ -8,7 +8,7 @@ import io.kha.Gate;
 import io.kha.Host;
 import io.kha.Pool;
 import io.kha.internal.model.GateJob;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.GateCall;
 import io.kha.step.Fleet;
@@ -187,7 +187,8 @@ record GateTries(
                         wait.describe(),
                         Math.max(-1, last.exit()),
                         "this check has not passed in " + wait.timeout().toSeconds() + " s; " + output(),
-                        Help.manual("fix the cause, or change the check or its timeout in " + GateCall.setting(wait))
+                        Remedies.manual("fix the cause, or change the check or its timeout in "
+                                        + GateCall.setting(wait))
                                 .and(", then ", Remedy.RETRY.as("apply again"), ", which resumes at this node"));
                 end(1, () -> {});
             } else {

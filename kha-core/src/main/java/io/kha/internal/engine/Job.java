@@ -11,7 +11,7 @@ import io.kha.PlannedStep;
 import io.kha.internal.document.Estimate.Timing;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.model.BuiltWith;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reviewer;
 import io.kha.step.Fleet;
@@ -64,13 +64,13 @@ public interface Job {
      * @param lostMembers the members of etcd that do not answer
      * @param canLeave whether enough masters and members answer to go on without it, and to remove it
      */
-    Help silentAdvice(Host host, List<Host> lostMembers, Fleet fleet, boolean canLeave);
+    Remedies silentAdvice(Host host, List<Host> lostMembers, Fleet fleet, boolean canLeave);
 
     /** The whole remedy for a host that does not answer, if it must not come back as it is. */
-    Optional<Help> keptOff(Host host, Fleet fleet);
+    Optional<Remedies> keptOff(Host host, Fleet fleet);
 
     /** How the remedy for a host that the caller has named as absent ends; it begins with bringing the host back. */
-    Help onceBack();
+    Remedies onceBack();
 
     /** How a caller leaves out workers that cause errors; empty if plans do not advise that. */
     Optional<WorkerAdvice> workerAdvice();

@@ -7,7 +7,7 @@ import io.kha.Event;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Failures;
 import io.kha.step.Fleet;
@@ -191,11 +191,13 @@ final class Leases {
     /** The failure if another run blocks the host. */
     static Diagnostic held(ErrorCode code, Host host, TransportException trouble, Cluster cluster) {
         var busy = trouble.kind() == TransportException.Kind.BUSY;
-        var help = busy
-                ? Remedies.thenPlanAgain("wait until the operation has finished (an installation may take 15 minutes)")
-                : Help.manual("wait until the other run has finished (the lock of a dead run expires within a minute)")
+        var remedy = busy
+                ? FailureRemedies.thenPlanAgain(
+                        "wait until the operation has finished (an installation may take 15 minutes)")
+                : Remedies.manual(
+                                "wait until the other run has finished (the lock of a dead run expires within a minute)")
                         .orAfter(", ", "or stop that run with ", Remedy.TAKE_OVER);
-        return Failures.of(code, host.name(), STEP, String.valueOf(trouble.getMessage()), help, cluster.wording());
+        return Failures.of(code, host.name(), STEP, String.valueOf(trouble.getMessage()), remedy, cluster.wording());
     }
 
     /** The same for a run that had the lock. A retry would work against whoever has stopped it. */
@@ -216,12 +218,12 @@ final class Leases {
         }
         var what = "only " + (hosts.size() - missing.size()) + " of " + hosts.size() + " " + group.name()
                 + " could be locked: " + reasons(missing, facts);
-        var help = Help.of(missing.stream().map(facts::remedy).toArray())
+        var remedy = Remedies.of(missing.stream().map(facts::remedy).toArray())
                 .as(
                         "make more than half of them reachable, so that no other run can change the cluster at the same time");
         return missing.stream()
                 .findFirst()
-                .map(m -> Failures.of(facts.trouble(m).code(), m.name(), STEP, what, help, cluster.wording()));
+                .map(m -> Failures.of(facts.trouble(m).code(), m.name(), STEP, what, remedy, cluster.wording()));
     }
 
     private static String reasons(List<Host> missing, Facts facts) {

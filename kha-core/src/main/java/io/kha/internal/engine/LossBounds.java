@@ -6,7 +6,7 @@ import io.kha.Loss;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.internal.document.StepLosses;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.CommandNote;
 import io.kha.internal.step.Destructive;
@@ -51,7 +51,7 @@ final class LossBounds {
                     first.host(),
                     first.step(),
                     "the Kubernetes API does not answer, so kha cannot check that the plan names all pods and local data that are lost on this node",
-                    Help.manual("apply the plan again when the API answers")
+                    Remedies.manual("apply the plan again when the API answers")
                             .orAfter(", ", "or ", Remedy.RETRY, " and review the new plan"),
                     plan.cluster().wording()));
         }
@@ -62,7 +62,7 @@ final class LossBounds {
                 first.step(),
                 "the apply would destroy something that the plan does not name: " + first
                         + (others > 0 ? " (and " + others + " more)" : ""),
-                Help.of(Remedy.RETRY, ", review what the new plan destroys, then apply it"),
+                Remedies.of(Remedy.RETRY, ", review what the new plan destroys, then apply it"),
                 plan.cluster().wording()));
     }
 

@@ -3,7 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
@@ -60,10 +60,10 @@ record OtherEndpoint(Cluster cluster, String hostPort) {
                 || checks.stream().anyMatch(check -> NeedsControlPlane.isOfEndpoint(check, it.finding())))) {
             var wanted = cluster.endpoint().hostPort();
             var what = "the cluster uses the endpoint " + hostPort + ", but the definition has " + wanted;
-            var help = Remedy.APPLY
+            var remedies = Remedy.APPLY
                     .as("apply a plan")
-                    .orAfter(", ", "or put the endpoint in use back into the definition", Help.set("endpoint"));
-            all.add(error(what, "", Sign.DIFFERS).helped(help, cluster.wording()));
+                    .orAfter(", ", "or put the endpoint in use back into the definition", Remedies.set("endpoint"));
+            all.add(error(what, "", Sign.DIFFERS).helped(remedies, cluster.wording()));
         }
         if (fails(facts)) {
             var what = "the API does not answer at the endpoint in use, " + hostPort;

@@ -1,7 +1,7 @@
 package io.kha.internal.engine;
 
 import io.kha.Host;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -15,32 +15,33 @@ final class PackageRemedies {
     /** dnf 4 and 5 quote the package differently. */
     private static final Pattern NO_MODULES = Pattern.compile("No match for argument:? '?kernel-modules-extra");
 
-    static final Help USUAL = Help.manual("check that the host's package repositories answer and have these packages");
+    static final Remedies USUAL =
+            Remedies.manual("check that the host's package repositories answer and have these packages");
 
     private PackageRemedies() {}
 
     /** The remedy for a lasting cause in what the package manager said. */
-    static Optional<Help> of(Host host, String said) {
+    static Optional<Remedies> of(Host host, String said) {
         if (said.contains("is not considered secure since")) {
-            return Optional.of(Help.manual(
+            return Optional.of(Remedies.manual(
                             "this apt refuses the outdated signature of the repository named above, as Debian 13 does for older versions at pkgs.k8s.io. Use a repository with a newer signature")
                     .or("or install Kubernetes with ", Remedy.PROGRAMS_ARCHIVE));
         }
         if (EXPIRED.matcher(said).find()) {
-            return Optional.of(Help.manual(
+            return Optional.of(Remedies.manual(
                     "the signing key of the repository named above has expired: get the renewed key, and set it as programs.key if the"
                             + " repository is Kubernetes', or else replace it on the host"));
         }
         if (OTHER_KEY.matcher(said).find()) {
-            return Optional.of(Help.manual(
+            return Optional.of(Remedies.manual(
                     "the repository named above is signed with a key that the host lacks: get its current key, and set it as"
                             + " programs.key if the repository is Kubernetes', or else put it on the host"));
         }
         if (NO_MODULES.matcher(said).find()) {
-            return Optional.of(Help.of(
+            return Optional.of(Remedies.of(
                     "the repositories no longer have the modules of the running kernel: run ",
-                    Help.command(host, "dnf -y update kernel && dnf -y install kernel-modules-extra"),
-                    Help.manual(" on the host, reboot it")));
+                    Remedies.command(host, "dnf -y update kernel && dnf -y install kernel-modules-extra"),
+                    Remedies.manual(" on the host, reboot it")));
         }
         return Optional.empty();
     }

@@ -164,7 +164,7 @@ final class Planner {
     }
 
     private static Diagnostic unread(Graph.Node node, String intro, UnknownRead u) {
-        return Diagnostic.error(where(node), intro + u.getMessage(), Remedies.of(u) + ", then plan again");
+        return Diagnostic.error(where(node), intro + u.getMessage(), FailureRemedies.of(u) + ", then plan again");
     }
 
     private List<Diagnostic> diagnostics() {
@@ -282,7 +282,7 @@ final class Planner {
                                 "the step cannot be planned: " + u.getMessage(),
                                 u.why() == UnknownRead.Why.UNSETTLED
                                         ? "change the step's Java method bound(..), which lists what the step may do: it must not need data that is only known after an apply"
-                                        : Remedies.of(u) + ", then plan again"));
+                                        : FailureRemedies.of(u) + ", then plan again"));
             }
         }
     }
@@ -310,7 +310,7 @@ final class Planner {
                                         + (facts.refuses(gates.getFirst().host())
                                                 ? "denies access"
                                                 : "does not answer"),
-                                Remedies.reach(gates.getFirst().host()).and(", then ", Remedy.RETRY)))
+                                FailureRemedies.reach(gates.getFirst().host()).and(", then ", Remedy.RETRY)))
                         .map(it -> Diagnostics.coded(
                                 facts.trouble(gates.getFirst().host()).code(), it));
     }

@@ -3,7 +3,6 @@ package io.kha.internal.engine;
 import io.kha.Diagnostic;
 import io.kha.Plan;
 import io.kha.internal.document.PlanOrigin;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.Area;
 import io.kha.internal.util.Diagnostics;
@@ -154,7 +153,7 @@ final class Postponements {
                             .flatMap(step -> Stream.ofNullable(words.get(step.getKey())))
                             .distinct()
                             .collect(Collectors.joining(", "));
-                    return Statement.of(why).aside("waiting: " + work).to(why);
+                    return why.withAside("waiting: " + work);
                 })
                 .toList();
     }

@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reboot;
 import io.kha.step.Fleet;
@@ -181,12 +181,12 @@ final class Recovery {
         });
     }
 
-    private void gone(StepBatch batch, ErrorCode code, String said, Help help) {
+    private void gone(StepBatch batch, ErrorCode code, String said, Remedies remedy) {
         failure.of(
                 code,
                 batch.owners.get(batch.current()),
                 batch.ops.get(batch.current()).describe(),
                 said,
-                help.and(", then ", Remedy.RETRY, "; the plan shows what remains to be done"));
+                remedy.and(", then ", Remedy.RETRY, "; the plan shows what remains to be done"));
     }
 }

@@ -54,7 +54,7 @@ record RunEnd(
                     schedule.open().getFirst(),
                     "",
                     "the step waits for another step that is not finished on every host",
-                    Remedies.thenPlanAgain("make every host of the cluster reachable"));
+                    FailureRemedies.thenPlanAgain("make every host of the cluster reachable"));
         }
         var whole = schedule.complete() && plan.postponed().isEmpty();
         recorder.end(failure.none() && whole);

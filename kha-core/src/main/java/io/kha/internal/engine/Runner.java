@@ -207,7 +207,7 @@ final class Runner {
                             node,
                             beyond.get(),
                             "the plan does not show this change: the host has changed since (" + c.reason() + ")",
-                            Remedies.REVIEW);
+                            FailureRemedies.REVIEW);
                     return;
                 }
                 if (lossCheck.holds(node, bounds.shown(node.step().id(), host.name()), c.ops(), batch.ops.isEmpty())) {

@@ -83,7 +83,7 @@ final class SavedPlanCheck {
                         .filter(needed -> needed.stream().anyMatch(Op::changes)) // to wait is always allowed
                         .flatMap(needed -> held.whyNot(step, needed, planner.digests()).stream())
                         .map(why -> Failures.of(
-                                ErrorCode.STALE_PLAN, step.host(), step.id(), why, Remedies.REVIEW, wording)))
+                                ErrorCode.STALE_PLAN, step.host(), step.id(), why, FailureRemedies.REVIEW, wording)))
                 .findFirst()
                 .or(() -> LossBounds.refusal(saved, now.steps()))
                 .map(why -> Failures.withOutput(why, otherBuild(saved) + why.output()));

@@ -111,15 +111,15 @@ final class SecondCheck {
             var errors = new LastErrors(host.name(), started, logged);
             var said = "the step still finds something to change after it was applied: " + change.reason();
             var remedy = Harmless.isOwn(node.step())
-                    ? Remedies.thenPlanAgain("something on the host reverted the change: find what does that")
-                    : Remedies.thenPlanAgain("correct the step, so that it is satisfied after its operations");
+                    ? FailureRemedies.thenPlanAgain("something on the host reverted the change: find what does that")
+                    : FailureRemedies.thenPlanAgain("correct the step, so that it is satisfied after its operations");
             first.run();
             failure.of(
-                    errors.hasCause() ? Remedies.code(errors.text()) : ErrorCode.OPERATION_FAILED,
+                    errors.hasCause() ? FailureRemedies.code(errors.text()) : ErrorCode.OPERATION_FAILED,
                     node,
                     change.ops().getFirst().describe(),
                     errors.hasCause() ? said + "\n" + errors.text() : said,
-                    errors.hasCause() ? Remedies.of(errors.text()) : remedy);
+                    errors.hasCause() ? FailureRemedies.of(errors.text()) : remedy);
         };
         if (started.isEmpty()) {
             fail.run();

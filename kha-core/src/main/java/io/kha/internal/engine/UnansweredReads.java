@@ -53,7 +53,7 @@ final class UnansweredReads {
                 "cannot read "
                         + some(reads.stream().map(u -> ReadName.of(u.read())).toList())
                         + told.map(u -> ": " + u.words()).orElse(""),
-                Remedies.of(told.orElse(reads.getFirst())) + ", then plan again");
+                FailureRemedies.of(told.orElse(reads.getFirst())) + ", then plan again");
     }
 
     private static String some(List<String> all) {

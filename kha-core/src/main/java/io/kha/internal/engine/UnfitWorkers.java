@@ -5,7 +5,7 @@ import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.internal.document.PlanOrigin;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Trait;
 import java.util.Collection;
@@ -99,7 +99,7 @@ final class UnfitWorkers {
                         .forEach(host -> unfit.putIfAbsent(host, error)));
         unfit.forEach((host, error) -> facts.leaveOut(
                 host,
-                Help.of(error)
+                Remedies.of(error)
                         .to(
                                 Diagnostic.warning(
                                         host.name(),
@@ -124,13 +124,13 @@ final class UnfitWorkers {
         var names = Stream.concat(workers.stream().limit(NAMED), Stream.of(".."))
                 .limit(workers.size())
                 .toList();
-        var way = Help.of(
+        var way = Remedies.of(
                 "or leave the worker out for now: ", advice.call().of(names).on(workers));
         return problems.stream()
                 .map(problem -> problem.severity() != Diagnostic.Severity.ERROR
                         ? problem
                         : helps && !offersRepair(problem)
-                                ? Help.of(problem).or(way).to(problem, cluster.wording())
+                                ? Remedies.of(problem).or(way).to(problem, cluster.wording())
                                 : hosts(problem).stream().anyMatch(this::isNamedInVain)
                                         ? with(
                                                 problem,
@@ -141,13 +141,13 @@ final class UnfitWorkers {
 
     /** Such an error already says how to go on without the worker. */
     private boolean offersRepair(Diagnostic error) {
-        return Help.of(error).fixes(cluster.wording()).stream()
+        return Remedies.of(error).fixes(cluster.wording()).stream()
                 .flatMap(fix -> fix.actions().stream())
                 .anyMatch(Remedy.OUT_FOR_REPAIR::is);
     }
 
     private Diagnostic with(Diagnostic error, String remark) {
-        return Help.of(error).and(remark).to(error, cluster.wording());
+        return Remedies.of(error).and(remark).to(error, cluster.wording());
     }
 
     private static Stream<Diagnostic> errors(Collection<Diagnostic> problems) {

@@ -10,7 +10,7 @@ import io.kha.internal.document.StatusText;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.model.Verdict;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief;
 import io.kha.internal.step.Brief.Rank;
@@ -149,20 +149,20 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var causes = api ? SilentApi.causes(cluster, facts, survey) : List.<Brief.Cause>of();
         var what = facts.whySilent(host);
         for (var cause : causes) {
-            what = what.detail("; ", cause.text());
+            what = what.withDetail("; ", cause.text());
         }
-        var help = causes.isEmpty() ? remedy(host) : Help.manual("fix that cause");
-        boolean canLeave = Remedies.canLeave(host, cluster, facts);
-        var repair = Help.alternative("; ", "during a long repair, list it in ", Remedy.OUT_FOR_REPAIR.on(host));
-        var symptom = new Symptom(Diagnostic.finding(Diagnostic.Severity.ERROR, ANSWERS, host.name(), what.text(), ""))
+        var remedy = causes.isEmpty() ? remedy(host) : Remedies.manual("fix that cause");
+        boolean canLeave = FailureRemedies.canLeave(host, cluster, facts);
+        var repair = Remedies.alternative("; ", "during a long repair, list it in ", Remedy.OUT_FOR_REPAIR.on(host));
+        var symptom = new Symptom(what.withCheck(ANSWERS))
                 .helped(
-                        help.and(
+                        remedy.and(
                                 ", then verify again",
-                                repair.and(Remedies.ifLost(host, cluster)).when(canLeave)),
-                        cluster.wording())
-                .stating(what);
+                                repair.and(FailureRemedies.ifLost(host, cluster))
+                                        .when(canLeave)),
+                        cluster.wording());
         if (api) {
-            var next = help.or(Remedy.DIAGNOSE, " collects the logs");
+            var next = remedy.or(Remedy.DIAGNOSE, " collects the logs");
             return symptom.root(
                     Rank.COMPONENT,
                     List.of(),
@@ -170,11 +170,11 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                     next,
                     cluster.wording());
         }
-        var without = help.and(repair).or(Remedies.leave(host, cluster), " and ", Remedy.APPLY.run());
+        var without = remedy.and(repair).or(FailureRemedies.leave(host, cluster), " and ", Remedy.APPLY.run());
         var headline = symptom.diagnostic().headline();
         var refusal = facts.refusesLogin(host) ? "kha cannot log in" : headline;
         var why = facts.refuses(host) ? refusal : "the host does not answer";
-        return symptom.root(Rank.SILENT, List.of(host.name()), why, canLeave ? without : help, cluster.wording());
+        return symptom.root(Rank.SILENT, List.of(host.name()), why, canLeave ? without : remedy, cluster.wording());
     }
 
     private boolean hasJoined(String host) {
@@ -182,7 +182,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 && file.exists();
     }
 
-    private Help remedy(Host host) {
+    private Remedies remedy(Host host) {
         return host.equals(Fleet.API) && survey.kubeconfigs().isEmpty()
                 ? Remedy.APPLY.as("apply a plan first").orAfter(", ", "or check the masters")
                 : facts.remedy(host);
@@ -253,7 +253,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
                 u.why() == UnknownRead.Why.UNREACHABLE ? host : host + " " + what,
                 u.code(),
                 Diagnostic.finding(
-                        Diagnostic.Severity.ERROR, check, host, what, Remedies.of(u) + ", then verify again"));
+                        Diagnostic.Severity.ERROR, check, host, what, FailureRemedies.of(u) + ", then verify again"));
     }
 
     private void readFurther(Check check, Fleet fleet) throws InterruptedException {

@@ -13,7 +13,7 @@ import io.kha.internal.download.Wanted;
 import io.kha.internal.download.Watcher;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.ReleaseFile;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -92,7 +92,7 @@ public final class ReleaseSites implements ReleaseSource {
             var headline = "the mirror lacks these files (status 404)";
             var remedy = "Check its address and the versions, or add them to it";
             var digest = checksums ? "A digest in downloads.digests takes the place of a checksum file." : "";
-            var error = Help.of(remedy)
+            var error = Remedies.of(remedy)
                     .orAfter(". ", digest)
                     .error(ErrorCode.DOWNLOAD_REFUSED, Wording.JAVA, "", headline, missing.toArray(String[]::new));
             var message = headline + ". " + remedy + ":\n  - " + String.join("\n  - ", missing) + "\n" + digest;

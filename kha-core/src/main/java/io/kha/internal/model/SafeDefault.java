@@ -5,7 +5,7 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Kubeadm.Component;
 import io.kha.Oidc;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,22 +19,23 @@ import java.util.stream.Stream;
  * traffic. {@link BuiltWith} tells which ones a cluster has.
  */
 public enum SafeDefault {
-    ENCRYPTION("encrypt Secrets", _ -> Help.set("kubeadm.encryptSecrets", true).as("kubeadm.encryptSecrets: true")),
+    ENCRYPTION(
+            "encrypt Secrets", _ -> Remedies.set("kubeadm.encryptSecrets", true).as("kubeadm.encryptSecrets: true")),
     NETWORK_POLICIES("enforce NetworkPolicies", _ -> Remedy.ENFORCE_POLICIES.as("network.enforcePolicies: true")),
     OIDC_GROUPS_PREFIX(
             "prefix OIDC groups (which RBAC bindings must follow)",
-            _ -> Help.set("kubeadm.oidc.groupsPrefix", SafeDefault.GROUPS_PREFIX)
+            _ -> Remedies.set("kubeadm.oidc.groupsPrefix", SafeDefault.GROUPS_PREFIX)
                     .as("kubeadm.oidc.groupsPrefix: \"oidc:\"")),
     EVICTION_THRESHOLDS(
             "keep the eviction thresholds that the definition leaves out",
             cluster -> ProtectiveValues.completedThresholds(cluster).entrySet().stream()
-                    .map(it -> Help.set(it.getKey(), it.getValue())
+                    .map(it -> Remedies.set(it.getKey(), it.getValue())
                             .as(it.getKey() + ": " + it.getValue().toString().replace("=", ": ")))
                     .reduce((some, next) -> some.and(" and ", next))
                     .orElseThrow()),
     ETCD_CORRUPTION_CHECK("check etcd's data at startup", cluster -> {
         var all = ProtectiveValues.gates(cluster).orElseThrow();
-        return Help.set("etcd.extraArgs.feature-gates", all).as("etcd.extraArgs.feature-gates: " + all);
+        return Remedies.set("etcd.extraArgs.feature-gates", all).as("etcd.extraArgs.feature-gates: " + all);
     });
 
     public static final String GROUPS_PREFIX = "oidc:";
@@ -45,15 +46,15 @@ public enum SafeDefault {
     private final String effect;
 
     @SuppressWarnings("ImmutableEnumChecker") // the functions have no state
-    private final Function<Cluster, Help> edit;
+    private final Function<Cluster, Remedies> edit;
 
-    SafeDefault(String effect, Function<Cluster, Help> edit) {
+    SafeDefault(String effect, Function<Cluster, Remedies> edit) {
         this.effect = effect;
         this.edit = edit;
     }
 
     /** The edit with which a definition asks for it. One that completes a value needs a cluster that has the value. */
-    public Help edit(Cluster cluster) {
+    public Remedies edit(Cluster cluster) {
         return edit.apply(cluster);
     }
 
@@ -75,8 +76,8 @@ public enum SafeDefault {
         return missing.stream()
                 .map(it -> it.edit(cluster))
                 .reduce((some, next) -> some.and(" and ", next))
-                .map(edits -> Help.of("set ", edits, ", then ", Remedy.APPLY.run()))
-                .map(help -> help.to(warning.withCode(ErrorCode.OUTDATED_DEFAULTS), cluster.wording()));
+                .map(edits -> Remedies.of("set ", edits, ", then ", Remedy.APPLY.run()))
+                .map(remedy -> remedy.to(warning.withCode(ErrorCode.OUTDATED_DEFAULTS), cluster.wording()));
     }
 
     private Optional<Boolean> asked(Cluster cluster) {

@@ -3,7 +3,7 @@ package io.kha.internal.nodes;
 import static io.kha.internal.util.JsonTrees.asText;
 import static io.kha.internal.util.JsonTrees.findTexts;
 
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,9 +13,9 @@ import tools.jackson.databind.JsonNode;
 public final class InitializedNodes {
     public static final String CONDITION = "io.kha/Initialized";
     public static final String TAINT = "node.cloudprovider.kubernetes.io/uninitialized";
-    public static final Help REMEDY = Help.of(
+    public static final Remedies REMEDY = Remedies.of(
             "check that the cloud-controller-manager runs (",
-            Help.inspect(List.of(), "kubectl get pods -A -o wide"),
+            Remedies.inspect(List.of(), "kubectl get pods -A -o wide"),
             "), and read its log. Its pods need"
                     + " hostNetwork and must tolerate that taint, and it must find each machine by the node's name or provider id");
 

@@ -2,7 +2,7 @@ package io.kha.internal.nodes;
 
 import io.kha.Cluster;
 import io.kha.Cni;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Lists;
 
 /** What has to pass between nodes for their pods. */
@@ -10,11 +10,15 @@ public final class PodTraffic {
     private PodTraffic() {}
 
     /** A further alternative of a remedy, for an open port that does not help; empty for networks without this cause. */
-    public static Help offloading(Cluster cluster) {
+    public static Remedies offloading(Cluster cluster) {
         var network = cluster.network();
         var nodes = Lists.concat(cluster.masters(), cluster.workers());
-        return Help.alternative("; ", "if the port is open, a NIC such as VMware's vmxnet3 may corrupt VXLAN checksums")
-                .and(": try ", Help.command(nodes, "ethtool -K flannel.1 tx-checksum-ip-generic off"), " on all nodes")
+        return Remedies.alternative(
+                        "; ", "if the port is open, a NIC such as VMware's vmxnet3 may corrupt VXLAN checksums")
+                .and(
+                        ": try ",
+                        Remedies.command(nodes, "ethtool -K flannel.1 tx-checksum-ip-generic off"),
+                        " on all nodes")
                 .when(network.kind() == Cni.Kind.FLANNEL && network.backend().equals("vxlan"));
     }
 

@@ -5,7 +5,7 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.NodeProxy;
 import io.kha.Pool;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Ip;
 import java.util.HashMap;
 import java.util.List;
@@ -43,10 +43,10 @@ public final class ServedPorts {
     }
 
     /** What to do where the API does not reach a kubelet. */
-    public static Help toReachKubelet(Host node, Cluster cluster) {
+    public static Remedies toReachKubelet(Host node, Cluster cluster) {
         int port = kubeletPort(cluster, node);
-        return Help.of("let the masters connect to the kubelet's port on this host (TCP " + port + ")")
-                .or("if they can, read ", Help.inspect(node, "journalctl -u kubelet"), " there");
+        return Remedies.of("let the masters connect to the kubelet's port on this host (TCP " + port + ")")
+                .or("if they can, read ", Remedies.inspect(node, "journalctl -u kubelet"), " there");
     }
 
     /**

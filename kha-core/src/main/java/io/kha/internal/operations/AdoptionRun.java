@@ -21,7 +21,7 @@ import io.kha.internal.adoption.Losses;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.adoption.Obstacles;
 import io.kha.internal.engine.Engine;
-import io.kha.internal.engine.Remedies;
+import io.kha.internal.engine.FailureRemedies;
 import io.kha.internal.model.BuiltWith;
 import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.Known;
@@ -34,7 +34,6 @@ import io.kha.internal.recipe.state.CopiedFiles;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Artifacts;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
@@ -83,8 +82,7 @@ public record AdoptionRun(Engine engine, Cluster entry, Set<String> referenced) 
                                 DefinedFiles.NOTE,
                                 HostHardened.NOTE));
         if (!first.seen(master()).get(Credentials.ADMIN).isFile()) {
-            throw refusal(
-                    List.of(noMaster().error(ErrorCode.NOT_BUILT, master().name(), "name a master of the cluster")));
+            throw refusal(List.of(noMaster("name a master of the cluster").withCode(ErrorCode.NOT_BUILT)));
         }
         var found = FoundCluster.of(first.seen(Fleet.API));
         require(Obstacles.of(found));
@@ -113,9 +111,11 @@ public record AdoptionRun(Engine engine, Cluster entry, Set<String> referenced) 
                 if (masters.contains(host)) {
                     obstacles.add(unread(u));
                 } else {
-                    losses.add(Statement.of("the worker's own settings are unknown")
-                            .detail(": ", String.valueOf(u.getMessage()))
-                            .warning(host.name(), "make the host reachable, or take it out of the definition"));
+                    losses.add(Diagnostic.warning(
+                                    host.name(),
+                                    "the worker's own settings are unknown",
+                                    "make the host reachable, or take it out of the definition")
+                            .withDetail(": ", String.valueOf(u.getMessage())));
                 }
             }
         }
@@ -126,11 +126,14 @@ public record AdoptionRun(Engine engine, Cluster entry, Set<String> referenced) 
         require(obstacles);
         var claim = first.seen(master()).text(Ownership.CLAIM.path()).strip();
         if (!claim.isEmpty()) {
-            losses.add(Statement.of("kha already manages this cluster")
-                    .detail(
-                            ". ",
-                            "Adoption cannot read back the order of the masters, nginx's settings, a network other than the bridge, or the source of the binaries")
-                    .warning(claim, "use the cluster's original definition if you have it"));
+            losses.add(
+                    Diagnostic.warning(
+                                    claim,
+                                    "kha already manages this cluster",
+                                    "use the cluster's original definition if you have it")
+                            .withDetail(
+                                    ". ",
+                                    "Adoption cannot read back the order of the masters, nginx's settings, a network other than the bridge, or the source of the binaries"));
         }
         var cluster = FoundDefinition.of(
                 claim.isEmpty() ? FoundDefinition.name(found) : claim, found, masters, workers, nodes, entry.wording());
@@ -162,16 +165,17 @@ public record AdoptionRun(Engine engine, Cluster entry, Set<String> referenced) 
         return new EditsImport.Result(cluster, losses);
     }
 
-    private Statement noMaster() throws InterruptedException {
+    private Diagnostic noMaster(String remedy) throws InterruptedException {
         var kubeconfig = Read.secret(Roles.KUBELET.path());
         var manifest = Apiservers.manifest("kube-apiserver");
         var host = ofMaster(List.of(kubeconfig, manifest));
         if (host.get(kubeconfig).secret() == null || host.get(manifest).exists()) {
-            return Statement.of("the host has no " + Credentials.ADMIN.path());
+            return Diagnostic.error(master().name(), "the host has no " + Credentials.ADMIN.path(), remedy);
         }
         var server = Roles.server(host, Roles.KUBELET);
-        return Statement.of("the host is a worker")
-                .detail(". ", server.map("Its kubelet uses the API at "::concat).orElse(""));
+        return Diagnostic.error(master().name(), "the host is a worker", remedy)
+                .withDetail(
+                        ". ", server.map("Its kubelet uses the API at "::concat).orElse(""));
     }
 
     private Cluster withOwnEtcd(Cluster cluster, Seen master) throws InterruptedException {
@@ -225,7 +229,7 @@ public record AdoptionRun(Engine engine, Cluster entry, Set<String> referenced) 
     }
 
     static Diagnostic unread(UnknownRead u) {
-        return Diagnostics.error(u.code(), u.host().name(), String.valueOf(u.getMessage()), Remedies.of(u));
+        return Diagnostics.error(u.code(), u.host().name(), String.valueOf(u.getMessage()), FailureRemedies.of(u));
     }
 
     private void require(List<Diagnostic> obstacles) {

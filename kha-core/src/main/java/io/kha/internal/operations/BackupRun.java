@@ -32,7 +32,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreProgress;
 import io.kha.internal.recipe.state.RunningSettings;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
@@ -161,7 +161,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         var text = first.text(folder.about().path());
         if (text.isEmpty()) {
             var what = master + " does not have " + name.path() + " any more";
-            throw Help.of(Remedy.SNAPSHOTS, Help.manual(" lists what is there"))
+            throw Remedies.of(Remedy.SNAPSHOTS, Remedies.manual(" lists what is there"))
                     .exception(ErrorCode.BACKUP_PROBLEM, cluster.wording(), what);
         }
         var about = JsonTrees.read(text.getBytes(StandardCharsets.UTF_8));

@@ -13,8 +13,8 @@ import io.kha.Rotation;
 import io.kha.internal.checks.KubeletFieldsCheck;
 import io.kha.internal.document.Estimate.Timing;
 import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.engine.FailureRemedies;
 import io.kha.internal.engine.Job;
-import io.kha.internal.engine.Remedies;
 import io.kha.internal.logs.Suspects;
 import io.kha.internal.model.BuiltWith;
 import io.kha.internal.recipe.Highlights;
@@ -34,7 +34,7 @@ import io.kha.internal.recipe.restore.RestoreRecipe;
 import io.kha.internal.recipe.restore.RestoreWarnings;
 import io.kha.internal.recipe.rotation.RotationAllowed;
 import io.kha.internal.recipe.rotation.RotationRecipe;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Reviewer.Review;
@@ -125,7 +125,7 @@ public record ClusterJob(
     }
 
     @Override
-    public Help silentAdvice(Host host, List<Host> lostMembers, Fleet fleet, boolean canLeave) {
+    public Remedies silentAdvice(Host host, List<Host> lostMembers, Fleet fleet, boolean canLeave) {
         var cluster = fleet.cluster();
         if (name.getFirst().equals(APPLY)
                 && cluster.etcd().isStacked()
@@ -133,31 +133,31 @@ public record ClusterJob(
                 && lostMembers.contains(host)
                 && 2 * lostMembers.size() > cluster.masters().size()) {
             if (Known.orElse(() -> stillVote(lostMembers, fleet), false)) {
-                return Help.of(", then ", Remedy.RETRY);
+                return Remedies.of(", then ", Remedy.RETRY);
             }
             // No apply could lock enough masters. If these had joined, the quorum's error takes this advice back.
-            var leave =
-                    Help.of("if " + lostMembers + " are lost for good, move them to ", Remedy.LEAVING.on(lostMembers));
-            return Help.alternative("; ", leave, " and apply ", Remedy.NEW_PLAN);
+            var leave = Remedies.of(
+                    "if " + lostMembers + " are lost for good, move them to ", Remedy.LEAVING.on(lostMembers));
+            return Remedies.alternative("; ", leave, " and apply ", Remedy.NEW_PLAN);
         }
         // Only an ordinary plan knows what is left of etcd.
         var lost = canLeave
-                ? Remedies.ifLost(host, cluster)
-                : Help.alternative("; ", "if it is lost for good, ", Remedy.PLAN, " shows how to continue");
+                ? FailureRemedies.ifLost(host, cluster)
+                : Remedies.alternative("; ", "if it is lost for good, ", Remedy.PLAN, " shows how to continue");
         return switch (name.getFirst()) {
             case APPLY ->
-                Help.alternative(
+                Remedies.alternative(
                         ", ", "or plan without it: ", Remedy.PLAN_WITHOUT.of(List.of(host)), lost.when(canLeave));
             case RENEW ->
-                Help.alternative("; ", "or continue without it: ", Remedy.RENEW_WITHOUT.of(List.of(host)))
+                Remedies.alternative("; ", "or continue without it: ", Remedy.RENEW_WITHOUT.of(List.of(host)))
                         .when(canLeave)
                         .and(lost);
             case RESET_CLUSTER ->
-                Help.alternative(", ", "or leave it as it is: ", Remedy.RESET_WITHOUT.of(List.of(host)));
+                Remedies.alternative(", ", "or leave it as it is: ", Remedy.RESET_WITHOUT.of(List.of(host)));
             case RESTORE ->
-                Help.alternative(
+                Remedies.alternative(
                         "; ", "or ", Restore.by(recipe).orElseThrow().without(host, lostMembers, cluster, canLeave));
-            default -> Help.of(", then ", Remedy.RETRY, lost);
+            default -> Remedies.of(", then ", Remedy.RETRY, lost);
         };
     }
 
@@ -172,7 +172,7 @@ public record ClusterJob(
     }
 
     @Override
-    public Optional<Help> keptOff(Host host, Fleet fleet) {
+    public Optional<Remedies> keptOff(Host host, Fleet fleet) {
         return Restore.by(recipe).flatMap(restore -> restore.keptOff(host, fleet));
     }
 
@@ -182,10 +182,10 @@ public record ClusterJob(
     }
 
     @Override
-    public Help onceBack() {
+    public Remedies onceBack() {
         return name.getFirst().equals(RENEW)
-                ? Help.of(", as its certificates were neither checked nor renewed, then ", Remedy.RENEW.run())
-                : Help.of(", then ", Remedy.RETRY);
+                ? Remedies.of(", as its certificates were neither checked nor renewed, then ", Remedy.RENEW.run())
+                : Remedies.of(", then ", Remedy.RETRY);
     }
 
     /** Only a recipe with the step that finds hosts unfit gives advice about workers. */

@@ -20,7 +20,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.kubeadm.JoinToken;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.ErrorCodes;
@@ -72,7 +72,7 @@ public record Credentials(Engine engine, Cluster cluster) {
                     cluster.hosts(),
                     ErrorCode.UNREADABLE_STATE,
                     "the list of certificates would be incomplete: " + String.join("; ", status.unknown()),
-                    Help.of(Remedy.STATUS_CERTIFICATES, " lists what can be read"));
+                    Remedies.of(Remedy.STATUS_CERTIFICATES, " lists what can be read"));
         }
         return status.certificates();
     }
@@ -197,7 +197,7 @@ public record Credentials(Engine engine, Cluster cluster) {
     /** Has the hosts make their requests, and writes those into the definition's folder that need a signature. */
     public List<Path> requests(String... absent) throws InterruptedException {
         if (cluster.binaries().flatMap(Binaries::signedIn).isEmpty()) {
-            throw Help.of("to get signing requests for an external CA, set ", Remedy.SIGNED_IN)
+            throw Remedies.of("to get signing requests for an external CA, set ", Remedy.SIGNED_IN)
                     .exception(
                             ErrorCode.UNSUPPORTED,
                             cluster.wording(),

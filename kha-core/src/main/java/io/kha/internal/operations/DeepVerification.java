@@ -21,7 +21,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Diagnostics;
@@ -233,7 +233,8 @@ public final class DeepVerification {
 
     private void remove(ProbeObjects objects) throws InterruptedException {
         var delete = "kubectl -n kube-system delete pod,service,networkpolicy -l " + ProbeObjects.LABEL;
-        var remedy = Help.of("the next deep verification deletes them").or("or run ", Help.command(List.of(), delete));
+        var remedy = Remedies.of("the next deep verification deletes them")
+                .or("or run ", Remedies.command(List.of(), delete));
         try {
             try {
                 objects.delete();

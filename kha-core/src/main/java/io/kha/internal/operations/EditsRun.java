@@ -11,11 +11,11 @@ import io.kha.internal.engine.Engine;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.drift.DriftCheck;
 import io.kha.internal.recipe.drift.EditsImport;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.Extras;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Matches;
 import io.kha.internal.util.SecretRule;
 import io.kha.step.Check;
@@ -72,10 +72,11 @@ public record EditsRun(Engine engine, Cluster given, Cluster resolved) {
                 .toList();
         return engine.verify(resolved, inventory, others, List.of(), all -> all).diagnostics().stream()
                 .filter(it -> it.code().equals(ErrorCode.DRIFT) || it.code().equals(ErrorCode.HOST_UNREACHABLE))
-                .map(it -> Statement.of(it)
-                        .prefixed(it.code().equals(ErrorCode.DRIFT) ? "not imported: " : "not compared: ")
-                        .detail(". ", "The next apply may restore what the definition says")
-                        .to(it.as(Diagnostic.Severity.WARNING, it.where()).withCheck("")))
+                .map(it -> Diagnostics.prefixed(
+                                it.code().equals(ErrorCode.DRIFT) ? "not imported: " : "not compared: ", it)
+                        .withDetail(". ", "The next apply may restore what the definition says")
+                        .as(Diagnostic.Severity.WARNING, it.where())
+                        .withCheck(""))
                 .toList();
     }
 
@@ -142,10 +143,10 @@ public record EditsRun(Engine engine, Cluster given, Cluster resolved) {
                 .flatMap(file -> FoundNodes.ifValid(cluster, c -> c.system(s -> s.file(path, file))));
         if (added.isEmpty()) {
             var why = alike ? "system.files cannot have it" : "it differs between the masters, or is not root's";
-            warnings.accept(Statement.of("not imported: " + path)
-                    .detail(", ", "because " + why)
-                    .warning("masters", "give it to a new master before it joins")
-                    .withCode(ErrorCode.DRIFT));
+            warnings.accept(
+                    Diagnostic.warning("masters", "not imported: " + path, "give it to a new master before it joins")
+                            .withDetail(", ", "because " + why)
+                            .withCode(ErrorCode.DRIFT));
         }
         return added.orElse(cluster);
     }

@@ -11,7 +11,7 @@ import io.kha.KhaException;
 import io.kha.RunEvent;
 import io.kha.Wording;
 import io.kha.internal.engine.Engine;
-import io.kha.internal.engine.Remedies;
+import io.kha.internal.engine.FailureRemedies;
 import io.kha.internal.recipe.backup.SavedHistory;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.ClusterIdentity;
@@ -113,7 +113,7 @@ public final class Histories {
                     ? ". " + u.getCause().getMessage()
                     : "";
             throw ErrorCode.UNREADABLE_STATE.exception(
-                    "the history cannot be read: " + u.getMessage() + ": " + Remedies.of(u) + why, u);
+                    "the history cannot be read: " + u.getMessage() + ": " + FailureRemedies.of(u) + why, u);
         }
     }
 }

@@ -19,7 +19,7 @@ import io.kha.internal.recipe.kubeadm.InitDocument;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.rotation.RotationAllowed;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Failures;
 import io.kha.internal.step.Rewrite;
@@ -116,7 +116,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                                 + (isRunOf(plan, later) ? ", the plan's own run, was " : " was ")
                                 + (later.ended() ? "applied" : "begun")
                                 + " by " + later.author() + " at " + later.began()),
-                        Help.of(
+                        Remedies.of(
                                 Remedy.RETRY,
                                 " with the current definition, review the difference, then apply the new plan"),
                         plan.cluster().wording()));

@@ -8,7 +8,7 @@ import io.kha.Host;
 import io.kha.Report;
 import io.kha.internal.document.Reports;
 import io.kha.internal.engine.Engine;
-import io.kha.internal.engine.Remedies;
+import io.kha.internal.engine.FailureRemedies;
 import io.kha.internal.model.NeededTraffic;
 import io.kha.internal.model.NeededTraffic.Need;
 import io.kha.internal.model.ReadName;
@@ -21,7 +21,7 @@ import io.kha.internal.recipe.diagnosis.SudoRecording;
 import io.kha.internal.recipe.host.Firewall;
 import io.kha.internal.recipe.host.KernelSettings;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.util.Lists;
@@ -90,7 +90,7 @@ public final class HostCheckRun {
                         ErrorCode.HOST_LEFT_OUT,
                         host.name(),
                         "the host is out for repair, so it was not checked",
-                        Help.of(
+                        Remedies.of(
                                 "to check it before it comes back, ",
                                 Remedy.END_REPAIR.of("it").on(host),
                                 " and check before you apply"));
@@ -133,8 +133,8 @@ public final class HostCheckRun {
         return Reports.of(all, findings.stream().map(Symptom::new).toList());
     }
 
-    private void warn(ErrorCode code, String host, String what, Help help) {
-        add(code, help.to(Diagnostic.finding(Severity.WARNING, LinkFaults.PORTS, host, what, ""), cluster.wording()));
+    private void warn(ErrorCode code, String host, String what, Remedies remedy) {
+        add(code, remedy.to(Diagnostic.finding(Severity.WARNING, LinkFaults.PORTS, host, what, ""), cluster.wording()));
     }
 
     private void add(ErrorCode code, Diagnostic finding) {
@@ -266,7 +266,7 @@ public final class HostCheckRun {
                             ANSWERS,
                             e.host().name(),
                             "this host cannot be tested: " + reason,
-                            Remedies.of(e) + AGAIN));
+                            FailureRemedies.of(e) + AGAIN));
         }
     }
 

@@ -6,7 +6,7 @@ import io.kha.Diagnostic.Severity;
 import io.kha.Host;
 import io.kha.internal.nodes.PodTraffic;
 import io.kha.internal.nodes.ServedPorts;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom;
 import io.kha.transport.CommandAnswer;
@@ -37,16 +37,16 @@ final class ProbeFindings {
         this.cluster = cluster;
     }
 
-    void error(String check, String host, String what, Object... help) {
-        all.add(symptom(Severity.ERROR, check, host, what, Help.of(help)));
+    void error(String check, String host, String what, Object... remedy) {
+        all.add(symptom(Severity.ERROR, check, host, what, Remedies.of(remedy)));
     }
 
-    void warning(String check, String host, String what, Object... help) {
-        all.add(symptom(Severity.WARNING, check, host, what, Help.of(help)));
+    void warning(String check, String host, String what, Object... remedy) {
+        all.add(symptom(Severity.WARNING, check, host, what, Remedies.of(remedy)));
     }
 
-    private Symptom symptom(Severity severity, String check, String host, String what, Help help) {
-        return new Symptom(Diagnostic.finding(severity, check, host, what, "")).helped(help, cluster.wording());
+    private Symptom symptom(Severity severity, String check, String host, String what, Remedies remedy) {
+        return new Symptom(Diagnostic.finding(severity, check, host, what, "")).helped(remedy, cluster.wording());
     }
 
     /**
@@ -77,9 +77,9 @@ final class ProbeFindings {
                         SIGNALS,
                         node,
                         "a process in a pod cannot signal its own child: " + result,
-                        Help.of(
+                        Remedies.of(
                                 "look for a denial by AppArmor or SELinux in ",
-                                Help.inspect(node, "journalctl -k"),
+                                Remedies.inspect(node, "journalctl -k"),
                                 " on the host, and ",
                                 Remedy.APPLY.as("apply a plan"))));
         network(pod, peer, probe.out());
@@ -134,7 +134,7 @@ final class ProbeFindings {
                     node,
                     "a pod cannot look up the name of a new Service, so names outside the cluster were not tested",
                     "check that pods can reach Services, and read the DNS logs with ",
-                    Help.inspect(List.of(), "kubectl -n kube-system logs -l k8s-app=kube-dns"));
+                    Remedies.inspect(List.of(), "kubectl -n kube-system logs -l k8s-app=kube-dns"));
         } else if (ProbePod.found("upstream", output).contains("silent")) {
             withoutUpstream.add(node);
         }
@@ -172,7 +172,7 @@ final class ProbeFindings {
                     "pods cannot look up names outside the cluster: its DNS gets no answer from the upstream name servers (asked on "
                             + withoutUpstream.getFirst()
                             + (withoutUpstream.size() > 1 ? " and " + (withoutUpstream.size() - 1) + " more)" : ")"),
-                    Help.of("let pods reach the servers in the nodes' resolv.conf")
+                    Remedies.of("let pods reach the servers in the nodes' resolv.conf")
                             .orAfter(", ", "or name others in ", Remedy.DNS_UPSTREAM)));
         }
         return found;

@@ -19,7 +19,7 @@ import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.pki.OwnEncryption;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ErrorCodes;
@@ -170,7 +170,7 @@ public final class RehearsalRun {
                         cluster.masters(),
                         ErrorCode.HOST_UNFIT,
                         NOT_REHEARSED + redactor.clean(obstacles.toString()),
-                        Help.NONE));
+                        Remedies.NONE));
     }
 
     /** What a restore would say of the backup. */

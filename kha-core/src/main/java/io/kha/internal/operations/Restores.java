@@ -14,7 +14,7 @@ import io.kha.internal.recipe.foreign.ExistingEtcdLimits;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.restore.RestoreFinished;
 import io.kha.internal.recipe.restore.RestoreWarnings;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.Sha256;
 import io.kha.internal.util.Diagnostics;
@@ -138,7 +138,7 @@ public final class Restores implements AutoCloseable {
     /** The restore that a plan names. */
     Restore named(List<String> arguments, Cluster cluster) {
         return Restore.named(arguments, readFor != null && SameCluster.is(readFor, cluster) ? last : Optional.empty())
-                .orElseThrow(() -> Help.of(Remedy.RESTORE_UNREAD)
+                .orElseThrow(() -> Remedies.of(Remedy.RESTORE_UNREAD)
                         .exception(
                                 ErrorCode.INVALID_CALL,
                                 cluster.wording(),

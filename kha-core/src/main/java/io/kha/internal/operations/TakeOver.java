@@ -42,13 +42,13 @@ public final class TakeOver {
             var wording = cluster.wording();
             var reasons = new ArrayList<String>();
             failed.forEach((host, why) -> reasons.add(host.name() + " (" + why.getMessage() + ")"));
-            var help = Remedy.REACH
+            var remedy = Remedy.REACH
                     .on(failed.keySet())
                     .as("Make them reachable, then ")
                     .and(Remedy.TAKE_OVER_AGAIN);
             var what = "some hosts were not taken over: " + String.join("; ", reasons) + ". ";
             throw ErrorCodes.causedBy(
-                    List.copyOf(failed.values()), what + help.text(wording), it -> help.to(it, wording));
+                    List.copyOf(failed.values()), what + remedy.text(wording), it -> remedy.to(it, wording));
         }
         return hosts;
     }

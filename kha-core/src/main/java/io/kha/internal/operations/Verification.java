@@ -5,7 +5,7 @@ import io.kha.Diagnostic;
 import io.kha.Report;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.recipe.certificates.ExpiredCertificates;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
@@ -56,10 +56,10 @@ public final class Verification {
                 .filter(it -> it.finding().severity() == Diagnostic.Severity.ERROR && !advisesApply(it))
                 .filter(it -> blocks(it, symptom))
                 .min(Comparator.comparing(it -> it.brief().rank()))
-                .map(it -> Help.of(
+                .map(it -> Remedies.of(
                         "first fix the error " + Shown.quoted(it.diagnostic().headline()) + ", then ",
                         symptom.diagnostic()))
-                .map(help -> symptom.helped(help, cluster.wording()))
+                .map(remedy -> symptom.helped(remedy, cluster.wording()))
                 .orElse(symptom);
     }
 

@@ -11,9 +11,8 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.workloads.RepairExcuse;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Reported;
@@ -50,7 +49,7 @@ final class AddonsReview {
                         step,
                         "the add-on " + addon.name()
                                 + " was changed by hand, and kha leaves it unchanged while hosts join",
-                        Help.of("to keep the change, put it into the add-on")
+                        Remedies.of("to keep the change, put it into the add-on")
                                 .or("to undo it, apply ", Remedy.NEW_PLAN, " afterwards, and confirm that loss"));
             }
         }
@@ -78,19 +77,19 @@ final class AddonsReview {
         var warnings = new ArrayList<Diagnostic>();
         Known.orElse(() -> Releases.hookPods(plan.steps(), fleet), Map.<String, List<JsonNode>>of())
                 .forEach((release, pods) -> warnings.add(Reported.warning(
-                        fleet,
-                        "add-on " + release,
-                        Statement.of(Repairs.absence(out, fleet)
-                                        + ", and the apply fails if a Helm hook needs that node or its pods")
-                                .detail(
-                                        ". ",
-                                        "The Helm release has the hooks "
-                                                + Lists.few(pods.stream()
-                                                        .map(pod -> hook(pod, excuse))
-                                                        .toList())),
-                        Help.of(
-                                "if a hook needs the node, leave the add-on unchanged until the host is back, then ",
-                                Remedy.END_REPAIR.of(Lists.few(names)).on(names)))));
+                                fleet,
+                                "add-on " + release,
+                                Repairs.absence(out, fleet)
+                                        + ", and the apply fails if a Helm hook needs that node or its pods",
+                                Remedies.of(
+                                        "if a hook needs the node, leave the add-on unchanged until the host is back, then ",
+                                        Remedy.END_REPAIR.of(Lists.few(names)).on(names)))
+                        .withDetail(
+                                ". ",
+                                "The Helm release has the hooks "
+                                        + Lists.few(pods.stream()
+                                                .map(pod -> hook(pod, excuse))
+                                                .toList()))));
         return List.copyOf(warnings);
     }
 

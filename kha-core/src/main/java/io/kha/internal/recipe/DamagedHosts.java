@@ -18,7 +18,7 @@ import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.recipe.rotation.RotationAllowed;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.DiskFault;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.Declaration;
@@ -45,9 +45,9 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
         }
         for (var member : it.fleet.answering(it.fleet.cluster().etcdMembers())) {
             if (Known.orElse(() -> it.commitsNothing(member), false) && !it.restartsFirst(member)) {
-                var help = Help.manual("check the member's log, its disk and its network");
+                var remedy = Remedies.manual("check the member's log, its disk and its network");
                 var what = "on " + member + " the etcd member runs, but commits nothing";
-                it.postpone(member, plan.skipped(what, it.wayOut(member, help)), true);
+                it.postpone(member, plan.skipped(what, it.wayOut(member, remedy)), true);
             }
         }
         KubeadmRenewed.masters(it.fleet.cluster())
@@ -68,12 +68,12 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
         }
         plan.requests().left().add(left);
         var fault = stoppedUnit(master);
-        var help = fault.map(it -> it.byHand(master))
-                .orElse(Help.manual("fix the cause that a verification reports for " + master)
+        var remedy = fault.map(it -> it.byHand(master))
+                .orElse(Remedies.manual("fix the cause that a verification reports for " + master)
                         .on(master));
         return Optional.of(plan.skipped(
                 "the certificates of " + master + " are not renewed",
-                help.and(", then ", Remedy.RENEW.run()),
+                remedy.and(", then ", Remedy.RENEW.run()),
                 fault.map(StartFault::what).orElse("its apiserver is not ready")));
     }
 
@@ -98,14 +98,16 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
     }
 
     private List<Diagnostic> ofDisk(Host host, DiskFault disk) {
-        var help = wayOut(host, disk.help());
+        var remedy = wayOut(host, disk.remedies());
         var details = disk.details().toArray(String[]::new);
         var cause = disk.headline() + " on " + host;
-        postpone(host, plan.skipped(cause, help, details), disk.stopsEtcd());
-        var error = help.error(ErrorCode.HOST_UNFIT, fleet.cluster().wording(), host.name(), disk.headline(), details);
+        postpone(host, plan.skipped(cause, remedy, details), disk.stopsEtcd());
+        var error =
+                remedy.error(ErrorCode.HOST_UNFIT, fleet.cluster().wording(), host.name(), disk.headline(), details);
         var problem = stopsPlan(host, disk) ? error : error.as(Diagnostic.Severity.WARNING, host.name());
         return skipRenewal(host)
-                ? List.of(problem, plan.skipped("the certificates of " + host + " are not renewed", help, disk.what()))
+                ? List.of(
+                        problem, plan.skipped("the certificates of " + host + " are not renewed", remedy, disk.what()))
                 : List.of(problem);
     }
 
@@ -152,10 +154,10 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
         return !Trait.ENDS_RESTORE.isIn(plan.recipe()) && !rotates();
     }
 
-    private Help wayOut(Host host, Help repair) {
+    private Remedies wayOut(Host host, Remedies repair) {
         boolean spare =
                 canPostpone() && (!isCentral(host) || fleet.cluster().masters().size() > 2);
-        var out = Help.of("or list the host in ", Remedy.OUT_FOR_REPAIR.on(host), " for now");
+        var out = Remedies.of("or list the host in ", Remedy.OUT_FOR_REPAIR.on(host), " for now");
         return repair.on(host).or(out.when(spare));
     }
 

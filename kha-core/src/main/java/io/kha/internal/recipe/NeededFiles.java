@@ -14,8 +14,7 @@ import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.Artifact;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.ReleaseFile;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -173,21 +172,21 @@ public final class NeededFiles {
                 .map(file -> "`" + file.id() + ": " + digests.get(file.id()) + "`")
                 .collect(Collectors.joining(", "));
         return Reported.warning(
-                fleet,
-                "downloads.digests",
-                Statement.of("some downloads have no pinned digest")
-                        .detail(
-                                ". ",
-                                "This affects "
-                                        + Lists.few(files.stream()
-                                                .map(ReleaseFile::toString)
-                                                .toList()))
-                        .detail(". ", "The site's checksum files detect corruption, but not tampering"),
-                Help.of(
-                        entries.isEmpty()
-                                ? "plan on real hosts to see the digests, because a simulation downloads nothing"
-                                : "verify these digests, then add them under `downloads.digests` in the definition: "
-                                        + entries));
+                        fleet,
+                        "downloads.digests",
+                        "some downloads have no pinned digest",
+                        Remedies.of(
+                                entries.isEmpty()
+                                        ? "plan on real hosts to see the digests, because a simulation downloads nothing"
+                                        : "verify these digests, then add them under `downloads.digests` in the definition: "
+                                                + entries))
+                .withDetail(
+                        ". ",
+                        "This affects "
+                                + Lists.few(files.stream()
+                                        .map(ReleaseFile::toString)
+                                        .toList()))
+                .withDetail(". ", "The site's checksum files detect corruption, but not tampering");
     }
 
     private static String listed(List<ReleaseFile> files) {

@@ -8,7 +8,7 @@ import io.kha.internal.document.PlanParts;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.HostReset;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Failures;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
@@ -29,7 +29,7 @@ public final class PlanIdentity {
                 .flatMap(placement -> placement.where().apply(plan.cluster()).stream())
                 .flatMap(host -> ownership.whyNotReset(host).stream())
                 .filter(why -> plan.errors().stream().noneMatch(it -> it.what().equals(why.what())))
-                .map(why -> Help.of(why)
+                .map(why -> Remedies.of(why)
                         .error(
                                 ErrorCode.OTHER_CLUSTER,
                                 plan.cluster().wording(),

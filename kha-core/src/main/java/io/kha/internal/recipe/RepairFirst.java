@@ -19,9 +19,8 @@ import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Repairs;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.Declaration;
@@ -31,6 +30,7 @@ import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
 import io.kha.internal.util.YamlTrees;
@@ -75,7 +75,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
             return List.of();
         }
         var fleet = PlannedFleet.advisory(plan.fleet());
-        var again = Help.of("then apply ", Remedy.NEW_PLAN);
+        var again = Remedies.of("then apply ", Remedy.NEW_PLAN);
         for (var host : fleet.answering(fleet.cluster().etcdMembers())) {
             var member = EtcdMember.of(host, fleet);
             var seen = fleet.seen(host);
@@ -234,7 +234,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
                 plan.postpone(
                         restart.step(),
                         "a restart of an etcd member would stop the API until this plan has changed the members of etcd, so the restart is left to the next plan",
-                        Help.of("then apply ", Remedy.NEW_PLAN));
+                        Remedies.of("then apply ", Remedy.NEW_PLAN));
             }
         }
     }
@@ -248,9 +248,10 @@ record RepairFirst(Draft plan, Fleet fleet) {
             } else if (!Pending.hasBegun(fleet) && VersionSkew.running(fleet).equals(Optional.of(stored))) {
                 plan.postpone(
                         upgrade,
-                        Statement.of("the upgrade would stop the API while etcd has only two members")
-                                .detail(". ", "Until the upgrade, a master can join only with Kubernetes " + stored),
-                        Help.of(
+                        Diagnostics.of("the upgrade would stop the API while etcd has only two members")
+                                .withDetail(
+                                        ". ", "Until the upgrade, a master can join only with Kubernetes " + stored),
+                        Remedies.of(
                                 Remedy.SET_VERSION.of(stored).and(Remedy.APPLY).as("apply the definition with "),
                                 Remedy.SET_VERSION.mention(stored),
                                 " first, and upgrade afterwards"));
@@ -270,7 +271,7 @@ record RepairFirst(Draft plan, Fleet fleet) {
                                 "kubernetes",
                                 "an upgrade to " + stored + " has begun, so no host can join with "
                                         + fleet.cluster().kubernetes(),
-                                Help.of("finish the upgrade with ", Remedy.SET_VERSION.of(stored))
+                                Remedies.of("finish the upgrade with ", Remedy.SET_VERSION.of(stored))
                                         .and("; it can only be rolled back with ", Remedy.RESTORE.mention())))
                 : Optional.empty();
     }

@@ -8,9 +8,8 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.state.Repairs;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
@@ -84,10 +83,10 @@ record RepairReview(Draft plan, Fleet fleet) {
         if (beginning.isEmpty() || (restores && !Repairs.toDrain(fleet).isEmpty())) {
             var what = (beginning.isEmpty() ? "the Kubernetes API does not answer, so this plan" : "a restore")
                     + " cannot drain the hosts that are out for repair";
-            var help = Help.of("before you switch a host off, apply ", Remedy.NEW_PLAN);
+            var remedy = Remedies.of("before you switch a host off, apply ", Remedy.NEW_PLAN);
             // A restore drains nothing, and a new cluster has no pods.
             boolean due = !restores && !StepId.KUBEADM_INIT.isAmong(plan.steps());
-            return List.of(due ? plan.skipped(what, help) : Reported.warning(fleet, WHERE, what, help));
+            return List.of(due ? plan.skipped(what, remedy) : Reported.warning(fleet, WHERE, what, remedy));
         }
         var drained = Repairs.toDrain(fleet);
         if (!drained.isEmpty() && !StepId.REPAIR_DRAINED.isAmong(plan.steps())) {
@@ -95,7 +94,7 @@ record RepairReview(Draft plan, Fleet fleet) {
                     fleet,
                     WHERE,
                     "this plan cannot drain " + drained,
-                    Help.of(
+                    Remedies.of(
                             Remedy.END_REPAIR.on(drained).as("remove the host from "),
                             Remedy.OUT_FOR_REPAIR.mention(),
                             " for this plan, and list it there again for an ordinary apply afterwards")));
@@ -106,7 +105,7 @@ record RepairReview(Draft plan, Fleet fleet) {
                     fleet,
                     WHERE,
                     "these nodes would lose their pods at the same time: " + drained,
-                    Help.of(
+                    Remedies.of(
                             Remedy.END_REPAIR
                                     .on(drained.subList(1, drained.size()))
                                     .as("add one host to "),
@@ -118,7 +117,7 @@ record RepairReview(Draft plan, Fleet fleet) {
                     WHERE,
                     drained.getFirst() + " would be drained before these repaired nodes are uncordoned: "
                             + Repairs.ending(fleet),
-                    Help.of(
+                    Remedies.of(
                             "finish their repair first: ",
                             Remedy.END_REPAIR.of(drained),
                             " and ",
@@ -135,17 +134,13 @@ record RepairReview(Draft plan, Fleet fleet) {
         }
         beginning.get().stream()
                 .filter(host -> !drained.contains(host))
-                .forEach(
-                        host -> problems.add(
-                                Reported.warning(
-                                        fleet(),
-                                        host.name(),
-                                        Statement.of("the node is not Ready, so it is only cordoned")
-                                                .detail(
-                                                        ". ",
-                                                        "Kubernetes replaces its pods after five minutes, except StatefulSet pods"),
-                                        Help.of(
-                                                "to move StatefulSet pods too, make sure that the host is powered off, and delete them with `kubectl delete pod --force`"))));
+                .forEach(host -> problems.add(Reported.warning(
+                                fleet(),
+                                host.name(),
+                                "the node is not Ready, so it is only cordoned",
+                                Remedies.of(
+                                        "to move StatefulSet pods too, make sure that the host is powered off, and delete them with `kubectl delete pod --force`"))
+                        .withDetail(". ", "Kubernetes replaces its pods after five minutes, except StatefulSet pods")));
         return List.copyOf(problems);
     }
 }

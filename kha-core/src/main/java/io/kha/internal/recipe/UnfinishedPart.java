@@ -24,7 +24,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.AddonsUpgraded;
 import io.kha.internal.recipe.upgrade.DrainingStep;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.UnitProgram;
@@ -47,8 +47,8 @@ final class UnfinishedPart implements StatusPart {
     private record Marked(String kind, String what, List<Unfinished> markers) {}
 
     private record Found(ClusterStatus.Builder status, Wording wording) {
-        void add(String kind, List<String> hosts, String what, Help help) {
-            status.unfinished(kind, hosts, what, help.text(wording), help.fixes(wording));
+        void add(String kind, List<String> hosts, String what, Remedies remedies) {
+            status.unfinished(kind, hosts, what, remedies.text(wording), remedies.fixes(wording));
         }
     }
 
@@ -100,7 +100,7 @@ final class UnfinishedPart implements StatusPart {
         }
         var found = new Found(status, cluster.wording());
         var restore = RestoreFinished.problem(fleet);
-        restore.ifPresent(it -> found.add("restore", List.of(), it.what(), Help.of(it)));
+        restore.ifPresent(it -> found.add("restore", List.of(), it.what(), Remedies.of(it)));
         if (restore.isPresent()) {
             return; // any other command would be refused
         }

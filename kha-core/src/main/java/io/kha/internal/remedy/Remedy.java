@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * <p>{@code %s} stands for an argument. A collection becomes a list of names, and the command writes a constant in lower case.
  *
- * <p>As a part of a {@link Help}, a constant is also the action that {@link Actions} gives it. {@code in} gives only the words, for a mention.
+ * <p>As a part of a {@link Remedies}, a constant is also the action that {@link Actions} gives it. {@code in} gives only the words, for a mention.
  *
  * @hidden
  */
@@ -222,23 +222,23 @@ public enum Remedy {
     }
 
     /** Returns the words and the action. */
-    public Help of(Object... arguments) {
-        return Help.of(new Help.Named(this, List.of(arguments)), Actions.of(this, List.of(arguments)));
+    public Remedies of(Object... arguments) {
+        return Remedies.of(new Remedies.Named(this, List.of(arguments)), Actions.of(this, List.of(arguments)));
     }
 
     /** Returns the words, and the action for these hosts. */
-    public Help on(Object hosts) {
+    public Remedies on(Object hosts) {
         return of(hosts).on(hosts);
     }
 
     /** Returns the action in other words. */
-    public Help as(String words) {
+    public Remedies as(String words) {
         return of().as(words);
     }
 
     /** Tells to carry out an operation: a program gets a plan from its call, and the command also applies it. */
-    public Help run(Object... arguments) {
-        return Help.of(new Help.Words("apply the plan of ", "run "), of(arguments));
+    public Remedies run(Object... arguments) {
+        return Remedies.of(new Remedies.Words("apply the plan of ", "run "), of(arguments));
     }
 
     /** Whether an action is this constant's, with any hosts. Only for a constant whose arguments are hosts. */
@@ -247,8 +247,8 @@ public enum Remedy {
     }
 
     /** Returns the words without the action. */
-    public Help mention(Object... arguments) {
-        return Help.of(new Help.Named(this, List.of(arguments)));
+    public Remedies mention(Object... arguments) {
+        return Remedies.of(new Remedies.Named(this, List.of(arguments)));
     }
 
     /** Returns the form for this wording. */
@@ -272,14 +272,14 @@ public enum Remedy {
     }
 
     /** The words of {@link #inDocument}, and the action. */
-    public Help ofDocument(Object... arguments) {
+    public Remedies ofDocument(Object... arguments) {
         return of(arguments).as("").and(typed(inDocument(arguments), arguments));
     }
 
     /** Marks the words as something to type, if this form is a whole command or setting. */
     Object typed(String words, Object... arguments) {
         return command.matches("`[^` ]+ [^`]+`|\\w+: (\\S+|[{\\[].*[}\\]])")
-                ? Help.Lines.typed(words, inDocument(arguments))
+                ? Remedies.Lines.typed(words, inDocument(arguments))
                 : words;
     }
 

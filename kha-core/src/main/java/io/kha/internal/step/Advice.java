@@ -1,7 +1,7 @@
 package io.kha.internal.step;
 
 import io.kha.Wording;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -19,7 +19,7 @@ public enum Advice implements CommandNote {
     }
 
     /** What follows the remedy of a failure with this output. */
-    public Optional<Help> after(String output, Wording wording) {
+    public Optional<Remedies> after(String output, Wording wording) {
         var found = value.matcher(output)
                 .results()
                 .map(MatchResult::group)
@@ -31,9 +31,9 @@ public enum Advice implements CommandNote {
         var checks = Remedy.IGNORE_PREFLIGHT
                 .mention(String.join(", ", found))
                 .and(Remedy.IGNORE_PREFLIGHT.of(found).as(""));
-        var help = this == LARGER_QUOTA
-                ? Help.of(" (", Remedy.ETCD_FLAG.of("", "quota-backend-bytes", found.getFirst()), ")")
-                : Help.alternative(", ", "or add to the definition ", checks);
-        return Optional.of(wording == Wording.JAVA ? help.as("") : help);
+        var remedy = this == LARGER_QUOTA
+                ? Remedies.of(" (", Remedy.ETCD_FLAG.of("", "quota-backend-bytes", found.getFirst()), ")")
+                : Remedies.alternative(", ", "or add to the definition ", checks);
+        return Optional.of(wording == Wording.JAVA ? remedy.as("") : remedy);
     }
 }

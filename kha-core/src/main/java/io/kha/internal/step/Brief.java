@@ -2,7 +2,7 @@ package io.kha.internal.step;
 
 import io.kha.Diagnostic;
 import io.kha.Fix;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.util.Diagnostics;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -51,7 +51,7 @@ public record Brief(
                 new Cause(finding.what(), ""),
                 finding.remedy(),
                 List.of(),
-                Statement.of(finding).at(""),
+                Symptom.worded(Diagnostics.of(""), finding),
                 0);
     }
 
@@ -68,13 +68,13 @@ public record Brief(
     Brief detailed(Diagnostic it) {
         return it.details().isEmpty()
                 ? this
-                : new Brief(rank, hosts, cause, next, fixes, Statement.of(it).to(found), consequences);
+                : new Brief(rank, hosts, cause, next, fixes, Symptom.worded(found, it), consequences);
     }
 
     Brief redacted(UnaryOperator<String> mask) {
-        var help = found.withRemedies(next, fixes).redacted(mask);
+        var remedy = found.withRemedies(next, fixes).redacted(mask);
         var masked = new Cause(mask.apply(cause.words), mask.apply(cause.logged));
-        return new Brief(rank, hosts, masked, help.remedy(), help.remedies(), found.redacted(mask), consequences);
+        return new Brief(rank, hosts, masked, remedy.remedy(), remedy.remedies(), found.redacted(mask), consequences);
     }
 
     Brief explaining(int more) {

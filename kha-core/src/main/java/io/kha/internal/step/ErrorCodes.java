@@ -5,7 +5,7 @@ import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Wording;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Shown;
@@ -75,34 +75,35 @@ public final class ErrorCodes {
         return new Decision.Refused(Diagnostic.error(where, what, remedy).withCode(code));
     }
 
-    public static Decision refused(Fleet fleet, ErrorCode code, String where, String what, Help help) {
-        return new Decision.Refused(help.error(code, fleet.cluster().wording(), where, what));
+    public static Decision refused(Fleet fleet, ErrorCode code, String where, String what, Remedies remedies) {
+        return new Decision.Refused(remedies.error(code, fleet.cluster().wording(), where, what));
     }
 
     /** The exception for something that some hosts lack. Those that do not answer may have it, so they are then the cause. */
-    public static KhaException lacking(Fleet fleet, List<Host> hosts, ErrorCode otherwise, String what, Help help) {
+    public static KhaException lacking(
+            Fleet fleet, List<Host> hosts, ErrorCode otherwise, String what, Remedies remedies) {
         var wording = fleet.cluster().wording();
         var causes = hosts.stream()
                 .flatMap(
                         host -> fleet instanceof PlannedFleet planned ? planned.trouble(host).stream() : Stream.empty())
                 .toList();
         if (causes.isEmpty()) {
-            return help.isEmpty() ? otherwise.exception(what) : help.exception(otherwise, wording, what);
+            return remedies.isEmpty() ? otherwise.exception(what) : remedies.exception(otherwise, wording, what);
         }
         var lines = causes.stream().map(it -> "\n  - " + it.getMessage()).collect(Collectors.joining());
-        var message = what + (help.isEmpty() ? "" : ": " + help.text(wording)) + Shown.lines(lines);
-        return causedBy(causes, message, it -> forSilent(it, help, wording));
+        var message = what + (remedies.isEmpty() ? "" : ": " + remedies.text(wording)) + Shown.lines(lines);
+        return causedBy(causes, message, it -> forSilent(it, remedies, wording));
     }
 
     /** Bringing the host back comes first, unless the help has that already. */
-    private static Diagnostic forSilent(Diagnostic host, Help help, Wording wording) {
+    private static Diagnostic forSilent(Diagnostic host, Remedies remedies, Wording wording) {
         var back = host.code().retryable() ? Remedy.REACH : Remedy.FIX_LOGIN;
         boolean fits = host.code().retryable() || host.code().equals(ErrorCode.AUTHENTICATION_FAILED);
-        boolean has = help.fixes(wording).stream()
+        boolean has = remedies.fixes(wording).stream()
                 .flatMap(it -> it.actions().stream())
                 .anyMatch(back::is);
-        var first = host.remedies().isEmpty() ? back.on(host.where()).when(fits && !has) : Help.of(host);
-        return first.or(help).to(host, wording).withHosts(List.of(host.where()));
+        var first = host.remedies().isEmpty() ? back.on(host.where()).when(fits && !has) : Remedies.of(host);
+        return first.or(remedies).to(host, wording).withHosts(List.of(host.where()));
     }
 
     /** Fails if something was not found while one of the hosts that may have it could not be asked. */
@@ -110,8 +111,8 @@ public final class ErrorCodes {
         if (fleet instanceof PlannedFleet read
                 && hosts.stream().anyMatch(host -> read.trouble(host).isPresent())) {
             var silent = hosts.stream().filter(host -> !fleet.answers(host)).toList();
-            var help = Remedy.REACH.on(silent).as("make these hosts reachable, then try again");
-            throw lacking(fleet, hosts, ErrorCode.HOST_UNREACHABLE, what, help);
+            var remedies = Remedy.REACH.on(silent).as("make these hosts reachable, then try again");
+            throw lacking(fleet, hosts, ErrorCode.HOST_UNREACHABLE, what, remedies);
         }
     }
 
@@ -119,11 +120,11 @@ public final class ErrorCodes {
     public static KhaException noMasterHas(Fleet fleet, String thing) {
         var cluster = fleet.cluster();
         boolean some = cluster.masters().stream().anyMatch(fleet::answers);
-        var help = some
+        var remedies = some
                 ? Remedy.APPLY.as("apply a plan first").orAfter(", ", "or check the masters")
                 : Remedy.REACH.on(cluster.masters()).as("make one reachable, then try again");
         var what = "no master of " + cluster.name() + (some ? " that answers has " + thing : " answers");
-        return lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, what, help);
+        return lacking(fleet, cluster.masters(), ErrorCode.NOT_BUILT, what, remedies);
     }
 
     public static KhaException causedBy(

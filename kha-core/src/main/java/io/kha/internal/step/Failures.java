@@ -3,7 +3,7 @@ package io.kha.internal.step;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Wording;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Shown;
 import java.util.List;
@@ -20,8 +20,9 @@ public final class Failures {
         return Diagnostics.error(code, host, message, remedy).withFailure(step, "", -1, message);
     }
 
-    public static Diagnostic of(ErrorCode code, String host, String step, String message, Help help, Wording wording) {
-        return help.to(of(code, host, step, message, ""), wording);
+    public static Diagnostic of(
+            ErrorCode code, String host, String step, String message, Remedies remedies, Wording wording) {
+        return remedies.to(of(code, host, step, message, ""), wording);
     }
 
     /** The failure of an operation, without a remedy. */

@@ -1,7 +1,7 @@
 package io.kha.internal.step;
 
 import io.kha.ErrorCode;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
@@ -105,7 +105,7 @@ public enum KnownFailure {
         return code;
     }
 
-    public Help help() {
-        return this == READ_ONLY ? Remedy.REPAIR_DISK.as(remedy) : Help.manual(remedy);
+    public Remedies remedies() {
+        return this == READ_ONLY ? Remedy.REPAIR_DISK.as(remedy) : Remedies.manual(remedy);
     }
 }

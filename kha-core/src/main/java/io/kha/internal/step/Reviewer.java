@@ -3,8 +3,7 @@ package io.kha.internal.step;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.PlannedStep;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Diagnostics;
 import io.kha.step.Fleet;
 import io.kha.step.Recipe;
@@ -38,22 +37,22 @@ public interface Reviewer {
             Function<PlannedStep, List<Op>> ops,
             Agenda.Requests requests) {
         /** The warning for work that is due, but that no step of this plan can do. The apply then ends as postponed. */
-        public Diagnostic skipped(String headline, Help help, String... details) {
-            var it = help.error(ErrorCode.POSTPONED, fleet.cluster().wording(), "", headline, details);
+        public Diagnostic skipped(String headline, Remedies remedies, String... details) {
+            var it = remedies.error(ErrorCode.POSTPONED, fleet.cluster().wording(), "", headline, details);
             return Diagnostics.postponed(it);
         }
 
         /** Leaves a step to a later plan, as if it had decided {@link io.kha.step.Decision#postponed}. */
         public void postpone(String step, String what, String remedy) {
-            postpone(step, what, Help.of(remedy));
+            postpone(step, what, Remedies.of(remedy));
         }
 
-        public void postpone(String step, String what, Help help) {
-            postpone(step, Statement.of(what), help);
+        public void postpone(String step, String what, Remedies remedies) {
+            postpone(step, Diagnostics.of(what), remedies);
         }
 
-        public void postpone(String step, Statement what, Help help) {
-            requests.postponed().putIfAbsent(step, Diagnostics.postponed(Reported.warning(fleet, "", what, help)));
+        public void postpone(String step, Diagnostic what, Remedies remedies) {
+            requests.postponed().putIfAbsent(step, Diagnostics.postponed(Reported.warning(fleet, "", what, remedies)));
         }
     }
 

@@ -4,8 +4,7 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Fix;
 import io.kha.Wording;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Brief.Cause;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.util.Shown;
@@ -94,28 +93,33 @@ public record Symptom(Diagnostic finding, Sign sign, String cause, Brief brief) 
     }
 
     /** The symptom with this headline and these details. */
-    public Symptom stating(Statement what) {
-        return reworded(what.to(finding));
+    public Symptom stating(Diagnostic what) {
+        return reworded(worded(finding, what));
     }
 
     /** Adds a detail about consequences, which the {@link Brief} only counts. */
     public Symptom adding(String separator, String detail) {
-        return new Symptom(Statement.of(finding).detail(separator, detail).to(finding), sign, cause, brief);
+        return new Symptom(finding.withDetail(separator, detail), sign, cause, brief);
     }
 
     /** The symptom with this help in place of its finding's remedy. */
-    public Symptom helped(Help help, Wording wording) {
-        return reworded(help.to(finding, wording));
+    public Symptom helped(Remedies remedy, Wording wording) {
+        return reworded(remedy.to(finding, wording));
     }
 
     /** The symptom with the words and remedies of a diagnostic. */
     public Symptom with(Diagnostic it) {
-        return reworded(Statement.of(it).to(finding).withRemedies(it.remedy(), it.remedies()));
+        return reworded(worded(finding, it).withRemedies(it.remedy(), it.remedies()));
+    }
+
+    /** The problem with the headline and details of another. */
+    public static Diagnostic worded(Diagnostic problem, Diagnostic words) {
+        return problem.withText(words.what(), words.headline(), words.details());
     }
 
     private Symptom reworded(Diagnostic it) {
         var fresh = brief.equals(Brief.of(finding)) ? Brief.of(it) : brief;
-        boolean same = Statement.of(it).equals(Statement.of(finding));
+        boolean same = worded(finding, it).equals(finding);
         return new Symptom(it, sign, cause, same ? fresh : fresh.detailed(it));
     }
 
@@ -149,11 +153,11 @@ public record Symptom(Diagnostic finding, Sign sign, String cause, Brief brief) 
         return root(rank, hosts, new Cause(what, ""), next, List.of());
     }
 
-    public Symptom root(Rank rank, List<String> hosts, String what, Help next, Wording wording) {
+    public Symptom root(Rank rank, List<String> hosts, String what, Remedies next, Wording wording) {
         return root(rank, hosts, new Cause(what, ""), next, wording);
     }
 
-    public Symptom root(Rank rank, List<String> hosts, Cause what, Help next, Wording wording) {
+    public Symptom root(Rank rank, List<String> hosts, Cause what, Remedies next, Wording wording) {
         return root(rank, hosts, what, next.text(wording), next.fixes(wording));
     }
 

@@ -32,6 +32,16 @@ public final class Diagnostics {
 
     private Diagnostics() {}
 
+    /** Begins a diagnostic that gets its place, severity and remedies later. */
+    public static Diagnostic of(String headline) {
+        return Diagnostic.error("", headline, "");
+    }
+
+    /** Puts words in front of a diagnostic's headline. */
+    public static Diagnostic prefixed(String words, Diagnostic it) {
+        return it.withText(words + it.what(), words + it.headline(), it.details());
+    }
+
     /** An error whose text may have several lines. */
     public static Diagnostic error(ErrorCode code, String where, String what, String remedy) {
         var line = what.strip().lines().map(String::strip).collect(Collectors.joining(" "));

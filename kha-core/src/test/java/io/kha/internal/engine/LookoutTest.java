@@ -137,7 +137,7 @@ class LookoutTest implements Transport {
                 .masters(Host.of("10.0.0.1"))
                 .network(bench.cluster.network())
                 .build(Wording.COMMAND);
-        var remedy = Remedies.of(Host.of("10.0.0.1"), Copying.copy(upgrade), result, Cause.NONE, cluster)
+        var remedy = FailureRemedies.of(Host.of("10.0.0.1"), Copying.copy(upgrade), result, Cause.NONE, cluster)
                 .text(Wording.COMMAND);
         assertTrue(remedy.contains("ignorePreflight: [Mem, NumCPU]"), remedy);
     }

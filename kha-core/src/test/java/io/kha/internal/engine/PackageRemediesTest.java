@@ -24,7 +24,8 @@ class PackageRemediesTest {
     void theRemedyFitsWhatWasSaid(String said, String remedy) {
         var cluster = new Bench().cluster;
         var install = new Op.Install(Map.of("kubeadm", ""), false, "");
-        var help = Remedies.of(cluster.host("m1"), install, new OpResult(100, "", said), Cause.NONE, cluster);
-        assertTrue(help.text(Wording.JAVA).contains(remedy), help.text(Wording.JAVA));
+        var remedies =
+                FailureRemedies.of(cluster.host("m1"), install, new OpResult(100, "", said), Cause.NONE, cluster);
+        assertTrue(remedies.text(Wording.JAVA).contains(remedy), remedies.text(Wording.JAVA));
     }
 }

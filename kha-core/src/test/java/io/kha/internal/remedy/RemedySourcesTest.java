@@ -55,7 +55,7 @@ class RemedySourcesTest {
                 }
             }
         }
-        assertEquals(Set.of(), found, "make these parts of a Help");
+        assertEquals(Set.of(), found, "make these parts of a Remedies");
     }
 
     @Test

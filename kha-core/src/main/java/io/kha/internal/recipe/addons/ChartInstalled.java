@@ -7,7 +7,7 @@ import io.kha.internal.adoption.FoundAddons;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Settled;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.FleetCache;
@@ -167,10 +167,10 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
                     fleet,
                     "addons",
                     release + " has the status " + foreign.status() + ", left by a Helm command that kha did not start",
-                    Help.of("wait until that Helm command has finished")
+                    Remedies.of("wait until that Helm command has finished")
                             .or(
                                     "if it was killed, run ",
-                                    Help.command(
+                                    Remedies.command(
                                             List.of(),
                                             "kubectl -n "
                                                     + chart.namespace() + " delete secret sh.helm.release.v1."

@@ -9,7 +9,7 @@ import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NamedCheck;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.RepairWaits;
@@ -79,7 +79,7 @@ public final class ChartsCheck extends NamedCheck implements SymptomCheck {
             for (var what : ChartReady.lacking(chart, fleet)) {
                 // These are the lines of OwnConditions.lacking, which begin with namespace/Kind/name.
                 var describe = "kubectl -n " + what.replaceFirst("(?s)/.*", "") + " describe pods";
-                var look = Help.of("run ", Help.inspect(List.of(), describe));
+                var look = Remedies.of("run ", Remedies.inspect(List.of(), describe));
                 boolean excused = !unexcused.contains(what);
                 var text = about + what + (excused ? RepairWaits.EXCUSE : "");
                 findings.add(chart.waits() && !excused ? error(fleet, "", text, look) : warning(fleet, "", text, look));

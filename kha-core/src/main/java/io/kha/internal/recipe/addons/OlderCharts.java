@@ -3,8 +3,7 @@ package io.kha.internal.recipe.addons;
 import io.kha.Diagnostic;
 import io.kha.internal.model.Charts;
 import io.kha.internal.recipe.base.Known;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
@@ -29,12 +28,11 @@ public final class OlderCharts {
             var wanted = ChartState.version(chart, fleet);
             if (isOlder(wanted, installed)) {
                 warnings.add(Reported.warning(
-                        fleet,
-                        "add-on " + chart.name(),
-                        Statement.of("the chart is downgraded from " + Shown.plain(installed) + " to "
-                                        + Shown.plain(wanted))
-                                .detail(". ", "The older version may not read the data that the newer one has written"),
-                        Help.of("check that the definition and the chart are the current ones")));
+                                fleet,
+                                "add-on " + chart.name(),
+                                "the chart is downgraded from " + Shown.plain(installed) + " to " + Shown.plain(wanted),
+                                Remedies.of("check that the definition and the chart are the current ones"))
+                        .withDetail(". ", "The older version may not read the data that the newer one has written"));
             }
         }
         return warnings;

@@ -7,7 +7,7 @@ import io.kha.internal.model.PodSecurity;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.hardening.PodAdmission;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
@@ -84,7 +84,7 @@ public final class RefusedPods {
                         "Helm has not run for the chart " + chart.name()
                                 + ", because pod security would refuse its pods",
                         String.join("; ", refused),
-                        Help.of("change the chart's values, or " + REMEDY)));
+                        Remedies.of("change the chart's values, or " + REMEDY)));
     }
 
     public static List<Diagnostic> warnings(Reviewer.Draft plan) {

@@ -15,13 +15,13 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.KnownNetworks;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -65,12 +65,12 @@ public final class NetworkProblems {
         return steps.contains((addon instanceof Chart ? StepId.CHART : StepId.MANIFESTS).ofAddon(addon.name()));
     }
 
-    private Stream<Diagnostic> warning(boolean holds, String what, Object... help) {
-        return warning(holds, Statement.of(what), help);
+    private Stream<Diagnostic> warning(boolean holds, String what, Object... remedy) {
+        return warning(holds, Diagnostics.of(what), remedy);
     }
 
-    private Stream<Diagnostic> warning(boolean holds, Statement what, Object... help) {
-        return holds ? Stream.of(Reported.warning(fleet, "network", what, Help.of(help))) : Stream.empty();
+    private Stream<Diagnostic> warning(boolean holds, Diagnostic what, Object... remedy) {
+        return holds ? Stream.of(Reported.warning(fleet, "network", what, Remedies.of(remedy))) : Stream.empty();
     }
 
     /** Only for a first installation: the definition of a cluster that has such a pool must still serve to back it up and reset it. */
@@ -91,7 +91,7 @@ public final class NetworkProblems {
                                 "network",
                                 "Cilium would assign pod addresses from " + pool + ", which would make " + host.name()
                                         + " unreachable",
-                                Help.of("write {podSubnet} in the list ipam.operator.clusterPoolIPv4PodCIDRList")
+                                Remedies.of("write {podSubnet} in the list ipam.operator.clusterPoolIPv4PodCIDRList")
                                         .or(
                                                 "or select Cilium by name, so that kha sets this value: ",
                                                 Remedy.NETWORK_CILIUM))));
@@ -143,14 +143,13 @@ public final class NetworkProblems {
         return fleet.cluster().addons().all().stream()
                 .filter(addon ->
                         !fleet.cluster().network().name().equals("none") && isApplied(addon) && isNetwork(addon))
-                .map(
-                        addon -> Reported.warning(
+                .map(addon -> Reported.warning(
                                 fleet,
                                 "add-on " + addon.name(),
-                                Statement.of("this add-on is a second CNI plugin, in addition to the network setting")
-                                        .detail(". ", "Pods use the plugin whose configuration file sorts first"),
-                                Help.of(
-                                        "unless the two plugins are set up to run together, remove the add-on or move it to the network setting")));
+                                "this add-on is a second CNI plugin, in addition to the network setting",
+                                Remedies.of(
+                                        "unless the two plugins are set up to run together, remove the add-on or move it to the network setting"))
+                        .withDetail(". ", "Pods use the plugin whose configuration file sorts first"));
     }
 
     private static boolean isNetwork(Addon addon) {
@@ -170,9 +169,9 @@ public final class NetworkProblems {
                                                         .map(Chart::values)
                                                         .toList())
                                         .find()),
-                Statement.of(
+                Diagnostics.of(
                                 "the former VIP or node proxy is removed before the CNI plugin's pods use the new endpoint")
-                        .detail(
+                        .withDetail(
                                 ", ",
                                 "because they have the update strategy OnDelete or kha is set not to wait for them"),
                 "if these pods use the endpoint, first apply a definition with a rolling update and with wait set to true");

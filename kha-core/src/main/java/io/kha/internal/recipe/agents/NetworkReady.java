@@ -15,7 +15,7 @@ import io.kha.internal.recipe.addons.Releases;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
@@ -180,10 +180,10 @@ public final class NetworkReady extends NamedStep {
                                     fleet,
                                     "",
                                     "the pod network is not ready: " + line,
-                                    Help.of(stalled, Remedy.APPLY.as("apply the definition"))
+                                    Remedies.of(stalled, Remedy.APPLY.as("apply the definition"))
                                             .or(
                                                     "if that does not help, run ",
-                                                    Help.inspect(
+                                                    Remedies.inspect(
                                                             List.of(),
                                                             "kubectl -n "
                                                                     + wait.names()

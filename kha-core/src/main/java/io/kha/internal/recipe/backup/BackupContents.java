@@ -5,6 +5,7 @@ import static io.kha.internal.util.JsonTrees.asText;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Host;
+import io.kha.KhaException;
 import io.kha.Kubeadm;
 import io.kha.Rotation;
 import io.kha.Secret;
@@ -21,13 +22,13 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.state.RunningSettings;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -188,11 +189,11 @@ public record BackupContents(
                     ErrorCode.NOT_BUILT,
                     "no backup was made, because no master of " + cluster.name()
                             + " that answers has the cluster's keys and kube-apiserver settings",
-                    Help.of("check the masters")
+                    Remedies.of("check the masters")
                             .orAfter(", ", Remedy.APPLY.as("or apply a plan first"))
                             .orAfter(
                                     ". ",
-                                    Help.of(
+                                    Remedies.of(
                                                     "If the cluster was never built completely, or its reset was interrupted, restore a backup or finish with ",
                                                     Remedy.RESET)
                                             .when(ControlPlane.allAnswer(fleet))));
@@ -209,15 +210,15 @@ public record BackupContents(
                 .filter(master -> usersEncryption(master, cluster).equals(usersEncryption(first, cluster))
                         && lacking(master, cluster).isEmpty())
                 .findFirst()
-                .orElseThrow(() -> Statement.of("no backup was made")
-                        .detail(
+                .orElseThrow(() -> KhaException.about(Diagnostics.of("no backup was made")
+                        .withDetail(
                                 ", ",
                                 "because a restore would need "
                                         + String.join(", ", lacking(first, cluster)) + ", which " + first.host()
                                         + " does not have as a regular file")
-                        .detail(". ", "No other reachable master has all keys")
-                        .detail(". ", "Put the file there, and make the backup again")
-                        .exception(ErrorCode.BACKUP_PROBLEM));
+                        .withDetail(". ", "No other reachable master has all keys")
+                        .withDetail(". ", "Put the file there, and make the backup again")
+                        .withCode(ErrorCode.BACKUP_PROBLEM)));
     }
 
     private static List<String> lacking(Seen master, Cluster cluster) {

@@ -16,7 +16,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.RunningSettings;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.ErrorCodes;
@@ -101,8 +101,8 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
                 .findFirst()
                 .orElseThrow(() -> knownCause
                         .get()
-                        .map(cause ->
-                                ErrorCodes.lacking(fleet, members, ErrorCode.ETCD_QUORUM, cause.what(), Help.of(cause)))
+                        .map(cause -> ErrorCodes.lacking(
+                                fleet, members, ErrorCode.ETCD_QUORUM, cause.what(), Remedies.of(cause)))
                         .orElseGet(() -> ErrorCodes.lacking(
                                 fleet,
                                 members,

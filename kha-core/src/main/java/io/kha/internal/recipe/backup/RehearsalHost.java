@@ -108,7 +108,7 @@ public record RehearsalHost(Host master, Cluster cluster, Inventory inventory) {
                             ? "it is out for repair"
                             : "it" + Repairs.silence(master, fleet) + ": "
                                     + Repairs.regainAccess(List.of(master), fleet)
-                                            .map(help -> help.text(cluster.wording()))
+                                            .map(remedy -> remedy.text(cluster.wording()))
                                             .orElse("start it, or check the connection to it"));
         }
         try {

@@ -27,9 +27,8 @@ import io.kha.internal.recipe.pki.EncryptionFile;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.state.RunningSettings;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
@@ -182,11 +181,12 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                     able.stream()
                             .map(master -> master + " has " + SPACE.mib(fleet.seen(master)) + " MiB free")
                             .collect(Collectors.joining(", ")),
-                    Help.manual("free disk space on one of these masters. Earlier snapshots are in " + Notes.SNAPSHOTS)
+                    Remedies.manual("free disk space on one of these masters. Earlier snapshots are in "
+                                    + Notes.SNAPSHOTS)
                             .orAfter(
                                     ". ",
                                     "To save one before you delete its directory, use ",
-                                    Help.of(Remedy.COPY_SNAPSHOT, Help.manual(""))
+                                    Remedies.of(Remedy.COPY_SNAPSHOT, Remedies.manual(""))
                                             .on(able)));
         }
         return keeper.equals(Optional.of(seen.host()))
@@ -229,18 +229,18 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                 && occasion.copies() > 1
                 && BackupContents.masters(fleet).size() > 1) {
             return Optional.of(Reported.warning(
-                    fleet,
-                    "snapshot",
-                    Statement.of("only " + takers.getFirst() + " keeps a snapshot before the " + occasion.kind())
-                            .detail(": ", "the other masters lack disk space, keys or a working etcd member"),
-                    Help.of("to be able to roll back if that master fails, make a backup first")));
+                            fleet,
+                            "snapshot",
+                            "only " + takers.getFirst() + " keeps a snapshot before the " + occasion.kind(),
+                            Remedies.of("to be able to roll back if that master fails, make a backup first"))
+                    .withDetail(": ", "the other masters lack disk space, keys or a working etcd member"));
         }
         return Optional.of(Reported.warning(
-                        fleet,
-                        "snapshot",
-                        Statement.of("the " + occasion.kind() + " reuses the snapshot of an earlier attempt")
-                                .detail(": ", String.join(", ", names)),
-                        Help.of("to be able to roll back to what was written since, make a backup first")))
+                                fleet,
+                                "snapshot",
+                                "the " + occasion.kind() + " reuses the snapshot of an earlier attempt",
+                                Remedies.of("to be able to roll back to what was written since, make a backup first"))
+                        .withDetail(": ", String.join(", ", names)))
                 .filter(_ -> takers.isEmpty() && !names.isEmpty());
     }
 

@@ -9,7 +9,7 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Reported;
@@ -139,8 +139,8 @@ public interface SnapshotOccasion {
             }
             var version = ControlPlane.existing(fleet)
                     .flatMap(master -> Pending.runningVersion(fleet.seen(master), fleet.cluster()))
-                    .map(running -> Help.set("kubernetes", running))
-                    .orElseGet(() -> Help.set("kubernetes"));
+                    .map(running -> Remedies.set("kubernetes", running))
+                    .orElseGet(() -> Remedies.set("kubernetes"));
             return Reported.refused(
                     fleet,
                     "etcd",

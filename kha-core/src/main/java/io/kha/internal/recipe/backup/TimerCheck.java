@@ -9,7 +9,7 @@ import io.kha.SnapshotTimer;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.SnapshotUnits;
 import io.kha.internal.step.NeedsControlPlane;
@@ -112,7 +112,7 @@ public final class TimerCheck extends NamedCheck implements SymptomCheck, NeedsC
         // One may be missed while the member restarts.
         var overdue = age.filter(old -> old.compareTo(every.multipliedBy(2).plus(GRACE)) <= 0)
                 .isEmpty();
-        var again = Help.of("run ", Help.command(host, "systemctl start " + SERVICE), " on the host");
+        var again = Remedies.of("run ", Remedies.command(host, "systemctl start " + SERVICE), " on the host");
         if (!hasFailed(seen)) {
             // The default timer may not have been due yet, or the host was off.
             return !overdue || !isDefined(fleet)
@@ -121,7 +121,9 @@ public final class TimerCheck extends NamedCheck implements SymptomCheck, NeedsC
                             fleet,
                             host,
                             state + ", although one is due every " + every.toMinutes() + " min",
-                            Remedy.APPLY.as("apply a plan").and(Help.manual(", check the host's clock, and "), again)));
+                            Remedy.APPLY
+                                    .as("apply a plan")
+                                    .and(Remedies.manual(", check the host's clock, and "), again)));
         }
         var said = seen.get(SAID).out().strip();
         var what = state + ", and the timer's last run has failed" + (said.isEmpty() ? "" : ": " + said);
@@ -133,12 +135,12 @@ public final class TimerCheck extends NamedCheck implements SymptomCheck, NeedsC
             }
             var remedy = isOver
                     ? again
-                    : Help.manual("repair the etcd member, then ").and(again);
+                    : Remedies.manual("repair the etcd member, then ").and(again);
             var isError = overdue && isDefined(fleet);
             return Optional.of(isError ? error(fleet, host, what, remedy) : warning(fleet, host, what, remedy));
         }
-        var remedy = Help.manual("fix the cause, which ")
-                .and(Help.command(host, "journalctl -u " + SERVICE), " shows in full. Then ", again);
+        var remedy = Remedies.manual("fix the cause, which ")
+                .and(Remedies.command(host, "journalctl -u " + SERVICE), " shows in full. Then ", again);
         return Optional.of(overdue ? error(fleet, host, what, remedy) : warning(fleet, host, what, remedy));
     }
 }

@@ -9,7 +9,7 @@ import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.identity.ClusterIdentity;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.RotationNote;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
@@ -92,8 +92,8 @@ public record TimerSnapshot(SnapshotName name, Host member) {
                     + "): choose a snapshot of this cluster");
         }
         if (kept.isEmpty() && !seen.text(file("rotations").path()).equals(seen.text(TimerFiles.ROTATIONS.path()))) {
-            throw Help.of("choose a later snapshot, or the one that kha saved with the keys before that rotation. ")
-                    .and(Remedy.SNAPSHOTS, Help.manual(" lists the snapshots"))
+            throw Remedies.of("choose a later snapshot, or the one that kha saved with the keys before that rotation. ")
+                    .and(Remedy.SNAPSHOTS, Remedies.manual(" lists the snapshots"))
                     .exception(
                             ErrorCode.BACKUP_PROBLEM,
                             fleet.cluster().wording(),

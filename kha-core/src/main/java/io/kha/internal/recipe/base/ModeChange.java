@@ -1,6 +1,6 @@
 package io.kha.internal.recipe.base;
 
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -17,11 +17,11 @@ public final class ModeChange {
      * @param wanted how the definition wants it
      * @param remedy the setting that matches the present state
      */
-    public static Decision refused(Fleet fleet, String host, String what, String is, String wanted, Help remedy) {
+    public static Decision refused(Fleet fleet, String host, String what, String is, String wanted, Remedies remedy) {
         return Reported.refused(
                 fleet,
                 host,
                 what + " runs as " + is + ", but the definition asks for " + wanted,
-                Help.of("set ", remedy, ", because kha does not change this on a running cluster"));
+                Remedies.of("set ", remedy, ", because kha does not change this on a running cluster"));
     }
 }

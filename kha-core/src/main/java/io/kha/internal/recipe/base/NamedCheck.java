@@ -3,7 +3,7 @@ package io.kha.internal.recipe.base;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Reported;
 import io.kha.step.Check;
 import io.kha.step.Fleet;
@@ -48,12 +48,12 @@ public abstract class NamedCheck implements Check {
         return Diagnostic.finding(Diagnostic.Severity.ERROR, id, host, what, remedy);
     }
 
-    protected final Diagnostic error(Fleet fleet, String host, String what, Help help) {
-        return Reported.finding(fleet, Diagnostic.Severity.ERROR, id, host, what, help);
+    protected final Diagnostic error(Fleet fleet, String host, String what, Remedies remedies) {
+        return Reported.finding(fleet, Diagnostic.Severity.ERROR, id, host, what, remedies);
     }
 
-    protected final Diagnostic warning(Fleet fleet, String host, String what, Help help) {
-        return Reported.finding(fleet, Diagnostic.Severity.WARNING, id, host, what, help);
+    protected final Diagnostic warning(Fleet fleet, String host, String what, Remedies remedies) {
+        return Reported.finding(fleet, Diagnostic.Severity.WARNING, id, host, what, remedies);
     }
 
     protected final Diagnostic warning(String host, String what, String remedy) {

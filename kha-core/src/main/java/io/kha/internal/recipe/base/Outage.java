@@ -2,12 +2,11 @@ package io.kha.internal.recipe.base;
 
 import io.kha.Cluster;
 import io.kha.Diagnostic;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 
 /** What a step does to the cluster's users, with the plan's warning. Warnings come in this order. */
-@SuppressWarnings("ImmutableEnumChecker") // a Help is immutable
+@SuppressWarnings("ImmutableEnumChecker") // Remedies is immutable
 public enum Outage {
     RESTORE(
             "this plan stops the API, and reverts every change since the backup",
@@ -42,11 +41,11 @@ public enum Outage {
             "apply in a maintenance window; to exempt a pod, annotate it with io.kha/reloads-credentials=true"),
     NEW_SIGNER(
             "external clients that trust only the old CA lose their connection",
-            Help.of("first give them the old and the new CA. The kubeconfig from ", Remedy.ACCESS)
-                    .and(Help.manual(" contains both"))),
+            Remedies.of("first give them the old and the new CA. The kubeconfig from ", Remedy.ACCESS)
+                    .and(Remedies.manual(" contains both"))),
     OLD_KEYS_DISTRUSTED(
             "certificates and tokens signed with the old keys stop working",
-            Help.of("give external clients new kubeconfigs first, from ", Remedy.ANY_ACCESS, Help.manual(""))),
+            Remedies.of("give external clients new kubeconfigs first, from ", Remedy.ANY_ACCESS, Remedies.manual(""))),
     /** Felt only if the host has the only apiserver. */
     APISERVER_RESTART("the API is unavailable while the only apiserver restarts", "apply in a maintenance window"),
     /** No step declares this: it follows from the restart of an apiserver that has siblings. */
@@ -62,18 +61,18 @@ public enum Outage {
             "apply in a maintenance window");
 
     private final String what;
-    private final Help remedy;
+    private final Remedies remedy;
 
     Outage(String what, String remedy) {
-        this(what, Help.of(remedy));
+        this(what, Remedies.of(remedy));
     }
 
-    Outage(String what, Help remedy) {
+    Outage(String what, Remedies remedy) {
         this.what = what;
         this.remedy = remedy;
     }
 
     public Diagnostic warning(Cluster cluster) {
-        return remedy.to(Statement.of(what).warning(cluster.name(), ""), cluster.wording());
+        return remedy.to(Diagnostic.warning(cluster.name(), what, ""), cluster.wording());
     }
 }

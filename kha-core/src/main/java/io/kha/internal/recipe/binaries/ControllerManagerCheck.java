@@ -8,7 +8,7 @@ import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NeedsControlPlane;
@@ -23,11 +23,11 @@ import java.util.stream.Stream;
 public final class ControllerManagerCheck extends NamedCheck implements NeedsControlPlane {
     private static final UnitProgram MANAGER = UnitProgram.CONTROLLER_MANAGER;
     private static final List<String> FIRST_LINE = List.of("bash", "-c", "\"$@\" 2>&1 | head -n 1", "first-line");
-    private static final Help BINDINGS =
-            Help.of("look for changed roles in ", Help.inspect(List.of(), "kubectl get clusterrolebindings -o wide"));
+    private static final Remedies BINDINGS = Remedies.of(
+            "look for changed roles in ", Remedies.inspect(List.of(), "kubectl get clusterrolebindings -o wide"));
 
     /** A question, what its answer begins with, and what is wrong otherwise. */
-    private record Question(Read.Command read, String expected, String otherwise, Help remedy) {}
+    private record Question(Read.Command read, String expected, String otherwise, Remedies remedy) {}
 
     public ControllerManagerCheck() {
         super("controller-manager/rights", MANAGER::hosts);
@@ -59,7 +59,8 @@ public final class ControllerManagerCheck extends NamedCheck implements NeedsCon
                             metrics(Kubeconfig.ADMIN, server),
                             "# HELP",
                             server + "/metrics does not answer the administrator's certificate",
-                            Help.of("read ", Help.inspect(master, "journalctl -u " + MANAGER), " on the host")));
+                            Remedies.of(
+                                    "read ", Remedies.inspect(master, "journalctl -u " + MANAGER), " on the host")));
                     all.add(new Question(
                             metrics(
                                     (cluster.serviceProxy().isKubeProxy() ? UnitProgram.PROXY : UnitProgram.KUBELET)
@@ -67,7 +68,7 @@ public final class ControllerManagerCheck extends NamedCheck implements NeedsCon
                                     server),
                             "Error from server (Forbidden)",
                             server + "/metrics does not refuse an unauthorized client",
-                            Help.of("remove authorization-always-allow-paths from the extraArgs")
+                            Remedies.of("remove authorization-always-allow-paths from the extraArgs")
                                     .orAfter(", ", "or ", BINDINGS)));
                 });
         return all;

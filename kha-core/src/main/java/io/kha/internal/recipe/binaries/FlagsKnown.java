@@ -4,7 +4,7 @@ import io.kha.Programs;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.FeatureGates;
 import io.kha.internal.render.NodeFlags;
 import io.kha.internal.render.UnitFiles;
@@ -131,7 +131,7 @@ public record FlagsKnown(UnitProgram program) implements StepWithId {
                         gates.getKey(),
                         "version " + fleet.cluster().kubernetes() + " does not accept its feature gates",
                         complaint((answer.err() + answer.out()).strip()),
-                        Help.of("correct the feature gates in the definition"));
+                        Remedies.of("correct the feature gates in the definition"));
             }
         }
         return Decision.satisfied();

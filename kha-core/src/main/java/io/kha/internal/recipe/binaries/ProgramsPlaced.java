@@ -11,7 +11,7 @@ import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.NamedStep;
@@ -125,7 +125,7 @@ public final class ProgramsPlaced extends NamedStep {
                     fleet,
                     seen.host().name(),
                     "the host lacks " + String.join(", ", missing),
-                    Help.of("install these binaries, list their packages under `binaries` in the definition")
+                    Remedies.of("install these binaries, list their packages under `binaries` in the definition")
                             .orAfter(", ", "or let kha send them: ", Remedy.PROGRAMS_FOLDER));
         }
         var ops = new ArrayList<Op>();

@@ -6,7 +6,7 @@ import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.CloudFlags;
 import io.kha.internal.render.EtcdArguments;
@@ -145,7 +145,7 @@ public final class SettingsKept extends NamedStep {
                         seen.host().name(),
                         "the definition changes immutable settings of the node",
                         String.join(", ", changed),
-                        Help.of("keep these settings")
+                        Remedies.of("keep these settings")
                                 .or(
                                         "or reset first, with ",
                                         Remedy.RESET_HOSTS.on(seen.host()),

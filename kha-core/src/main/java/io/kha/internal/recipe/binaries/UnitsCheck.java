@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.binaries;
 
 import io.kha.internal.recipe.base.NamedCheck;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Brief.Rank;
@@ -47,9 +47,9 @@ public final class UnitsCheck extends NamedCheck implements SymptomCheck, NeedsC
                                             fleet,
                                             host.name(),
                                             program + " is " + state,
-                                            Help.of(
+                                            Remedies.of(
                                                             "read ",
-                                                            Help.inspect(host, "journalctl -u " + program),
+                                                            Remedies.inspect(host, "journalctl -u " + program),
                                                             " on the host")
                                                     .or(
                                                             "or ",

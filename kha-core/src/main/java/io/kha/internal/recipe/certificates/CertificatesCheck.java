@@ -14,7 +14,7 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.Brief.Rank;
@@ -43,7 +43,7 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
     /** For certificates that are valid for less than 300 days, the warning begins with the last tenth of that time. */
     static final int PART = 10;
 
-    private static final Help APPLY = Remedy.APPLY.as("apply a plan");
+    private static final Remedies APPLY = Remedy.APPLY.as("apply a plan");
     private static final String KUBERNETES = "/etc/kubernetes/";
     private static final String ETCD_CLIENT = PkiFiles.ETCD_CLIENT + PkiFiles.CERTIFICATE;
     private static final String KUBELET = "/var/lib/kubelet/pki/kubelet-client-current.pem";
@@ -146,9 +146,9 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
     private Optional<Symptom> stale(Host host, Fleet fleet) {
         var stale = StaleProcesses.of(fleet.seen(host));
         var severity = stale.rejected().isEmpty() ? Severity.WARNING : Severity.ERROR;
-        var help = Help.of("to restart the control plane, ", Remedy.RENEW.run());
+        var remedy = Remedies.of("to restart the control plane, ", Remedy.RENEW.run());
         return stale.what()
-                .map(what -> new Symptom(Reported.finding(fleet, severity, ID, host.name(), what, help))
+                .map(what -> new Symptom(Reported.finding(fleet, severity, ID, host.name(), what, remedy))
                         .root(Rank.CERTIFICATE));
     }
 
@@ -190,7 +190,7 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
                 renewed ? Sign.EXPIRED : Sign.NONE));
     }
 
-    static Help renewal(Cluster cluster) {
+    static Remedies renewal(Cluster cluster) {
         return cluster.binaries().isPresent() || Release.of(cluster).isMaintained() ? Remedy.RENEW.run() : APPLY;
     }
 
@@ -220,19 +220,19 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
         return path.startsWith(PkiFiles.ETCD_FOLDER + "/") || path.equals(ETCD_CLIENT);
     }
 
-    private static Help remedy(Host host, String path, Cluster cluster) {
+    private static Remedies remedy(Host host, String path, Cluster cluster) {
         if (isExisting(path, cluster)) {
-            return Help.of(
+            return Remedies.of(
                     "get new credentials from etcd's owner, give them to ", Remedy.EXISTING_ETCD, ", and ", APPLY);
         }
         if (AUTHORITIES.contains(path)) {
-            return Help.of(
+            return Remedies.of(
                     "replace this CA before it expires, with the three stages of ",
                     Remedy.ROTATE,
                     ". Every certificate that the CA signed becomes invalid when the CA expires");
         }
         if (OutsideAuthority.outside(cluster)) {
-            return Help.manual(OutsideAuthority.REMEDY).and(". Then ", APPLY);
+            return Remedies.manual(OutsideAuthority.REMEDY).and(". Then ", APPLY);
         }
         if (cluster.binaries().isPresent()
                 || isEtcds(path)
@@ -246,18 +246,19 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
         var renew = Release.of(cluster).renewCertificate();
         if (renew.isEmpty()) {
             return cluster.masters().contains(host)
-                    ? Help.of(
-                            Help.manual("on the host remove this file" + (file.endsWith(".crt") ? " and its key" : "")),
+                    ? Remedies.of(
+                            Remedies.manual(
+                                    "on the host remove this file" + (file.endsWith(".crt") ? " and its key" : "")),
                             ", run ",
-                            Help.command(host, String.join(" ", KubeadmRun.INIT.again(cluster))),
-                            Help.manual(", which makes a new one" + restart(file)),
+                            Remedies.command(host, String.join(" ", KubeadmRun.INIT.again(cluster))),
+                            Remedies.manual(", which makes a new one" + restart(file)),
                             ". Then ",
                             APPLY)
-                    : Help.manual("remove this file on the host and ")
+                    : Remedies.manual("remove this file on the host and ")
                             .and(APPLY, ": the host joins with a new certificate");
         }
         if (path.equals(KUBELET) || path.equals(KUBELET_CONF)) {
-            return Help.of("read in ", Help.inspect(host, "journalctl -u kubelet"))
+            return Remedies.of("read in ", Remedies.inspect(host, "journalctl -u kubelet"))
                     .and(" on the host why the kubelet does not renew it")
                     .orAfter(
                             ". ",
@@ -268,12 +269,12 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
                                             + " on a master with `kubeadm alpha kubeconfig user --org system:nodes --client-name system:node:"
                                             + host.name() + "`, copy it to the host and restart the kubelet");
         }
-        var command = Help.command(host, renew + " " + file.replaceAll("\\.crt$", ""));
-        return Help.of(
+        var command = Remedies.command(host, renew + " " + file.replaceAll("\\.crt$", ""));
+        return Remedies.of(
                 "run ",
                 command,
                 " on the host",
-                Help.manual(restart(file)).when(!restart(file).isEmpty()));
+                Remedies.manual(restart(file)).when(!restart(file).isEmpty()));
     }
 
     /** The restart that makes a component read its new certificate. */

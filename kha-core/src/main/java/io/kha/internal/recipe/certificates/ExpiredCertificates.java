@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Symptom;
@@ -47,7 +47,7 @@ public final class ExpiredCertificates {
                 .filter(symptom -> !symptom.is(Sign.EXPIRED))
                 .map(symptom -> mayCause(symptom)
                         ? symptom.helped(
-                                Help.of(
+                                Remedies.of(
                                         "the cause may be the expired certificates: ",
                                         CertificatesCheck.renewal(cluster),
                                         " first, then verify again"),
@@ -57,7 +57,7 @@ public final class ExpiredCertificates {
         var first =
                 symptoms.stream().filter(it -> it.is(Sign.EXPIRED)).findFirst().orElseThrow();
         var root = new Symptom(merged(), Sign.EXPIRED)
-                .helped(Help.of(first.diagnostic()), cluster.wording())
+                .helped(Remedies.of(first.diagnostic()), cluster.wording())
                 .root(
                         Rank.CERTIFICATE,
                         hosts,

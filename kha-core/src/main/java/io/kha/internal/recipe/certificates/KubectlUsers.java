@@ -8,7 +8,7 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -172,9 +172,9 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
                     fleet,
                     seen.host().name(),
                     "the host has no " + Kubeconfig.ADMIN + " to make the users' kubeconfigs from",
-                    Help.of(
+                    Remedies.of(
                             "make a new one on the host: ",
-                            Help.command(seen.host(), "kubeadm init phase kubeconfig admin")));
+                            Remedies.command(seen.host(), "kubeadm init phase kubeconfig admin")));
         }
         var credentials = new UserCredentials(admin, seen, fleet, renewing, bindingFollows);
         var ours = KubeconfigFields.of(admin.revealText());

@@ -5,7 +5,7 @@ import io.kha.internal.model.KubeletServing;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.SymptomCheck;
@@ -19,7 +19,7 @@ import java.util.List;
 
 /** Checks that each kubelet of kubeadm has the right serving certificate and is set to use it, and that the apiservers check it. */
 public final class ServingCertificatesCheck extends NamedCheck implements SymptomCheck {
-    private static final Help REMEDY = Remedy.APPLY.as("apply a plan");
+    private static final Remedies REMEDY = Remedy.APPLY.as("apply a plan");
 
     public ServingCertificatesCheck() {
         super("pki/kubelets", ServingCertificate::nodes);

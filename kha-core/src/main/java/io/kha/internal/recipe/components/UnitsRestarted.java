@@ -15,7 +15,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.FilesInTurn;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Destructive;
@@ -113,9 +113,9 @@ public record UnitsRestarted(StepId stepId, String title, List<UnitProgram> prog
                         fleet,
                         seen.host().name(),
                         "the only apiserver that is ready would restart",
-                        Help.of(
+                        Remedies.of(
                                 "run ",
-                                Help.command(
+                                Remedies.command(
                                         masters.stream().filter(well.negate()).toList(),
                                         "systemctl stop kube-apiserver"),
                                 Remedy.APPLY.as(

@@ -7,7 +7,7 @@ import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.state.RotationNote;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.util.Lists;
@@ -119,7 +119,7 @@ final class Credentials implements Comparison {
         }
     }
 
-    private static Help remedy(Seen seen, String path) {
-        return Help.of("undo the change", LostFiles.orAnew(seen.host(), path));
+    private static Remedies remedy(Seen seen, String path) {
+        return Remedies.of("undo the change", LostFiles.orAnew(seen.host(), path));
     }
 }

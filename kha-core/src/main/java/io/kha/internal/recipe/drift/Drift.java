@@ -1,13 +1,13 @@
 package io.kha.internal.recipe.drift;
 
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 
 /**
  * How a node's file differs from what kha or kubeadm wrote.
  *
  * @param what the rest of a sentence that begins with the path; it has no secrets
  */
-record Drift(String path, Kind kind, String what, Help remedy) {
+record Drift(String path, Kind kind, String what, Remedies remedy) {
     enum Kind {
         /** The node may well work with the edit. */
         EDITED,

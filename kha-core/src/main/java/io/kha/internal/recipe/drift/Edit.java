@@ -8,7 +8,7 @@ import io.kha.internal.checks.OwnAddresses;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.settings.FixedSettings;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.util.JsonTrees;
@@ -94,18 +94,18 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
                 .findFirst();
     }
 
-    private Help forAllHosts(String address) {
+    private Remedies forAllHosts(String address) {
         var why = "it has the host's own address, which a definition cannot give to all hosts";
         JsonNode kept = keptBy.orElseThrow().deepCopy();
         return OwnAddresses.forAll(key(), value(), address)
                 .map(all -> {
                     ((ObjectNode) kept.findParent(key())).put(key(), all);
-                    return Help.of(
+                    return Remedies.of(
                             why + "; to listen on all of each host's addresses instead, ",
                             Remedy.MERGE_SETTINGS.of(fields(kept)),
                             Remedy.APPLY.as(", and apply that before any other change"));
                 })
-                .orElse(Help.of(why));
+                .orElse(Remedies.of(why));
     }
 
     /** Names the hosts that were given another value, since a definition keeps only one. */
@@ -121,15 +121,15 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
                 : Optional.of("another value was set on " + Lists.few(hosts) + ", so choose one");
     }
 
-    Help howToKeep(Fleet fleet) {
+    Remedies howToKeep(Fleet fleet) {
         if (keptBy.isEmpty()) {
-            return Help.of(
+            return Remedies.of(
                     removed
                             ? "to keep this removal, also remove the setting from the definition if it is there"
                             : "no setting of the definition can keep it");
         }
         if (FixedSettings.differsBetweenNodes(name, path, fleet)) {
-            return Help.of(
+            return Remedies.of(
                     "the definition cannot keep it, because other nodes run with another value, which must not change");
         }
         var own = ownAddress(fleet);
@@ -137,7 +137,7 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
             return forAllHosts(own.get());
         }
         var yaml = fields(keptBy.get());
-        return Help.of(
+        return Remedies.of(
                 defined(fleet)
                         .or(() -> rivals(fleet))
                         .map(why -> why + "; to give all hosts this value instead, ")

@@ -16,7 +16,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.settings.FixedSettings;
 import io.kha.internal.recipe.settings.KubeProxyEdits;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.SymptomCheck;
@@ -108,15 +108,15 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
                 warnings.add(warning(Lists.few(hosts), "not imported: " + what, edit.howToKeep(fleet)));
             } else if (isPatch(edit) || hosts.size() < masters.size()) {
                 var effect = "the next apply gives all masters " + what + ", with a restart";
-                warnings.add(warning(Lists.few(hosts), effect, Help.of("read the plan")));
+                warnings.add(warning(Lists.few(hosts), effect, Remedies.of("read the plan")));
             }
         });
         result = Optional.of(new Result(cluster, warnings));
         return List.of();
     }
 
-    private Diagnostic warning(String where, String what, Help help) {
-        return help.to(Diagnostic.warning(where, what, "").withCode(ErrorCode.DRIFT), given.wording());
+    private Diagnostic warning(String where, String what, Remedies remedy) {
+        return remedy.to(Diagnostic.warning(where, what, "").withCode(ErrorCode.DRIFT), given.wording());
     }
 
     private static boolean isOfKubelet(Edit edit) {

@@ -16,7 +16,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.step.PlannedFleet;
@@ -82,27 +82,27 @@ public final class FilesFirst {
                 .filter(it -> !stopped.isEmpty() && DiskFault.isOn(it, fleet))
                 .map(Host::name)
                 .toList();
-        var first = Help.of(Remedy.REPAIR_DISK.on(disks), " of ", Lists.few(disks), ", then ");
+        var first = Remedies.of(Remedy.REPAIR_DISK.on(disks), " of ", Lists.few(disks), ", then ");
         return stopped.stream()
                 .map(host -> {
                     var what = host.name() + " lacks " + Lists.few(FOR_RENEWAL.files(host, fleet))
                             + ", so the renewal of its certificates cannot be completed";
-                    var help = Help.of(
+                    var remedy = Remedies.of(
                             first.when(!disks.isEmpty()),
                             "apply ",
                             Remedy.NEW_PLAN,
                             ", which writes lost files and renews certificates, even expired ones");
                     return serves && isRenewalDue(host, plan)
-                            ? plan.skipped(what, help)
-                            : problem(!serves, host, what, help, fleet);
+                            ? plan.skipped(what, remedy)
+                            : problem(!serves, host, what, remedy, fleet);
                 })
                 .toList();
     }
 
-    private static Diagnostic problem(boolean refuses, Host host, String what, Help help, Fleet fleet) {
+    private static Diagnostic problem(boolean refuses, Host host, String what, Remedies remedy, Fleet fleet) {
         return refuses
-                ? Reported.error(fleet, host.name(), what, help)
-                : Reported.warning(fleet, host.name(), what, help);
+                ? Reported.error(fleet, host.name(), what, remedy)
+                : Reported.warning(fleet, host.name(), what, remedy);
     }
 
     /** Asks the steps as if the node had its files. A certificate that this plan issues is not read without a restart either. */
@@ -136,8 +136,8 @@ public final class FilesFirst {
             boolean master = fleet.cluster().masters().contains(host);
             var what = host.name() + " lacks " + Lists.few(lost);
             if (!repairs) {
-                var help = Help.of("first apply ", Remedy.NEW_PLAN, ", which writes lost files");
-                problems.add(Reported.error(fleet, host.name(), what, help));
+                var remedy = Remedies.of("first apply ", Remedy.NEW_PLAN, ", which writes lost files");
+                problems.add(Reported.error(fleet, host.name(), what, remedy));
                 continue;
             }
             var stopsApi = Stream.of(Apiservers.MANIFEST.path(), NodeFile.CONFIG, Roles.KUBELET.path())
@@ -147,10 +147,10 @@ public final class FilesFirst {
                         master,
                         host,
                         "the node lacks " + Lists.few(lost),
-                        Help.of(
+                        Remedies.of(
                                         VersionSkew.running(fleet)
                                                 .map(Remedy.SET_VERSION::of)
-                                                .orElse(Help.NONE),
+                                                .orElse(Remedies.NONE),
                                         Remedy.APPLY)
                                 .as(
                                         "first apply the definition with the version that is running, which recreates lost files"),
@@ -167,7 +167,7 @@ public final class FilesFirst {
                     .forEach(step -> plan.postpone(
                             step.id(),
                             what + ", which this plan writes first",
-                            Help.of("then apply ", Remedy.NEW_PLAN)));
+                            Remedies.of("then apply ", Remedy.NEW_PLAN)));
         }
         return problems;
     }

@@ -27,7 +27,7 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.upgrade.ControlPlaneUpgraded;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.EncryptionConfig;
@@ -236,17 +236,17 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
         if (moved.isPresent()) {
             return moved.map(it -> Reported.refused(fleet, host, it.sentence(), it.remedy()));
         }
-        var copy = Help.manual("copy the file from another master, put this host's name and address into it, and ")
+        var copy = Remedies.manual("copy the file from another master, put this host's name and address into it, and ")
                 .on(host)
                 .and(Remedy.RETRY);
-        BiFunction<String, Help, Optional<Decision>> refused =
+        BiFunction<String, Remedies, Optional<Decision>> refused =
                 (why, it) -> Optional.of(Reported.refused(fleet, host, file.path() + " is missing, and " + why, it));
         if (file.path().equals(Apiservers.MANIFEST.path()) && onlyEtcdShowsEncryption(seen, fleet)) {
             // The flag is new to the definition, but not to the cluster, so it is no pending setting.
             if (!cluster.kubeadm().extraArgs(Kubeadm.Component.APISERVER).containsKey(EncryptionConfig.FLAG)) {
                 return refused.apply(
                         "with a new manifest the apiserver could not read Secrets, because etcd's database has encrypted values",
-                        Help.set("kubeadm.extraArgs")
+                        Remedies.set("kubeadm.extraArgs")
                                 .and(Remedy.EXTRA_VOLUMES)
                                 .as("add --" + EncryptionConfig.FLAG
                                         + " with the file that the apiserver used, and its volume, to the definition;"
@@ -254,7 +254,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
             }
         } else if (!restoring && hasPendingSettings(file, seen, fleet)) {
             var what = file.path() + " is missing, and the definition changes its settings";
-            return Optional.of(Reported.refused(fleet, host, what, Help.of("first ", Remedy.WITHOUT_CHANGE)));
+            return Optional.of(Reported.refused(fleet, host, what, Remedies.of("first ", Remedy.WITHOUT_CHANGE)));
         }
         if (file.kind() == NodeFile.Kind.MANIFEST
                 && !file.name().equals("etcd")

@@ -2,7 +2,7 @@ package io.kha.internal.recipe.drift;
 
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.state.Apiservers;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.Patches;
 import io.kha.internal.util.YamlTrees;
@@ -16,7 +16,7 @@ final class InvalidFiles {
     private InvalidFiles() {}
 
     /** Takes the call that writes a deleted file again. */
-    static List<Drift> on(Seen seen, Fleet fleet, Help rewrite) {
+    static List<Drift> on(Seen seen, Fleet fleet, Remedies rewrite) {
         var all = new ArrayList<Drift>();
         var host = seen.host();
         var whole = NodeFile.areKnown(fleet.cluster()) ? LostFiles.listed(seen, "whole") : List.<String>of();
@@ -24,14 +24,15 @@ final class InvalidFiles {
             var path = Apiservers.manifest(pod).path();
             if (whole.contains(path) && !StaticPod.of(seen, pod).spec().has("containers")) {
                 var anew = LostFiles.orAnew(host, path, rewrite).and(" without any edits by hand");
-                var help = Help.of("correct it", anew.when(!seen.text(path).contains(EncryptionConfig.FLAG)));
-                all.add(new Drift(path, Drift.Kind.BROKEN, "is not a valid pod manifest", help));
+                var remedy =
+                        Remedies.of("correct it", anew.when(!seen.text(path).contains(EncryptionConfig.FLAG)));
+                all.add(new Drift(path, Drift.Kind.BROKEN, "is not a valid pod manifest", remedy));
             }
         }
         if (whole.contains(NodeFile.CONFIG)
                 && YamlTrees.ifReadable(seen.text(NodeFile.CONFIG)).isEmpty()) {
-            var help = Help.of("correct it", LostFiles.orAnew(host, NodeFile.CONFIG, rewrite));
-            all.add(new Drift(NodeFile.CONFIG, Drift.Kind.BROKEN, "is not valid YAML", help));
+            var remedy = Remedies.of("correct it", LostFiles.orAnew(host, NodeFile.CONFIG, rewrite));
+            all.add(new Drift(NodeFile.CONFIG, Drift.Kind.BROKEN, "is not valid YAML", remedy));
         }
         return all;
     }

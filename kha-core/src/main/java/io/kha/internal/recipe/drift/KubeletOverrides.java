@@ -11,7 +11,7 @@ import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.adoption.SettingValues;
 import io.kha.internal.model.ProtectiveValues;
 import io.kha.internal.releases.KubeletFields;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.PoolKubelet;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.util.JsonTrees;
@@ -114,9 +114,9 @@ final class KubeletOverrides implements Comparison {
                 path,
                 Drift.Kind.NOT_IN_FORCE,
                 "cannot put the definition's " + setting + " into effect, because " + by + " overrides it",
-                Help.of(
+                Remedies.of(
                         "remove that setting on the host, and restart the kubelet (",
-                        Help.inspect(seen.host(), "systemctl cat kubelet"),
+                        Remedies.inspect(seen.host(), "systemctl cat kubelet"),
                         " shows the files with its flags)"));
     }
 

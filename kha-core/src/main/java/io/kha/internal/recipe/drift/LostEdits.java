@@ -10,7 +10,6 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.settings.FixedSettings;
 import io.kha.internal.recipe.state.Apiservers;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
@@ -108,16 +107,15 @@ public final class LostEdits {
                     .filter(step -> step.host().equals(master.name()))
                     .flatMap(step -> essential(step, seen, fleet).stream())
                     .map(edit -> Reported.error(
-                            fleet,
-                            master.name(),
-                            Statement.of("the plan would make "
+                                    fleet,
+                                    master.name(),
+                                    "the plan would make "
                                             + (edit.name().equals(FixedSettings.PREFIX) ? "all objects" : "Secrets")
-                                            + " unreadable")
-                                    .detail(
-                                            ": ",
-                                            "it overwrites " + edit.path() + ", in which " + edit.name() + " "
-                                                    + edit.verb()),
-                            edit.howToKeep(fleet)))
+                                            + " unreadable",
+                                    edit.howToKeep(fleet))
+                            .withDetail(
+                                    ": ",
+                                    "it overwrites " + edit.path() + ", in which " + edit.name() + " " + edit.verb()))
                     .forEach(problems::add);
         }
         return problems;

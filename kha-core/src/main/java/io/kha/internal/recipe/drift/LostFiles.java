@@ -13,7 +13,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.Patches;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /** Finds the {@link NodeFile}s that are missing or empty, and manifests that exist twice. */
 final class LostFiles implements Comparison {
-    static final Help APPLY = Remedy.APPLY.as("apply a plan, which writes it again");
+    static final Remedies APPLY = Remedy.APPLY.as("apply a plan, which writes it again");
     static final List<Read<?>> READS = Lists.with(NodeFile.READS, Pending.UPGRADE.read(), Credentials.FIELDS);
 
     @Override
@@ -88,14 +88,14 @@ final class LostFiles implements Comparison {
                         "is missing, and seems to have been moved to " + copy,
                         Known.asked(() -> outdated(copy, file, seen, fleet))
                                 .flatMap(why -> why)
-                                .map(why -> Help.of(why))
-                                .orElse(Help.of(
+                                .map(why -> Remedies.of(why))
+                                .orElse(Remedies.of(
                                                 "if that is the manifest that ran last, run ",
-                                                Help.command(seen.host(), move(copy, file.path())),
+                                                Remedies.command(seen.host(), move(copy, file.path())),
                                                 " on the host")
                                         .or("or"))
                                 .and(
-                                        Help.manual(" delete that copy and "),
+                                        Remedies.manual(" delete that copy and "),
                                         Remedy.APPLY.as("apply a plan, which writes a new manifest"))));
     }
 
@@ -131,9 +131,9 @@ final class LostFiles implements Comparison {
                         copy,
                         Drift.Kind.NOT_IN_FORCE,
                         "also defines the static pod " + pod + ", so the kubelet may ignore " + manifest,
-                        Help.of(
+                        Remedies.of(
                                 "run ",
-                                Help.command(seen.host(), move(copy, "/root/")),
+                                Remedies.command(seen.host(), move(copy, "/root/")),
                                 " on the host, which may restart the pod")))
                 .toList();
     }
@@ -150,7 +150,7 @@ final class LostFiles implements Comparison {
                                 .or("if none has it, take it from a backup")
                         : APPLY;
                 if (Known.orElse(() -> FilesRewritten.needsFormerSettings(file, seen, fleet), false)) {
-                    remedy = Help.of("the definition changes its settings, so first ", Remedy.WITHOUT_CHANGE);
+                    remedy = Remedies.of("the definition changes its settings, so first ", Remedy.WITHOUT_CHANGE);
                 }
                 all.add(moved(file, seen, fleet).orElse(new Drift(file.path(), kind, "is missing or damaged", remedy)));
             }
@@ -167,12 +167,12 @@ final class LostFiles implements Comparison {
     }
 
     /** The alternative of having a file written anew. */
-    static Help orAnew(Host host, String path) {
+    static Remedies orAnew(Host host, String path) {
         return orAnew(host, path, APPLY);
     }
 
-    static Help orAnew(Host host, String path, Help rewrite) {
-        var deletion = Help.command(host, "rm " + Words.quote(path));
-        return Help.alternative("; ", deletion.as("or delete the file and "), rewrite);
+    static Remedies orAnew(Host host, String path, Remedies rewrite) {
+        var deletion = Remedies.command(host, "rm " + Words.quote(path));
+        return Remedies.alternative("; ", deletion.as("or delete the file and "), rewrite);
     }
 }

@@ -8,8 +8,7 @@ import io.kha.internal.adoption.HostSettings;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -28,7 +27,7 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
     /** What all nodes share shows on a few, and each may cost a round trip. */
     private static final int COMPARED = 5;
 
-    private static final Help BY_HAND = Help.of(
+    private static final Remedies BY_HAND = Remedies.of(
             "set on the new host what it needs, or add it to the definition: kubeadm.extraArgs.kubelet, images.mirror,"
                     + " system.hosts, or a file in system.files such as a drop-in of containerd");
 
@@ -82,7 +81,7 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
     }
 
     /** Settings that are alike in this share a warning. */
-    private record Lack(List<String> owners, Help help) {}
+    private record Lack(List<String> owners, Remedies remedies) {}
 
     /** By the names of the settings. */
     private Map<String, Lack> lacks() {
@@ -90,7 +89,7 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
         for (var sibling : siblings()) {
             Known.asked(() -> lacking(sibling))
                     .orElse(Map.of())
-                    .forEach((name, help) -> all.computeIfAbsent(name, _ -> new Lack(new ArrayList<>(), help))
+                    .forEach((name, remedies) -> all.computeIfAbsent(name, _ -> new Lack(new ArrayList<>(), remedies))
                             .owners()
                             .add(sibling.name()));
         }
@@ -102,21 +101,20 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
         var where = Lists.few(names);
         var problems = new ArrayList<Diagnostic>();
         Lists.grouped(lacks().entrySet(), Map.Entry::getValue).forEach((lack, settings) -> {
-            var warning = Statement.of(where + " will lack settings of " + Lists.few(lack.owners()))
-                    .detail(": ", settings.stream().map(Map.Entry::getKey).collect(Collectors.joining(", ")))
-                    .warning(where, "")
+            var warning = Diagnostic.warning(where, where + " will lack settings of " + Lists.few(lack.owners()), "")
+                    .withDetail(": ", settings.stream().map(Map.Entry::getKey).collect(Collectors.joining(", ")))
                     .withHosts(names);
-            problems.add(lack.help().to(warning, fleet.cluster().wording()));
+            problems.add(lack.remedies().to(warning, fleet.cluster().wording()));
         });
         return problems;
     }
 
     /** The names of a node's settings that the new hosts do not get, each with its remedy. */
-    private Map<String, Help> lacking(Host sibling) {
+    private Map<String, Remedies> lacking(Host sibling) {
         var cluster = fleet.cluster();
         var first = hosts.getFirst();
         var seen = fleet.seen(sibling);
-        var all = new LinkedHashMap<String, Help>();
+        var all = new LinkedHashMap<String, Remedies>();
         if (EditsByHand.areCompared(first, cluster)) {
             var kubelet = new KubeletEdits(seen, fleet);
             var edits = cluster.masters().contains(first)
@@ -131,9 +129,10 @@ public record NewHosts(List<Host> hosts, Fleet fleet) {
         var pool = cluster.node(sibling).pool().filter(its -> its.name().matches("(pool|masters)-\\d+"));
         if (pool.isPresent()
                 && kind(first, cluster).equals(List.of(cluster.masters().contains(sibling), Optional.empty()))) {
-            var help = Help.of("add the new host to the pool " + pool.get().name() + " if it needs them");
-            pool.get().kubeletArgs().keySet().forEach(flag -> all.put("the kubelet's --" + flag, help));
-            pool.get().kubelet().keySet().forEach(field -> all.put("the kubelet's " + field, help));
+            var remedies =
+                    Remedies.of("add the new host to the pool " + pool.get().name() + " if it needs them");
+            pool.get().kubeletArgs().keySet().forEach(flag -> all.put("the kubelet's --" + flag, remedies));
+            pool.get().kubelet().keySet().forEach(field -> all.put("the kubelet's " + field, remedies));
         }
         unsaid(sibling).forEach((name, value) -> {
             if (hosts.stream()

@@ -26,7 +26,7 @@ import io.kha.internal.recipe.runtime.ContainerdNeed;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.runtime.ImageMirrors;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.KubeadmSettings;
@@ -196,7 +196,7 @@ record OwnFiles(Recipe recipe) implements Comparison {
                 var keep = exists && path.contains("/systemd/")
                         ? "keep settings of your own in a drop-in with another name, and "
                         : "";
-                all.add(new Drift(path, Drift.Kind.EDITED, what, Help.of(keep, LostFiles.APPLY)));
+                all.add(new Drift(path, Drift.Kind.EDITED, what, Remedies.of(keep, LostFiles.APPLY)));
             }
         });
         return all;

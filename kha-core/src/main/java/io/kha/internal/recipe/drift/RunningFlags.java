@@ -8,7 +8,7 @@ import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.Patches;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -67,8 +67,8 @@ final class RunningFlags implements Comparison {
                         Apiservers.manifest(pod).path(),
                         Drift.Kind.NOT_IN_FORCE,
                         "is not in effect: the running " + pod + " differs in " + Lists.few(flags),
-                        Help.manual("move any copy of it out of that directory, and run ")
-                                .and(Help.command(seen.host(), "systemctl restart kubelet"), " on the host")));
+                        Remedies.manual("move any copy of it out of that directory, and run ")
+                                .and(Remedies.command(seen.host(), "systemctl restart kubelet"), " on the host")));
     }
 
     /** Only names, because values may be secret. The kubelet expands variables. */

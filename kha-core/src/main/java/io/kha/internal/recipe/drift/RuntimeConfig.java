@@ -4,7 +4,7 @@ import io.kha.internal.recipe.runtime.ContainerdFile;
 import io.kha.internal.recipe.runtime.RuntimeCheck;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -34,7 +34,7 @@ final class RuntimeConfig implements Comparison {
         var unfit = RuntimeCheck.ofNode(seen).or(() -> RuntimeCheck.pluginFolder(seen));
         if (unfit.isPresent()) {
             return broken(
-                    "does not suit a node: " + unfit.get().what(), unfit.get().help());
+                    "does not suit a node: " + unfit.get().what(), unfit.get().remedies());
         }
         if (ConfigsRewritten.podsUseSystemd(seen)
                 && RuntimeReady.kubeletAsksRuntime(seen, cluster)
@@ -42,7 +42,7 @@ final class RuntimeConfig implements Comparison {
                 && !RuntimeReady.cgroupDriver(seen, cluster).equals("systemd")) {
             return broken(
                     "lacks SystemdCgroup = true, with which the node's pods run",
-                    Help.of("put the earlier file back", LostFiles.orAnew(seen.host(), ContainerdConfig.PATH)));
+                    Remedies.of("put the earlier file back", LostFiles.orAnew(seen.host(), ContainerdConfig.PATH)));
         }
         var text = seen.text(ContainerdConfig.PATH);
         if (!text.startsWith("# Written by kha")
@@ -58,13 +58,13 @@ final class RuntimeConfig implements Comparison {
                         ContainerdConfig.PATH,
                         Drift.Kind.EDITED,
                         "was edited in line " + (at + 1) + ". kha keeps the edit, but does not copy it to new nodes",
-                        Help.of("remove the file's first line to manage the file yourself")
+                        Remedies.of("remove the file's first line to manage the file yourself")
                                 .or("or move the edit into a file of " + ContainerdConfig.DROP_INS
                                         + " in system.files")))
                 .toList();
     }
 
-    private static List<Drift> broken(String what, Help remedy) {
+    private static List<Drift> broken(String what, Remedies remedy) {
         return List.of(new Drift(ContainerdConfig.PATH, Drift.Kind.BROKEN, what, remedy));
     }
 }

@@ -8,8 +8,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Providers;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
@@ -90,21 +89,15 @@ public final class EndpointReached extends NamedCheck implements NeedsControlPla
                 && endpoint.port() != cluster.kubeadm().bindPort()
                 && system.packages().isEmpty()
                 && system.services().isEmpty();
-        var help = Help.of("first set up the load balancer, or correct the endpoint's address and port");
+        var remedy = Remedies.of("first set up the load balancer, or correct the endpoint's address and port");
         var target = "the new endpoint " + endpoint.hostPort();
         return Known.asked(() -> PlannedFleet.advisory(fleet).seen(host).get(connecting(cluster, address)))
                 .filter(answer -> !answer.ok())
                 .map(answer -> sure
-                        ? Reported.error(fleet, host.name(), "nothing listens at " + target, help)
-                        : Reported.warning(
-                                fleet,
-                                host.name(),
-                                Statement.of("the host cannot connect to " + target)
-                                        .aside(why(answer))
-                                        .detail(
-                                                ". ",
-                                                "If that stays so, the apply fails after the apiservers' restart"),
-                                help));
+                        ? Reported.error(fleet, host.name(), "nothing listens at " + target, remedy)
+                        : Reported.warning(fleet, host.name(), "the host cannot connect to " + target, remedy)
+                                .withAside(why(answer))
+                                .withDetail(". ", "If that stays so, the apply fails after the apiservers' restart"));
     }
 
     /** The wait before a host joins. Without it kubeadm would retry for minutes and not say what is wrong. */

@@ -8,14 +8,14 @@ import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.PackageUnit;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.state.ControlPlane;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -159,10 +159,10 @@ public final class KeepalivedRuns extends NamedStep implements NamedStep.Restori
                 return Optional.of(Reported.refused(
                         fleet,
                         seen.host().name(),
-                        Statement.of("keepalived on " + master + " still lists " + String.join(", ", retired)
+                        Diagnostics.of("keepalived on " + master + " still lists " + String.join(", ", retired)
                                         + ", which is no longer a master")
-                                .detail("; ", "the VIP could end up on two hosts"),
-                        Help.of(
+                                .withDetail("; ", "the VIP could end up on two hosts"),
+                        Remedies.of(
                                 "name ",
                                 String.join(", ", retired),
                                 " in ",
@@ -211,7 +211,7 @@ public final class KeepalivedRuns extends NamedStep implements NamedStep.Restori
                     fleet,
                     seen.host().name(),
                     "the host does not report which network interface has its address, and the VIP needs that interface",
-                    Help.of("install iproute2 on the host")
+                    Remedies.of("install iproute2 on the host")
                             .orAfter(", ", "or set the interface: ", Remedy.VIP_INTERFACE));
         }
         var retiredPeers = retiredPeers(seen, fleet);
@@ -227,10 +227,10 @@ public final class KeepalivedRuns extends NamedStep implements NamedStep.Restori
                     seen.host().name(),
                     "the host's own keepalived also has the VIP " + vip.get().address() + ", in "
                             + Keepalived.PACKAGES_CONFIG,
-                    Help.of("remove the address from that file and restart keepalived")
+                    Remedies.of("remove the address from that file and restart keepalived")
                             .or("or, if the file has nothing else, run ")
-                            .and(Help.command(seen.host(), "systemctl disable --now keepalived"))
-                            .and(Help.manual(" and remove the file")));
+                            .and(Remedies.command(seen.host(), "systemctl disable --now keepalived"))
+                            .and(Remedies.manual(" and remove the file")));
         }
         if (seen.host().equals(fleet.cluster().masters().getFirst())
                 && VipTaken.keepsMastersOut(PlannedFleet.advisory(fleet))) {

@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NamedCheck;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.StepId;
@@ -37,7 +37,7 @@ public final class ReadyApiserversCheck extends NamedCheck implements NeedsContr
                                 .orAfter(
                                         ", ",
                                         "or run ",
-                                        Help.command(host, "systemctl start " + ReadyApiserversListed.UNIT.name()),
+                                        Remedies.command(host, "systemctl start " + ReadyApiserversListed.UNIT.name()),
                                         " on the host")))
                 .toList();
     }

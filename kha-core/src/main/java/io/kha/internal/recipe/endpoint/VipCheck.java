@@ -8,7 +8,7 @@ import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.IpFailure;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.util.Lists;
@@ -77,7 +77,7 @@ public final class VipCheck extends NamedCheck implements NeedsControlPlane {
                                 .orAfter(
                                         ", ",
                                         "or read the log on the host: ",
-                                        Help.inspect(host, "journalctl -u kha-keepalived"))));
+                                        Remedies.inspect(host, "journalctl -u kha-keepalived"))));
             }
             if (!NginxRuns.runs(seen, Balancer.of(fleet.cluster()).orElseThrow())) {
                 findings.add(error(
@@ -98,12 +98,12 @@ public final class VipCheck extends NamedCheck implements NeedsControlPlane {
                     "the VIP " + address + " is on none of the masters that kha could check",
                     "check these masters, because one of them may have the VIP: " + silent));
         } else if (holders.isEmpty() && VipTaken.isAnswered(fleet)) {
-            var help = Remedy.APPLY
+            var remedy = Remedy.APPLY
                     .as("apply a plan, which takes the VIP from leaving hosts")
                     .or("otherwise, ")
                     .when(!fleet.cluster().leaving().isEmpty())
                     .and(VipTaken.REMEDY);
-            findings.add(error(fleet, "", VipTaken.byStranger(fleet.cluster()), help));
+            findings.add(error(fleet, "", VipTaken.byStranger(fleet.cluster()), remedy));
         } else if (holders.size() != 1) {
             findings.add(
                     error(

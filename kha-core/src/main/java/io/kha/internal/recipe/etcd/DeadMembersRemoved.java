@@ -13,7 +13,7 @@ import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.PkiFiles;
@@ -77,7 +77,7 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
             return Reported.postponed(
                     fleet,
                     "etcd has no quorum until this plan has written lost files",
-                    Help.of("then apply ", Remedy.NEW_PLAN));
+                    Remedies.of("then apply ", Remedy.NEW_PLAN));
         }
         if (!list.known()) {
             return Reported.refused(

@@ -8,7 +8,7 @@ import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Repairs;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -60,7 +60,7 @@ public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep,
         for (var other : others(fleet)) {
             if (!restoring && keepsFullQuota(other, seen, fleet)) {
                 var back = fleet.cluster().leaving().contains(other)
-                        ? Help.manual("keep " + other + " in the cluster until the larger quota is applied")
+                        ? Remedies.manual("keep " + other + " in the cluster until the larger quota is applied")
                         : Repairs.back(List.of(other), fleet.cluster());
                 return Reported.refused(
                         fleet,

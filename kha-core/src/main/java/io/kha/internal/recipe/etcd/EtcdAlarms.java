@@ -7,7 +7,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
@@ -56,20 +56,20 @@ public final class EtcdAlarms {
                     check,
                     members.containsKey(id) ? members.get(id).host().name() : "",
                     "the data of etcd member " + names(List.of(id)) + " differ from the other members (alarm CORRUPT)",
-                    Help.manual("take a snapshot of a member without this alarm")
+                    Remedies.manual("take a snapshot of a member without this alarm")
                             .and(". Then replace this member: ", replaced(id))));
         }
         return findings;
     }
 
-    private Help replaced(String id) {
+    private Remedies replaced(String id) {
         var gone = members.get(id);
         var other = members.entrySet().stream()
                 .filter(member -> !corrupt.contains(member.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst();
         return gone == null || other.isEmpty()
-                ? Help.of("see \"Data corruption\" at etcd.io/docs")
+                ? Remedies.of("see \"Data corruption\" at etcd.io/docs")
                 : new EtcdInstructions(gone).replacement();
     }
 
@@ -111,6 +111,6 @@ public final class EtcdAlarms {
                         "etcd",
                         "no backup was made, because the data of etcd member " + names(corrupt)
                                 + " differ from the other members (alarm CORRUPT)",
-                        Help.of("back up from a member without this alarm, with ", Remedy.BACKUP_FROM.of(host))));
+                        Remedies.of("back up from a member without this alarm, with ", Remedy.BACKUP_FROM.of(host))));
     }
 }

@@ -18,7 +18,7 @@ import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.identity.IdentityCheck;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.NeedsControlPlane;
@@ -144,13 +144,13 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                             "etcd's member " + stranger.getKey() + " is not healthy, and still counts for the quorum";
                     var remove =
                             member.membership(seen).forgotten(fleet.cluster()).contains(stranger.getKey())
-                                    ? Help.of(
+                                    ? Remedies.of(
                                             "or name it in ",
                                             Remedy.LEAVING.on(
                                                     member.membership(seen).withAddresses(List.of(stranger.getKey()))),
                                             Remedy.APPLY.as(" and apply a plan"))
                                     : Remedy.APPLY.as("or apply a plan, which removes it");
-                    findings.add(error(fleet, "", what, Help.of("start it").or(remove)));
+                    findings.add(error(fleet, "", what, Remedies.of("start it").or(remove)));
                 }
             }
             if (status.leader().isEmpty()) {

@@ -8,7 +8,7 @@ import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ResetScope;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -67,7 +67,7 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
             return Optional.empty();
         }
         var what = "the host still has etcd data, but the running etcd has no such member";
-        var leave = Help.NONE.line(". ", Remedy.LEAVING.on(name).as("Either way, this host has to leave too"));
+        var leave = Remedies.NONE.line(". ", Remedy.LEAVING.on(name).as("Either way, this host has to leave too"));
         // A member that the definition does not match may be this one, so no reset is advised yet.
         return Optional.of(
                 list.forgotten(cluster).isEmpty()
@@ -75,7 +75,7 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
                                 fleet,
                                 name,
                                 what + ": an interrupted apply has removed it, or a restore left it out",
-                                Help.of(
+                                Remedies.of(
                                                 "if a restore left it out, its data may be newer than the cluster's. To keep that data, first back it up with ",
                                                 Remedy.BACKUP_FROM.mention(name))
                                         .line(
@@ -89,7 +89,7 @@ public final class EtcdDataChecked extends NamedStep implements MaintenanceStep 
                                 name,
                                 what + ", and has members that are not in the definition",
                                 String.join(", ", list.forgotten(cluster)),
-                                Help.of("if an apply was interrupted, apply its definition again")
+                                Remedies.of("if an apply was interrupted, apply its definition again")
                                         .orAfter(
                                                 ". ",
                                                 "If one of these members is this host, give it its former name and address again")

@@ -2,7 +2,7 @@ package io.kha.internal.recipe.etcd;
 
 import io.kha.Wording;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -40,7 +40,7 @@ public final class EtcdDefragmented extends NamedStep implements MaintenanceStep
                     fleet,
                     host.name(),
                     "etcd is full, and this member cannot be defragmented, because its join never finished",
-                    Help.of("move the host to ", Remedy.LEAVING.on(host.name()), ", and add it again afterwards")
+                    Remedies.of("move the host to ", Remedy.LEAVING.on(host.name()), ", and add it again afterwards")
                             .or("or set a larger " + FullEtcd.QUOTA + " in etcd's extraArgs"));
         }
         if (!FullEtcd.needsRoom(host, fleet)) {

@@ -10,7 +10,7 @@ import io.kha.internal.recipe.etcdmember.EtcdVersions;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -127,7 +127,7 @@ public final class EtcdFlagsKnown extends NamedStep {
                                     (stacked ? "kubeadm's etcd 3." : "etcd 3.") + version.getMinor()
                                             + " does not start with these flags",
                                     String.join(", ", gone),
-                                    Help.of(
+                                    Remedies.of(
                                             fleet.cluster()
                                                             .etcd()
                                                             .extraArgs()

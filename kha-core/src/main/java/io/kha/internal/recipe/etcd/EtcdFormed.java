@@ -7,14 +7,14 @@ import io.kha.internal.recipe.etcdmember.EtcdImage;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -105,10 +105,11 @@ public final class EtcdFormed extends NamedStep {
                         joining -> Reported.refused(
                                 fleet,
                                 joining.name(),
-                                Statement.of("an earlier apply began to add the host to an etcd")
-                                        .detail(", ", "but no other host of the definition is a member of that etcd")
-                                        .detail(". ", "An apply would bootstrap a second etcd cluster"),
-                                Help.of("the definition may be out of date: take the host out of it")
+                                Diagnostics.of("an earlier apply began to add the host to an etcd")
+                                        .withDetail(
+                                                ", ", "but no other host of the definition is a member of that etcd")
+                                        .withDetail(". ", "An apply would bootstrap a second etcd cluster"),
+                                Remedies.of("the definition may be out of date: take the host out of it")
                                         .orAfter(
                                                 ". ",
                                                 "If this is the cluster that you mean, add its other members to the definition; if those are lost, restore a backup")
@@ -132,10 +133,10 @@ public final class EtcdFormed extends NamedStep {
                 fleet,
                 seen.host().name(),
                 "etcd was first started with other members or addresses, still waits for these, and has no quorum",
-                Help.of("restore these addresses")
+                Remedies.of("restore these addresses")
                         .or(
                                 "or, if this etcd never had a quorum and so holds no data, run ",
-                                Help.command(members, EtcdFolder.wiping(fleet.cluster())),
+                                Remedies.command(members, EtcdFolder.wiping(fleet.cluster())),
                                 " on every member, then ",
                                 Remedy.RETRY));
     }

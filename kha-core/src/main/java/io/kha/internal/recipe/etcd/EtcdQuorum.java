@@ -15,14 +15,14 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.RunningSettings;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Diagnostics;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -79,10 +79,10 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep, Revi
                         fleet,
                         "etcd",
                         SurvivingMembers.readFirst(fleet).isPresent()
-                                ? Statement.of("no etcd member that kha could read has a quorum")
-                                : Statement.of("etcd has no quorum, so the API is down")
-                                        .detail(": ", "the members " + lost + " do not answer or have no data")
-                                        .detail(". ", "Without a quorum, no member can be removed or added"),
+                                ? Diagnostics.of("no etcd member that kha could read has a quorum")
+                                : Diagnostics.of("etcd has no quorum, so the API is down")
+                                        .withDetail(": ", "the members " + lost + " do not answer or have no data")
+                                        .withDetail(". ", "Without a quorum, no member can be removed or added"),
                         SurvivingMembers.recovery(fleet));
     }
 
@@ -99,7 +99,7 @@ public final class EtcdQuorum extends NamedStep implements MaintenanceStep, Revi
                                 RootCauses.IN_PLAN,
                                 String.join(", ", it.getValue()) + ": "
                                         + it.getKey().what(),
-                                Help.of(
+                                Remedies.of(
                                         "unless this plan repairs it, ",
                                         it.getKey().byHand(it.getValue()))))
                         .toList());

@@ -5,11 +5,11 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.state.Repairs;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -84,13 +84,13 @@ public final class EtcdRenewed extends NamedStep {
         return Reported.refused(
                 fleet,
                 host.name(),
-                Statement.of("etcd's certificates on this host need renewal (" + reason + ")")
-                        .detail(
+                Diagnostics.of("etcd's certificates on this host need renewal (" + reason + ")")
+                        .withDetail(
                                 ", ",
                                 "which waits until all other members are healthy, but these"
                                         + Repairs.silence(absent, fleet) + ": " + absent),
                 Repairs.regainAccess(absent, fleet)
-                        .orElseGet(() -> Help.of("make these members reachable or replace them, then plan again")));
+                        .orElseGet(() -> Remedies.of("make these members reachable or replace them, then plan again")));
     }
 
     /** Certificates that this plan makes are new and need no renewal. */

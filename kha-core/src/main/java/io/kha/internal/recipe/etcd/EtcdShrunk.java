@@ -16,7 +16,7 @@ import io.kha.internal.recipe.etcdmember.EtcdStatus;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.FreeSpace;
 import io.kha.internal.recipe.state.Repairs;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
@@ -94,7 +94,7 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
                 ? Reported.postponed(
                         fleet,
                         "etcd is not defragmented until all members have joined and are healthy",
-                        Help.of("then apply ", Remedy.NEW_PLAN))
+                        Remedies.of("then apply ", Remedy.NEW_PLAN))
                 : Repairs.postponement("defragmenting etcd needs all members", away, fleet);
     }
 
@@ -115,7 +115,7 @@ public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disr
         if (!gains(status.size(), status.used()) || FullEtcd.needsRoom(member, now) || hasRoom(member, status, now)) {
             return Stream.empty();
         }
-        var free = Help.manual("free space until " + now.cluster().etcd().dataDir() + " has "
+        var free = Remedies.manual("free space until " + now.cluster().etcd().dataDir() + " has "
                 + FreeSpace.neededMib(status.used()) + " MiB available");
         return Stream.of(plan.skipped(
                 member + " has too little disk space to defragment etcd",

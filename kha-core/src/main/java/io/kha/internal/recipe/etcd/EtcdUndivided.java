@@ -3,7 +3,7 @@ package io.kha.internal.recipe.etcd;
 import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdStatus;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.Reported;
@@ -74,7 +74,7 @@ public final class EtcdUndivided extends FixedReadsStep {
                 "etcd",
                 "the members belong to different etcd clusters, each with separate data",
                 how,
-                Help.manual(
+                Remedies.manual(
                                 "decide which data to keep. After a restore, keep the data of the hosts that took part in it. If you may need the other data, save it by giving a member's name to ")
                         .and(Remedy.BACKUP_FROM_ANY.mention())
                         .line(

@@ -10,7 +10,7 @@ import io.kha.internal.recipe.etcdmember.StartFault;
 import io.kha.internal.recipe.etcdmember.StartingMember;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
 import io.kha.internal.recipe.state.Repairs;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Reported;
@@ -39,7 +39,8 @@ record NoQuorum(Fleet fleet, List<Diagnostic> dataless, Map<String, String> unhe
                 : "the API is down because etcd has no quorum";
         var finding = Diagnostic.finding(Diagnostic.Severity.ERROR, EtcdCheck.ID, "", "", "");
         var lost = new Symptom(finding, Sign.NO_QUORUM)
-                .with(help().error(ErrorCode.ETCD_QUORUM, fleet.cluster().wording(), "", headline, details(margin)));
+                .with(remedies()
+                        .error(ErrorCode.ETCD_QUORUM, fleet.cluster().wording(), "", headline, details(margin)));
         if (unread.isPresent() && fleet.answering(fleet.cluster().etcdMembers()).isEmpty()) {
             var what = "etcd's state is unknown, because no etcd host could be read";
             return new Symptom(
@@ -76,7 +77,7 @@ record NoQuorum(Fleet fleet, List<Diagnostic> dataless, Map<String, String> unhe
                             .anyMatch(it -> !fleet.answers(it)
                                     && !cluster.outForRepair().contains(it));
             var next = absent
-                    ? Help.of("apply, naming the dead hosts as absent: ", Remedy.PLAN_ABSENT)
+                    ? Remedies.of("apply, naming the dead hosts as absent: ", Remedy.PLAN_ABSENT)
                             .on(Repairs.away(cluster.hosts(), fleet))
                     : fault.next(first.getValue());
             return lost.root(Rank.QUORUM, first.getValue(), fault.cause(), next, cluster.wording());
@@ -123,7 +124,8 @@ record NoQuorum(Fleet fleet, List<Diagnostic> dataless, Map<String, String> unhe
                                         "if lost for good, ",
                                         SurvivingMembers.cannotBeSaved(fleet)
                                                 ? "see below"
-                                                : Help.of("begin with ", Remedy.BACKUP_FROM.of(survivors.getFirst()))),
+                                                : Remedies.of(
+                                                        "begin with ", Remedy.BACKUP_FROM.of(survivors.getFirst()))),
                         cluster.wording());
     }
 
@@ -170,14 +172,14 @@ record NoQuorum(Fleet fleet, List<Diagnostic> dataless, Map<String, String> unhe
         return same.stream().map(Diagnostic::host).collect(joining(", ", "on ", ""));
     }
 
-    private Help help() {
+    private Remedies remedies() {
         if (isComing()) {
             return StartingMember.WAIT;
         }
         if (!dataless.isEmpty()) { // no advice to restore where a mount may do
             return alike().stream()
-                    .map(same -> Help.of(on(same) + ": ", Help.of(same.getFirst())))
-                    .reduce(Help.NONE, Help::or);
+                    .map(same -> Remedies.of(on(same) + ": ", Remedies.of(same.getFirst())))
+                    .reduce(Remedies.NONE, Remedies::or);
         }
         var faults = StartFault.ofMembers(fleet).keySet();
         boolean stopped = faults.isEmpty()

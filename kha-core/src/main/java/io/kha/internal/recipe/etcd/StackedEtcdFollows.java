@@ -8,8 +8,7 @@ import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdV2;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
@@ -72,14 +71,14 @@ public final class StackedEtcdFollows extends NamedStep implements MaintenanceSt
                 + needed + " or later first";
         return old.getMinor() == 5
                 ? Reported.warning(
-                        fleet,
-                        "etcd",
-                        Statement.of(what)
-                                .detail(
-                                        ". ",
-                                        "If this etcd was ever restored by etcdctl 3.4 or older, its former members come back, and no master can join"),
-                        Help.of(
-                                "in that case make a backup and restore it with kha before the upgrade, which removes those members"))
+                                fleet,
+                                "etcd",
+                                what,
+                                Remedies.of(
+                                        "in that case make a backup and restore it with kha before the upgrade, which removes those members"))
+                        .withDetail(
+                                ". ",
+                                "If this etcd was ever restored by etcdctl 3.4 or older, its former members come back, and no master can join")
                 : Diagnostic.warning(
                         "etcd",
                         what,

@@ -10,7 +10,7 @@ import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
@@ -51,7 +51,7 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
                             fleet,
                             seen.host().name(),
                             "the cluster uses an existing etcd that kha does not manage, but the definition does not say so",
-                            Help.of("define ", Remedy.EXISTING_ETCD.mention(), Help.set("etcd"))
+                            Remedies.of("define ", Remedy.EXISTING_ETCD.mention(), Remedies.set("etcd"))
                                     .or(
                                             "to change the etcd layout, you must first destroy the cluster with ",
                                             Remedy.RESET));
@@ -133,7 +133,7 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
                 fleet,
                 seen.host().name(),
                 "the cluster's etcd is " + has + ", but the definition's is not",
-                Help.of(has.equals("stacked") ? Remedy.DEFINE_STACKED : Remedy.DEFINE_EXTERNAL)
+                Remedies.of(has.equals("stacked") ? Remedy.DEFINE_STACKED : Remedy.DEFINE_EXTERNAL)
                         .line(". ", "kha does not convert a running etcd")
                         .orAfter(". ", "If that is not your cluster, take the host out of the definition"));
     }

@@ -7,7 +7,7 @@ import io.kha.internal.model.ProtectiveValues;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.etcdmember.StackedFlags;
 import io.kha.internal.recipe.identity.History;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.OwnUrls;
@@ -81,7 +81,7 @@ public final class StackedFlagsStored extends FixedReadsStep implements Maintena
                 ? Reported.postponed(
                         fleet,
                         "etcd's new flags cannot be stored in kubeadm-config until the API answers",
-                        Help.of("then apply ", Remedy.NEW_PLAN))
+                        Remedies.of("then apply ", Remedy.NEW_PLAN))
                 : Decision.satisfied();
     }
 

@@ -8,7 +8,7 @@ import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.Artifact;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.ReleaseFile;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
@@ -61,7 +61,7 @@ public final class EarlierEtcd {
                         "downloads.versions",
                         "etcd " + has + " from an earlier version of kha stays installed, although kha now defaults to "
                                 + wanted,
-                        Help.of(
+                        Remedies.of(
                                         "set ",
                                         Remedy.DOWNLOAD_VERSION.of("etcd", wanted),
                                         ", which restarts one member after the other")

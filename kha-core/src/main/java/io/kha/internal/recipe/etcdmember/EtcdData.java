@@ -5,7 +5,7 @@ import io.kha.Diagnostic;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.ClusterIdentity;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.Words;
 import io.kha.internal.step.Reported;
@@ -73,11 +73,11 @@ public final class EtcdData {
                     seen.host().name(),
                     "the etcd data in " + folder
                             + " lacks the cluster's identity, so it is not the data that the member had, and may be empty",
-                    Help.of("if a disk belongs there, mount it and restart the host")
+                    Remedies.of("if a disk belongs there, mount it and restart the host")
                             .orAfter(
                                     ". ",
                                     "If you put this data there yourself, run ",
-                                    Help.command(
+                                    Remedies.command(
                                             seen.host(),
                                             "cp " + ClusterIdentity.FILE.path() + " "
                                                     + Words.quote(List.of(
@@ -94,7 +94,7 @@ public final class EtcdData {
                 seen.host().name(),
                 "the host has no etcd data in " + folder
                         + ", although it had data before, so its member does not start",
-                Help.of(
+                Remedies.of(
                                 "if a disk belongs there, mount it. The member then starts by itself. Check too that the definition has the right dataDir")
                         .orAfter(". ", "If the data is lost, ", afterLoss(seen, fleet)));
     }
@@ -115,14 +115,14 @@ public final class EtcdData {
     }
 
     /** Advises to delete anything only where enough other members have shown that they have the data. */
-    private static Help afterLoss(Seen seen, Fleet fleet) {
+    private static Remedies afterLoss(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var others = cluster.etcdMembers().stream()
                 .filter(host ->
                         !host.equals(seen.host()) && (!fleet.answers(host) || isWhole(fleet.seen(host), cluster)))
                 .toList();
         if (others.isEmpty()) {
-            return Help.of(
+            return Remedies.of(
                             "restore a backup with ",
                             Remedy.RESTORE,
                             ". ",
@@ -135,10 +135,10 @@ public final class EtcdData {
         }
         return EtcdMember.healthyAmong(others, fleet).size()
                         > cluster.etcdMembers().size() / 2
-                ? Help.of(
+                ? Remedies.of(
                         "the other members have a copy: ",
                         new EtcdInstructions(EtcdMember.of(seen.host(), fleet)).replacement())
-                : Help.of("etcd has no quorum: ", SurvivingMembers.remedy(fleet));
+                : Remedies.of("etcd has no quorum: ", SurvivingMembers.remedy(fleet));
     }
 
     static boolean isWhole(Seen seen, Cluster cluster) {

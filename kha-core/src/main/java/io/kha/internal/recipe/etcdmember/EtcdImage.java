@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Wording;
 import io.kha.internal.recipe.state.Machine;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
@@ -62,7 +62,7 @@ public final class EtcdImage {
                         seen.host().name(),
                         "etcd up to 3.4 (" + cluster.etcd().image(cluster.kubernetes())
                                 + ") does not start on arm64, the architecture of this host",
-                        Help.of("use an image of etcd 3.5 for all members: ", Remedy.ETCD_IMAGE.of(EXAMPLE))))
+                        Remedies.of("use an image of etcd 3.5 for all members: ", Remedy.ETCD_IMAGE.of(EXAMPLE))))
                 : Optional.empty();
     }
 

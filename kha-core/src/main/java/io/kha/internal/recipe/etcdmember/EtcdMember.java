@@ -10,14 +10,14 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Machine;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.step.Reported;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -301,8 +301,8 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                     fleet,
                     "etcd",
                     "an etcd member cannot restart until these hosts have left: " + strangers.values(),
-                    Help.of(
-                            Help.manual(""),
+                    Remedies.of(
+                            Remedies.manual(""),
                             "apply ",
                             Remedy.NEW_PLAN,
                             " with only the hosts changed, and make other edits afterwards")));
@@ -312,8 +312,8 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                 : Optional.of(Reported.refused(
                         fleet,
                         host.name(),
-                        Statement.of("etcd has members that are not in the definition: " + strangers.values())
-                                .detail(". ", "They count for the quorum, which this change could break"),
+                        Diagnostics.of("etcd has members that are not in the definition: " + strangers.values())
+                                .withDetail(". ", "They count for the quorum, which this change could break"),
                         membership(seen)
                                 .wayOut(
                                         cluster,
@@ -329,7 +329,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
                         host.name(),
                         "the other etcd members expect this member at " + urls + ", but the definition says "
                                 + EtcdMembership.peer(host, cluster),
-                        Help.of("restore the old address and ", Remedy.ETCD_PEER_PORT)
+                        Remedies.of("restore the old address and ", Remedy.ETCD_PEER_PORT)
                                 .line(". ", "kha does not move etcd members")));
     }
 

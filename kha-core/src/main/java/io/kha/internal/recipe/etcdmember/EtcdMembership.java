@@ -6,7 +6,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.step.PlannedFleet;
@@ -119,7 +119,7 @@ public record EtcdMembership(
                 .map(host -> Reported.postponed(
                         fleet,
                         "an etcd member cannot restart until " + host + " has joined again",
-                        Help.of("then apply ", Remedy.NEW_PLAN)));
+                        Remedies.of("then apply ", Remedy.NEW_PLAN)));
     }
 
     /** A peer URL of each member that votes. */
@@ -152,7 +152,7 @@ public record EtcdMembership(
     }
 
     /** What to do about the strangers. The definition cannot have a host and name it as leaving, so one that only lost this role needs two applies. */
-    public Help wayOut(Cluster cluster, Help usual) {
+    public Remedies wayOut(Cluster cluster, Remedies usual) {
         var stays = cluster.hosts().stream()
                 .filter(host -> strangers.containsKey(peers.getOrDefault(peer(host, cluster), "")))
                 .toList();
@@ -186,7 +186,10 @@ public record EtcdMembership(
                         "etcd",
                         "an etcd member is to be added, but the join of " + url
                                 + " never finished, and etcd allows only one learner at a time",
-                        Help.of("name that host in ", Remedy.LEAVING.on(address(url)), ", which removes its learner")
+                        Remedies.of(
+                                        "name that host in ",
+                                        Remedy.LEAVING.on(address(url)),
+                                        ", which removes its learner")
                                 .or("or define it as an etcd member again")));
     }
 
@@ -244,6 +247,6 @@ public record EtcdMembership(
                 + strangers().values();
         return strangers().isEmpty() || !forgotten(fleet.cluster()).isEmpty()
                 ? Optional.empty()
-                : Optional.of(Reported.postponed(fleet, what, Help.of("then apply ", Remedy.NEW_PLAN)));
+                : Optional.of(Reported.postponed(fleet, what, Remedies.of("then apply ", Remedy.NEW_PLAN)));
     }
 }

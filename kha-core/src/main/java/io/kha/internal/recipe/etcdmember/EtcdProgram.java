@@ -8,13 +8,13 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.releases.Artifacts;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Diagnostics;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
@@ -177,7 +177,7 @@ public final class EtcdProgram extends NamedStep {
                     seen.host().name(),
                     "the host has no etcd, and the repositories of "
                             + distribution.ids().getFirst() + " have none",
-                    Help.of("provide the etcd binaries: ", Remedy.ETCD_PROGRAMS, orAnImage(fleet.cluster())));
+                    Remedies.of("provide the etcd binaries: ", Remedy.ETCD_PROGRAMS, orAnImage(fleet.cluster())));
         }
         var version = version(seen, fleet);
         var newer = newer(version, fleet.cluster());
@@ -188,22 +188,22 @@ public final class EtcdProgram extends NamedStep {
                     "etcd " + version + (packages.contains("etcd-server") ? " from the host's distribution" : "")
                             + " is too old for Kubernetes " + fleet.cluster().kubernetes()
                             + ", which needs " + newer.get() + " or later",
-                    Help.of("provide a newer etcd: ", Remedy.ETCD_PROGRAMS, orAnImage(fleet.cluster())));
+                    Remedies.of("provide a newer etcd: ", Remedy.ETCD_PROGRAMS, orAnImage(fleet.cluster())));
         }
         if (replacesEtcd(seen, fleet)) {
             if (!sent(fleet.inventory(), "etcd")) {
                 return Reported.refused(
                         fleet,
                         seen.host().name(),
-                        Statement.of("the host has etcd data, and kha would install the distribution's etcd for it")
-                                .detail(". ", "Only the same or the next minor version can use the data"),
-                        Help.of(
+                        Diagnostics.of("the host has etcd data, and kha would install the distribution's etcd for it")
+                                .withDetail(". ", "Only the same or the next minor version can use the data"),
+                        Remedies.of(
                                 "provide the etcd version that the members have, or a newer one ("
                                         + EtcdImage.PATCH_RULES + "): ",
                                 Remedy.ETCD_PROGRAMS,
                                 (Artifacts.existFor(fleet.cluster().kubernetes())
-                                        ? Help.alternative("; ", "or let kha download it: `downloads: {}`")
-                                        : Help.NONE)));
+                                        ? Remedies.alternative("; ", "or let kha download it: `downloads: {}`")
+                                        : Remedies.NONE)));
             }
             ops.addFirst(new Op.Remove(NextEtcdSent.PATH));
         }
@@ -217,9 +217,9 @@ public final class EtcdProgram extends NamedStep {
                         fleet,
                         seen.host().name(),
                         "another etcd runs on this host (" + PACKAGE_UNIT.name() + ") and uses the ports of a member",
-                        Help.of(
+                        Remedies.of(
                                         "if nobody needs that etcd, run ",
-                                        Help.command(seen.host(), "systemctl disable --now " + PACKAGE_UNIT.name()))
+                                        Remedies.command(seen.host(), "systemctl disable --now " + PACKAGE_UNIT.name()))
                                 .or("otherwise let kha send its own etcd, with other ports: ", Remedy.ETCD_PROGRAMS));
             }
             if (!unit.enabled().equals("masked")) {
@@ -233,8 +233,8 @@ public final class EtcdProgram extends NamedStep {
     }
 
     /** Only Docker runs an external etcd from an image. */
-    private static Help orAnImage(Cluster cluster) {
-        return Help.alternative(", ", "or run etcd from an image: ", Remedy.SET_ETCD_MODE.of("container"))
+    private static Remedies orAnImage(Cluster cluster) {
+        return Remedies.alternative(", ", "or run etcd from an image: ", Remedy.SET_ETCD_MODE.of("container"))
                 .when(cluster.runtime().engine() == Engine.DOCKER);
     }
 }

@@ -1,6 +1,6 @@
 package io.kha.internal.recipe.etcdmember;
 
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -90,7 +90,7 @@ public final class EtcdVersions {
                     seen.host().name(),
                     "the member's etcd or " + program + " does not report its version",
                     answer.err().strip(),
-                    Help.of("make sure that both binaries run on this host")));
+                    Remedies.of("make sure that both binaries run on this host")));
         }
         return refusal(seen, fleet, old.get(), new Semver(next.get().group(1)));
     }

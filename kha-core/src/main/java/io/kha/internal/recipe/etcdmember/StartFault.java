@@ -9,7 +9,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.recipe.state.Repairs;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.Brief.Cause;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  *
  * @param byHand the way out that needs no plan
  */
-public record StartFault(Rank rank, Cause cause, Help byHand, Cure cure) {
+public record StartFault(Rank rank, Cause cause, Remedies byHand, Cure cure) {
     public static final String FREE_SPACE =
             "free space there. `du -xh DIRECTORY | sort -h | tail` shows what uses the space";
 
@@ -56,7 +56,7 @@ public record StartFault(Rank rank, Cause cause, Help byHand, Cure cure) {
         UNKNOWN
     }
 
-    private StartFault(Rank rank, String what, Help byHand, Cure cure) {
+    private StartFault(Rank rank, String what, Remedies byHand, Cure cure) {
         this(rank, new Cause(what, ""), byHand, cure);
     }
 
@@ -65,12 +65,12 @@ public record StartFault(Rank rank, Cause cause, Help byHand, Cure cure) {
     }
 
     /** What to do first. */
-    public Help next(Object hosts) {
+    public Remedies next(Object hosts) {
         return cure == Cure.APPLY ? Remedy.APPLY.run() : byHand(hosts);
     }
 
     /** The way out for these hosts. That for certificates is a renewal, whose hosts are the absent ones. */
-    public Help byHand(Object hosts) {
+    public Remedies byHand(Object hosts) {
         return rank == Rank.CERTIFICATE ? byHand : byHand.on(hosts);
     }
 
@@ -94,7 +94,7 @@ public record StartFault(Rank rank, Cause cause, Help byHand, Cure cure) {
                 Optional.of(new StartFault(
                         rank,
                         name + " is stopped",
-                        Help.of("run ", Help.command(List.of(), "systemctl start " + name), " there"),
+                        Remedies.of("run ", Remedies.command(List.of(), "systemctl start " + name), " there"),
                         Cure.APPLY));
             case "activating", "failed" ->
                 Optional.of(new StartFault(
@@ -111,8 +111,9 @@ public record StartFault(Rank rank, Cause cause, Help byHand, Cure cure) {
         return new LastErrors(seen.host().name(), LOGGING, seen.get(LOGS).out());
     }
 
-    private static Help readLog(String unit) {
-        return Help.of("run ", Help.inspect(List.of(), "journalctl -eu " + unit), " there, and fix what it names");
+    private static Remedies readLog(String unit) {
+        return Remedies.of(
+                "run ", Remedies.inspect(List.of(), "journalctl -eu " + unit), " there, and fix what it names");
     }
 
     /** What {@link #ofMember} uses. */
@@ -172,15 +173,15 @@ public record StartFault(Rank rank, Cause cause, Help byHand, Cure cure) {
         var folder = cluster.etcd().dataDir();
         return new FreeSpace(folder).mib(seen) < WAL_MIB
                 ? Optional.of(new StartFault(
-                        Rank.DISK, "the disk of " + folder + " is full", Help.manual(FREE_SPACE), Cure.BY_HAND))
+                        Rank.DISK, "the disk of " + folder + " is full", Remedies.manual(FREE_SPACE), Cure.BY_HAND))
                 : DiskFault.of(seen, cluster).stream()
                         .filter(DiskFault::stopsEtcd)
                         .findFirst()
-                        .map(disk -> new StartFault(Rank.DISK, disk.what(), disk.help(), Cure.DISK_REPAIR));
+                        .map(disk -> new StartFault(Rank.DISK, disk.what(), disk.remedies(), Cure.DISK_REPAIR));
     }
 
     /** Unlike an apply, a renewal works whatever else the definition has pending. */
-    static Help renewal(Fleet fleet) {
+    static Remedies renewal(Fleet fleet) {
         var away = Repairs.away(fleet.cluster().hosts(), fleet);
         return away.isEmpty() ? Remedy.RENEW.run() : Remedy.RENEW_WITHOUT.run(away);
     }
@@ -211,12 +212,12 @@ public record StartFault(Rank rank, Cause cause, Help byHand, Cure cure) {
         return seen.get(StackedEtcd.MANIFEST).exists()
                 ? Known.orEmpty(() -> ContainerdPlaced.damagedRunc(seen))
                         .map(what -> new StartFault(
-                                Rank.RUNTIME, what, Help.manual("install a working runc there"), Cure.APPLY))
+                                Rank.RUNTIME, what, Remedies.manual("install a working runc there"), Cure.APPLY))
                         .or(() -> ofNode(seen, cluster))
                 : Optional.of(new StartFault(
                         Rank.SETTING,
                         StackedEtcd.MANIFEST.path() + " is missing",
-                        Help.manual("put the file back, or let an apply write it"),
+                        Remedies.manual("put the file back, or let an apply write it"),
                         Cure.APPLY));
     }
 
@@ -230,7 +231,7 @@ public record StartFault(Rank rank, Cause cause, Help byHand, Cure cure) {
                         .map(why -> new StartFault(
                                 Rank.COMPONENT,
                                 new Cause("etcd exits", why),
-                                Help.manual("fix that error. ")
+                                Remedies.manual("fix that error. ")
                                         .and(Remedy.DIAGNOSE.mention(), " collects the whole log"),
                                 NOT_THE_DATA.matcher(why).find() ? Cure.BY_HAND : Cure.UNKNOWN)));
     }

@@ -12,7 +12,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RunningSettings;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ErrorCodes;
@@ -47,7 +47,7 @@ public final class SurvivingMembers {
     }
 
     /** What to do about members that are away. They can only leave an etcd that exists and has a quorum. */
-    public static Help wayBack(Fleet planned) {
+    public static Remedies wayBack(Fleet planned) {
         var fleet = PlannedFleet.advisory(planned); // a plan expects etcd to be healthy after its waits
         var members = fleet.cluster().etcdMembers();
         if (ControlPlane.existingCluster(fleet).isEmpty()) {
@@ -61,16 +61,16 @@ public final class SurvivingMembers {
     }
 
     /** What to do about an etcd without a quorum. */
-    public static Help remedy(Fleet fleet) {
+    public static Remedies remedy(Fleet fleet) {
         return repair(fleet).orElseGet(() -> recovery(fleet));
     }
 
     /** What to do if enough members have their data, and something else keeps them from running. A restore would not cure that. */
-    public static Optional<Help> repair(Fleet planned) {
+    public static Optional<Remedies> repair(Fleet planned) {
         var fleet = PlannedFleet.advisory(planned);
         var faults = StartFault.ofMembers(fleet);
         if (faults.isEmpty() && Known.orElse(() -> areOnlyDown(fleet), false)) {
-            return Optional.of(Help.of("etcd's data is in place, so ", start(fleet))
+            return Optional.of(Remedies.of("etcd's data is in place, so ", start(fleet))
                     .or("if they run, check the network between them")
                     .or("if etcd has lost members that the definition lacks, list them in ", Remedy.LEAVING.mention()));
         }
@@ -79,15 +79,15 @@ public final class SurvivingMembers {
             return Optional.empty();
         }
         return faults.entrySet().stream()
-                .map(it -> Help.of(
+                .map(it -> Remedies.of(
                         "on " + String.join(", ", it.getValue()) + " "
                                 + it.getKey().what() + ": ",
                         it.getKey().byHand(it.getValue())))
                 .reduce((one, other) -> one.line(". ", "Also, ", other))
-                .map(all -> Help.of("etcd's data is in place, but ", all));
+                .map(all -> Remedies.of("etcd's data is in place, but ", all));
     }
 
-    public static Help start(Fleet fleet) {
+    public static Remedies start(Fleet fleet) {
         return Remedy.APPLY
                 .as("apply a plan to start stopped members")
                 .on(Repairs.away(fleet.cluster().etcdMembers(), fleet))
@@ -126,7 +126,7 @@ public final class SurvivingMembers {
     }
 
     /** What to do while kha has read too little to tell whether data is lost: a member's host refuses the login, or none answers. */
-    public static Optional<Help> readFirst(Fleet fleet) {
+    public static Optional<Remedies> readFirst(Fleet fleet) {
         var members = fleet.cluster().etcdMembers();
         var refusing = members.stream()
                 .filter(host -> PlannedFleet.refuses(fleet, host))
@@ -137,7 +137,7 @@ public final class SurvivingMembers {
                 .findFirst();
         if (other.isPresent()) {
             var host = other.get().host();
-            return Optional.of(Help.manual(
+            return Optional.of(Remedies.manual(
                     other.get().kind() == TransportException.Kind.HOST_KEY
                             ? "first find out which machine answers as " + host
                                     + ". If it is yours, for example after a reinstallation, trust its host key, so that kha can look for etcd's data"
@@ -157,11 +157,11 @@ public final class SurvivingMembers {
     }
 
     /** What to do if too few members may be left. */
-    public static Help recovery(Fleet fleet) {
+    public static Remedies recovery(Fleet fleet) {
         return readFirst(fleet).orElseGet(() -> afterLoss(fleet));
     }
 
-    private static Help afterLoss(Fleet fleet) {
+    private static Remedies afterLoss(Fleet fleet) {
         var survivors = of(fleet);
         var silent = Repairs.away(fleet.cluster().etcdMembers(), fleet);
         var out = Repairs.among(silent, fleet.cluster());
@@ -169,7 +169,7 @@ public final class SurvivingMembers {
                 out.isEmpty() ? Remedy.REACH.on(silent).when(!silent.isEmpty()) : Repairs.back(silent, fleet.cluster());
         if (Known.orElse(() -> isUnbuilt(PlannedFleet.advisory(fleet)), false)) {
             return silent.isEmpty()
-                    ? Help.of("finish the first build: ", Remedy.APPLY.run())
+                    ? Remedies.of("finish the first build: ", Remedy.APPLY.run())
                     : Repairs.backOrForgotten(silent, fleet);
         }
         if (survivors.isEmpty()) {
@@ -184,28 +184,29 @@ public final class SurvivingMembers {
                 .anyMatch(host -> Expiry.passed(Stream.of(CERTIFICATE), fleet.seen(host), fleet)
                         .isPresent());
         var first = expired && (silent.isEmpty() || Known.orElse(() -> areEnough(fleet), true))
-                ? Help.of(
+                ? Remedies.of(
                         "etcd's certificates have expired. If more than half of its members have their data, first ",
                         StartFault.renewal(fleet))
                 : back.as("if more than half of etcd's members can come back with their data, start them")
-                        .and(Help.of(" and ", Remedy.END_REPAIR.mention(out)).when(!out.isEmpty()));
+                        .and(Remedies.of(" and ", Remedy.END_REPAIR.mention(out))
+                                .when(!out.isEmpty()));
         var keepOff = Remedy.KEEP_OFF.on(silentWithLeaving(fleet)).line(", ");
         if (cannotBeSaved(fleet)) {
-            var forget = Help.of(Remedy.FORGET.of(silentWithLeaving(fleet)), " or put clean hosts in their place");
+            var forget = Remedies.of(Remedy.FORGET.of(silentWithLeaving(fleet)), " or put clean hosts in their place");
             return first.orAfter(". ", "If not, and you have a backup, ", keepOff, forget)
                     .line(", ", "then ", Remedy.RESTORE.run())
                     .or(Repairs.startOver(silent, forget, fleet));
         }
         var names = Lists.few(silent.stream().map(Host::name).toList());
         var edit = out.isEmpty()
-                ? Help.of("move " + names + " to ", Remedy.LEAVING.on(silent), " (kha then notices if they boot)")
-                : Help.of(Remedy.FORGET.of(silent), " or put clean hosts in their place");
+                ? Remedies.of("move " + names + " to ", Remedy.LEAVING.on(silent), " (kha then notices if they boot)")
+                : Remedies.of(Remedy.FORGET.of(silent), " or put clean hosts in their place");
         var others = survivors.subList(1, survivors.size());
-        var newer = Help.NONE.line(", ", "which reports whether one of " + others + " has newer data");
+        var newer = Remedies.NONE.line(", ", "which reports whether one of " + others + " has newer data");
         return first.orAfter(". ", "If not, ", keepOff, "save the data of the surviving member " + survivors.getFirst())
                 .and(" with ", Remedy.BACKUP_FROM.of(survivors.getFirst()), newer.when(!others.isEmpty()))
-                .and(Help.NONE.line(", ", edit).when(!silent.isEmpty()))
-                .and(Known.orElse(() -> unfinishedEdits(PlannedFleet.advisory(fleet)), Help.NONE))
+                .and(Remedies.NONE.line(", ", edit).when(!silent.isEmpty()))
+                .and(Known.orElse(() -> unfinishedEdits(PlannedFleet.advisory(fleet)), Remedies.NONE))
                 .line(", ", "then ", Remedy.RESTORE.run());
     }
 
@@ -236,17 +237,17 @@ public final class SurvivingMembers {
     }
 
     /** That backup gets the version and the endpoint that a master runs with, and its restore needs them in the definition. */
-    private static Help unfinishedEdits(Fleet fleet) {
+    private static Remedies unfinishedEdits(Fleet fleet) {
         var cluster = fleet.cluster();
         var running = ControlPlane.existing(fleet).map(master -> new RunningSettings(fleet.seen(master), cluster));
         var version = running.map(RunningSettings::version)
                 .filter(has -> !has.equals(cluster.kubernetes().toString()))
-                .map(has -> Help.of(", with ", Remedy.SET_VERSION.of(has)));
+                .map(has -> Remedies.of(", with ", Remedy.SET_VERSION.of(has)));
         var endpoint = running.map(RunningSettings::endpoint)
                 .filter(has -> !has.equals(cluster.endpoint().hostPort()))
-                .map(has -> Help.of(", ", Remedy.SET_ENDPOINT.of(has)));
-        var edits = version.orElse(Help.NONE).and(endpoint.orElse(Help.NONE));
-        return Help.NONE.line(", ", Remedy.AS_IN_BACKUP, edits).when(!edits.isEmpty());
+                .map(has -> Remedies.of(", ", Remedy.SET_ENDPOINT.of(has)));
+        var edits = version.orElse(Remedies.NONE).and(endpoint.orElse(Remedies.NONE));
+        return Remedies.NONE.line(", ", Remedy.AS_IN_BACKUP, edits).when(!edits.isEmpty());
     }
 
     /** The members with the newest data; none if a log cannot be read, or if they are of several etcds. */
@@ -291,18 +292,18 @@ public final class SurvivingMembers {
                             + (fleet.answers(named)
                                     ? " has no WAL of this cluster's etcd in " + EtcdFolder.path(cluster)
                                     : Repairs.silence(named, fleet)),
-                    best.map(other -> Help.of(
+                    best.map(other -> Remedies.of(
                                     "back up from the surviving member " + other.getKey() + ", with ",
                                     Remedy.BACKUP_FROM.of(other.getKey())))
-                            .orElse(Help.of("bring back a member with its data")
+                            .orElse(Remedies.of("bring back a member with its data")
                                     .orAfter(", ", Remedy.RESTORE.as("or restore a backup"))));
         }
         if (EtcdLog.NEWER.compare(best.get().getValue(), own) > 0) {
             var newer = best.get().getKey();
-            throw Help.of("use ", Remedy.BACKUP_FROM.of(newer))
+            throw Remedies.of("use ", Remedy.BACKUP_FROM.of(newer))
                     .orAfter(
                             ". ",
-                            Help.manual("If that data turns out to be damaged, move " + EtcdFolder.path(cluster)
+                            Remedies.manual("If that data turns out to be damaged, move " + EtcdFolder.path(cluster)
                                     + " aside on " + newer),
                             Remedy.BACKUP_FROM.of(name).as(", and back up from " + name))
                     .exception(

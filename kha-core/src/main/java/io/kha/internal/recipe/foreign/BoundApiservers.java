@@ -10,15 +10,15 @@ import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.state.Providers;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.OwnUrls;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.Trait;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -54,27 +54,29 @@ public final class BoundApiservers {
                             .isPresent();
             if (binds) { // the nodes move to another endpoint only afterwards
                 cutOff(master, former.orElse(Providers.of(fleet)), fleet)
-                        .ifPresent(what -> problems.add(Reported.error(fleet, master.name(), what, help())));
+                        .ifPresent(what -> problems.add(Reported.error(fleet, master.name(), what, remedies())));
             }
             if (former.isPresent() || (pod.isEmpty() && Trait.RUNS_KUBEADM.isAmong(steps))) {
                 cutOff(master, Providers.of(fleet), fleet)
-                        .ifPresent(what -> problems.add(Reported.warning(fleet, master.name(), what, help())));
+                        .ifPresent(what -> problems.add(Reported.warning(fleet, master.name(), what, remedies())));
             }
         }
         return problems;
     }
 
-    private static Help help() {
-        return Help.of("remove the apiserver's bind-address", Help.remove("kubeadm.extraArgs.apiserver.bind-address"))
+    private static Remedies remedies() {
+        return Remedies.of(
+                        "remove the apiserver's bind-address",
+                        Remedies.remove("kubeadm.extraArgs.apiserver.bind-address"))
                 .or("or first move the cluster to an endpoint with a proxy, such as ", Remedy.ANY_VIP.mention());
     }
 
-    private static Optional<Statement> cutOff(Host master, Providers providers, Fleet fleet) {
+    private static Optional<Diagnostic> cutOff(Host master, Providers providers, Fleet fleet) {
         providers.ask();
         return Known.asked(() -> lost(master, providers, PlannedFleet.advisory(fleet)))
                 .flatMap(where -> where)
-                .map(where -> Statement.of("the apiserver would not answer " + where)
-                        .detail(", ", "because its bind-address is the master's own address"));
+                .map(where -> Diagnostics.of("the apiserver would not answer " + where)
+                        .withDetail(", ", "because its bind-address is the master's own address"));
     }
 
     private static Optional<String> lost(Host master, Providers providers, Fleet now) {

@@ -12,7 +12,7 @@ import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.etcd.EtcdServersCheck;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.NamedStep;
@@ -92,7 +92,7 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
                         "etcd.existing",
                         "the definition has no credentials for etcd, and no master that answers has "
                                 + String.join(", ", paths),
-                        Help.of("provide the credentials: ", Remedy.ETCD_CREDENTIALS)
+                        Remedies.of("provide the credentials: ", Remedy.ETCD_CREDENTIALS)
                                 .or("or put the files on one master"));
             }
             // A certificate comes together with its key.

@@ -3,14 +3,15 @@ package io.kha.internal.recipe.foreign;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
+import io.kha.KhaException;
 import io.kha.Rotation;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.shell.Words;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
+import io.kha.internal.util.Diagnostics;
 import io.kha.step.Decision;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
@@ -28,11 +29,12 @@ public final class ExistingEtcdLimits {
     /** Fails for an existing etcd, which may hold more than this cluster. */
     public static void requireOwnEtcd(Cluster cluster) {
         if (cluster.etcd().existing().isPresent()) {
-            throw Statement.of("kha neither backs up nor restores an existing etcd, which " + cluster.name() + " uses")
-                    .detail(
+            throw KhaException.about(Diagnostics.of(
+                            "kha neither backs up nor restores an existing etcd, which " + cluster.name() + " uses")
+                    .withDetail(
                             ". ",
                             "Take snapshots with etcdctl, and keep a copy of " + PkiFiles.FOLDER + " from one master")
-                    .exception(ErrorCode.UNSUPPORTED);
+                    .withCode(ErrorCode.UNSUPPORTED));
         }
     }
 

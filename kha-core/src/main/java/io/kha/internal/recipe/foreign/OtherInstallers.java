@@ -19,9 +19,8 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.KeptPrograms;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
 import io.kha.internal.step.Reported;
@@ -62,7 +61,7 @@ public final class OtherInstallers {
                     "programs",
                     "kha would install the Kubernetes binaries in /usr/bin, but another installer's unit starts the kubelet on "
                             + moved,
-                    Help.of("keep ", Remedy.PROGRAMS_PRESENT).or("or first ", NodeFiles.HAND_OVER)));
+                    Remedies.of("keep ", Remedy.PROGRAMS_PRESENT).or("or first ", NodeFiles.HAND_OVER)));
         }
         hosts(fleet, others, Trait.INSTALLS_PROGRAMS, host -> isUnitReplaced(fleet.seen(host), fleet.cluster()))
                 .forEach(host ->
@@ -70,12 +69,11 @@ public final class OtherInstallers {
         var deaf = hosts(fleet, others, Trait.SETS_KUBELET, host -> new NodeFiles(fleet.seen(host)).ignoresKubeadm());
         if (!deaf.isEmpty()) {
             problems.add(Reported.error(
-                    fleet,
-                    "kubeadm",
-                    Statement.of(
-                                    "the plan gives kubelets new settings, but these kubelets do not read kubeadm's configuration")
-                            .detail(": ", deaf.toString()),
-                    Help.of("first " + NodeFiles.HAND_OVER)));
+                            fleet,
+                            "kubeadm",
+                            "the plan gives kubelets new settings, but these kubelets do not read kubeadm's configuration",
+                            Remedies.of("first " + NodeFiles.HAND_OVER))
+                    .withDetail(": ", deaf.toString()));
         }
         if (EndpointReached.isForeignProxy(fleet.cluster())) {
             proxies(fleet, steps, problems);
@@ -104,14 +102,14 @@ public final class OtherInstallers {
             return Optional.empty();
         }
         return Optional.of(Reported.error(
-                fleet,
-                seen.host().name(),
-                Statement.of("the plan replaces the kubelet's unit, and the kubelet would lose these arguments")
-                        .detail(": ", String.join(", ", names)),
-                Help.of(
-                        "move them to KUBELET_EXTRA_ARGS in /etc/default/kubelet or /etc/sysconfig/kubelet, or remove them (",
-                        Help.inspect(seen.host(), "systemctl cat kubelet"),
-                        " shows the unit)")));
+                        fleet,
+                        seen.host().name(),
+                        "the plan replaces the kubelet's unit, and the kubelet would lose these arguments",
+                        Remedies.of(
+                                "move them to KUBELET_EXTRA_ARGS in /etc/default/kubelet or /etc/sysconfig/kubelet, or remove them (",
+                                Remedies.inspect(seen.host(), "systemctl cat kubelet"),
+                                " shows the unit)"))
+                .withDetail(": ", String.join(", ", names)));
     }
 
     private static void proxies(Fleet fleet, List<PlannedStep> steps, List<Diagnostic> problems) {
@@ -133,7 +131,7 @@ public final class OtherInstallers {
                     fleet,
                     "endpoint",
                     endpoint + ", and these hosts cannot join without one: " + without,
-                    Help.of(
+                    Remedies.of(
                             "first apply the definition with ",
                             Remedy.SET_NODE_PROXY,
                             Remedy.FORGET.on(without).and(Remedy.APPLY).as(" and without these hosts"))));

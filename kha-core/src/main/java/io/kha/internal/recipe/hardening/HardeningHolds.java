@@ -7,7 +7,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Benchmark;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.EtcdUser;
@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 
 /** Names the flags, fields, modes and owners of a hardened cluster that fail the benchmark. */
 public final class HardeningHolds extends NamedCheck implements SymptomCheck {
-    private static final Help APPLY = Remedy.APPLY.as("apply a plan");
+    private static final Remedies APPLY = Remedy.APPLY.as("apply a plan");
     private static final Read.Command FOREIGN_KEYS = Drift.notOwnedBy("root", PkiFiles.FOLDER);
 
     public HardeningHolds() {
@@ -67,9 +67,9 @@ public final class HardeningHolds extends NamedCheck implements SymptomCheck {
                             fleet,
                             host.name(),
                             path + " does not belong to " + NeededOps.ROOT + " (CIS 1.1.19)",
-                            Help.of(
+                            Remedies.of(
                                     "run ",
-                                    Help.command(host, "chown -R -h " + NeededOps.ROOT + " " + PkiFiles.FOLDER),
+                                    Remedies.command(host, "chown -R -h " + NeededOps.ROOT + " " + PkiFiles.FOLDER),
                                     " on the host"))));
         }
         return findings;
@@ -108,8 +108,8 @@ public final class HardeningHolds extends NamedCheck implements SymptomCheck {
                         seen.host().name(),
                         rule.words(flags),
                         program.isDefinedAgainst(rule)
-                                ? Help.of(
-                                        Help.manual("correct or remove the " + rule.name(flags)),
+                                ? Remedies.of(
+                                        Remedies.manual("correct or remove the " + rule.name(flags)),
                                         " in the definition, and ",
                                         Remedy.APPLY.as("apply"))
                                 : APPLY.or(

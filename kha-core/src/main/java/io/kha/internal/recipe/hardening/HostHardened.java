@@ -10,7 +10,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.upgrade.KubeletUpgraded;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.EtcdUser;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.PkiFiles;
@@ -94,9 +94,9 @@ public final class HostHardened extends NamedStep implements Reviewer {
                         "the user " + EtcdUser.NAME + " could not reach etcd's files in " + closed.get()
                                 + ", which has the mode "
                                 + seen.file(closed.get()).mode(),
-                        Help.of(
+                        Remedies.of(
                                 "run ",
-                                Help.command(seen.host(), "chmod a+x " + Words.quote(closed.get()))
+                                Remedies.command(seen.host(), "chmod a+x " + Words.quote(closed.get()))
                                         .as("`chmod a+x " + closed.get() + "`"),
                                 " on the host"));
             }

@@ -11,8 +11,7 @@ import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.state.ControlPlane;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.Reported;
@@ -122,19 +121,18 @@ final class RefusedWorkloads {
 
     private Diagnostic warning(Fleet fleet, String namespace, Map<String, Set<String>> workloads) {
         return Reported.warning(
-                fleet,
-                cluster.name(),
-                Statement.of("in the namespace " + namespace + ", no new pod of these workloads is admitted")
-                        .detail(
-                                ", ",
-                                "because they violate the pod security standard "
-                                        + admission.level(namespace) + ": "
-                                        + workloads.entrySet().stream()
-                                                .map(each ->
-                                                        each.getKey() + " (" + String.join(", ", each.getValue()) + ")")
-                                                .collect(Collectors.joining(", "))),
-                Help.of("change the workloads, exempt the namespace in the hardening, or give it the label "
-                        + PodSecurity.LABEL + "=privileged, as podSecurity does for an add-on"));
+                        fleet,
+                        cluster.name(),
+                        "in the namespace " + namespace + ", no new pod of these workloads is admitted",
+                        Remedies.of("change the workloads, exempt the namespace in the hardening, or give it the label "
+                                + PodSecurity.LABEL + "=privileged, as podSecurity does for an add-on"))
+                .withDetail(
+                        ", ",
+                        "because they violate the pod security standard "
+                                + admission.level(namespace) + ": "
+                                + workloads.entrySet().stream()
+                                        .map(each -> each.getKey() + " (" + String.join(", ", each.getValue()) + ")")
+                                        .collect(Collectors.joining(", ")));
     }
 
     /** The cluster's objects by their kinds; without {@code all} only its namespaces. */

@@ -9,7 +9,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.Extras;
@@ -107,7 +107,7 @@ public final class FlagFiles {
                         fleet,
                         seen.host().name(),
                         file.words() + ", but its pod does not see that file of the host",
-                        Help.of("mount the file into the pod with ", Remedy.EXTRA_VOLUMES)));
+                        Remedies.of("mount the file into the pod with ", Remedy.EXTRA_VOLUMES)));
             } else if (path != null && !seen.get(Read.file(path)).exists() && !coming.test(path)) {
                 problems.add(Diagnostic.error(
                         seen.host().name(),

@@ -6,7 +6,7 @@ import io.kha.Kubeadm;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.state.Apiservers;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
@@ -106,8 +106,8 @@ public final class HostAddress extends NamedStep {
                 .orElseGet(Decision::satisfied);
     }
 
-    private static Help ownAddress(Host host, String reached, String own) {
-        return Help.of(
+    private static Remedies ownAddress(Host host, String reached, String own) {
+        return Remedies.of(
                         "define the host with its own address: ",
                         Remedy.HOST.mention(host.name(), own),
                         ", and ",

@@ -10,7 +10,7 @@ import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.identity.OtherNetworks;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
@@ -64,12 +64,12 @@ public final class HostClaim extends NamedStep {
         if (mark.isFile() && !ours.equals(mark.text())) {
             var name = seen.text(Notes.CLUSTER).strip();
             // Only mentioned: a program must not make these calls with this cluster's definition.
-            var help = Help.of("if this is that cluster, write its name in the definition: " + name)
+            var remedy = Remedies.of("if this is that cluster, write its name in the definition: " + name)
                     .or("otherwise use another host, or take this one out with that cluster's definition: by ")
                     .and(Remedy.LEAVING.mention(), ", ", Remedy.RESET_HOSTS.mention())
                     .and(" or ", Remedy.RESET_CLUSTER.mention());
             return Reported.refused(
-                    fleet, seen.host().name(), "the host belongs to the cluster \"" + name + "\"", help);
+                    fleet, seen.host().name(), "the host belongs to the cluster \"" + name + "\"", remedy);
         }
         var other = mark.isFile() ? otherOfTheName(seen.host(), fleet) : Optional.<Decision.Refused>empty();
         if (other.isPresent()) {
@@ -80,8 +80,8 @@ public final class HostClaim extends NamedStep {
                     fleet,
                     seen.host().name(),
                     "kha has set up this node, but " + Notes.CLUSTER + " is missing",
-                    Help.manual("check whether a disk is not mounted, or another mount hides the directory: ")
-                            .and(Help.command(seen.host(), "findmnt --target /var/lib"))
+                    Remedies.manual("check whether a disk is not mounted, or another mount hides the directory: ")
+                            .and(Remedies.command(seen.host(), "findmnt --target /var/lib"))
                             .or("if the disk is lost, reinstall the host"));
         }
         if (!mark.isFile()
@@ -91,11 +91,11 @@ public final class HostClaim extends NamedStep {
                     fleet,
                     seen.host().name(),
                     "the host belongs to a Kubernetes cluster that kha did not build",
-                    Help.of("use another host")
+                    Remedies.of("use another host")
                             .or("or adopt that cluster, with the definition that ", Remedy.ADOPT, " generates")
-                            .or(Help.of("or, to destroy everything on this host, including etcd's data, run ")
-                                    .and(Help.command(seen.host(), "kubeadm reset"))
-                                    .and(Help.manual(" and remove etcd's data in " + data)
+                            .or(Remedies.of("or, to destroy everything on this host, including etcd's data, run ")
+                                    .and(Remedies.command(seen.host(), "kubeadm reset"))
+                                    .and(Remedies.manual(" and remove etcd's data in " + data)
                                             .when(member))
                                     .when(!seen.unit(Names.KUBELET).isActive())));
         }
@@ -104,7 +104,7 @@ public final class HostClaim extends NamedStep {
                     fleet,
                     seen.host().name(),
                     "the host has etcd data in " + data + " that may belong to another cluster",
-                    Help.of("give etcd another directory: ", Remedy.ETCD_DATA)
+                    Remedies.of("give etcd another directory: ", Remedy.ETCD_DATA)
                             .or("or, if nobody needs the data, remove what is in " + data));
         }
         var leftovers = Leftovers.refusal(seen, fleet, mark.isFile());

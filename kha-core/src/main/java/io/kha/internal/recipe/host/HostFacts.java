@@ -12,7 +12,7 @@ import io.kha.internal.recipe.state.AutomaticReboots;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.NamedStep;
@@ -102,11 +102,11 @@ public final class HostFacts extends NamedStep implements Reviewer {
                         fleet,
                         name,
                         "the host has the same machine-id as " + other,
-                        Help.of("if both are one host with two addresses, define the host once")
+                        Remedies.of("if both are one host with two addresses, define the host once")
                                 .or(
                                         "otherwise run ",
-                                        Help.command(name, "rm /etc/machine-id && systemd-machine-id-setup"))
-                                .and(Help.manual(" on one of them, and reboot that host")));
+                                        Remedies.command(name, "rm /etc/machine-id && systemd-machine-id-setup"))
+                                .and(Remedies.manual(" on one of them, and reboot that host")));
             }
         }
         var vip = vip(seen.host(), fleet.cluster());
@@ -117,14 +117,14 @@ public final class HostFacts extends NamedStep implements Reviewer {
                         "the host has no network interface " + vip.get().interfaceName()
                                 + ", which the definition sets for the VIP "
                                 + vip.get().address(),
-                        Help.of(
+                        Remedies.of(
                                         "remove ",
                                         Remedy.INTERFACE.mention(),
-                                        Help.remove("endpoint.on"),
+                                        Remedies.remove("endpoint.on"),
                                         ", and kha finds each master's interface")
                                 .or(
                                         "or set an interface that all masters have (see `ip link`)",
-                                        Help.set("endpoint.on")))
+                                        Remedies.set("endpoint.on")))
                 : space(seen, fleet)
                         .or(() -> NodeRequirements.refusal(seen, fleet))
                         .orElseGet(Decision::satisfied);
@@ -142,7 +142,7 @@ public final class HostFacts extends NamedStep implements Reviewer {
                                 fleet,
                                 it.why().where(),
                                 it.why().what(),
-                                Help.of(it.why())
+                                Remedies.of(it.why())
                                         .or(
                                                 "or name the master in ",
                                                 Remedy.OUT_FOR_REPAIR.on(seen.host()),

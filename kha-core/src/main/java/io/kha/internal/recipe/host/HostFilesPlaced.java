@@ -16,9 +16,8 @@ import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.FilesInTurn;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.render.SettingGroup;
@@ -27,6 +26,7 @@ import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -108,7 +108,7 @@ public final class HostFilesPlaced extends NamedStep implements Destructive, Rev
                     seen.host().name(),
                     "kha would replace files that it did not write",
                     String.join(", ", foreign),
-                    Help.of(
+                    Remedies.of(
                             "choose another path in system.files, such as a drop-in file; or first apply the file with its current content, which kha then saves and later restores; or move the file away on the host, if nothing needs it"));
         }
         var later = later(seen.host(), fleet);
@@ -138,10 +138,10 @@ public final class HostFilesPlaced extends NamedStep implements Destructive, Rev
         if (paths.isEmpty()) {
             return List.of();
         }
-        var what = Statement.of("all users can read these copied files on the hosts that already have them")
-                .detail(": ", String.join(", ", paths))
-                .detail(". ", "New hosts get them with mode 0600");
-        return List.of(Reported.warning(fleet, "system.files", what, Help.of(Remedy.FILE_MODE)));
+        var what = Diagnostics.of("all users can read these copied files on the hosts that already have them")
+                .withDetail(": ", String.join(", ", paths))
+                .withDetail(". ", "New hosts get them with mode 0600");
+        return List.of(Reported.warning(fleet, "system.files", what, Remedies.of(Remedy.FILE_MODE)));
     }
 
     /** A containerd that runs gets its drop-ins from the steps that restart it, which take back what it refuses. */

@@ -51,7 +51,7 @@ public final class HostFitCheck extends NamedCheck implements SymptomCheck {
             }
             for (var disk : disks) {
                 found.add(new Symptom(error(
-                                fleet, host.name(), disk.what(), disk.help().on(host)))
+                                fleet, host.name(), disk.what(), disk.remedies().on(host)))
                         .root(Rank.DISK));
             }
             HostFacts.clock(seen).ifPresent(clock -> found.add(symptom(clock, REFUSED)));

@@ -7,7 +7,7 @@ import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
@@ -106,7 +106,7 @@ public final class KernelSettings extends NamedStep {
                     seen.host().name(),
                     UFW + " turns off settings that pods need, each time the firewall starts",
                     names(byFirewall),
-                    Help.of("set them to 1 in that file"));
+                    Remedies.of("set them to 1 in that file"));
         }
         if (!hold(files, settings.keySet())) {
             files.remove(Names.SYSCTL_LAST);
@@ -121,7 +121,7 @@ public final class KernelSettings extends NamedStep {
                         seen.host().name(),
                         others + " turns off settings that pods need, at each boot",
                         names(undoing),
-                        Help.of("remove these settings from the file, or rename the file so that it sorts before "
+                        Remedies.of("remove these settings from the file, or rename the file so that it sorts before "
                                 + Names.SYSCTL_LAST));
             }
             ops.addAll(NeededOps.text(seen, Names.SYSCTL_LAST, text(keys)));

@@ -7,7 +7,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.OtherNetworks;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.shell.Words;
@@ -89,10 +89,10 @@ final class Leftovers {
                         fleet,
                         seen.host().name(),
                         path + " starts the kubelet without the arguments of kubeadm (KUBELET_KUBEADM_ARGS)",
-                        Help.of("add $KUBELET_KUBEADM_ARGS to the command in this file")
+                        Remedies.of("add $KUBELET_KUBEADM_ARGS to the command in this file")
                                 .or(
                                         "or, if nobody needs the file, run ",
-                                        Help.command(
+                                        Remedies.command(
                                                         seen.host(),
                                                         "rm " + Words.quote(path) + " && systemctl daemon-reload")
                                                 .as("`rm " + path + " && systemctl daemon-reload`"))));
@@ -124,11 +124,11 @@ final class Leftovers {
                         fleet,
                         seen.host().name(),
                         "other containers on the host use the bridge cni0, which the pod network needs",
-                        Help.of("use another host")
+                        Remedies.of("use another host")
                                 .or(
-                                        Help.manual("or stop these containers"),
+                                        Remedies.manual("or stop these containers"),
                                         ", then run ",
-                                        Help.command(seen.host(), "ip link delete cni0"))))
+                                        Remedies.command(seen.host(), "ip link delete cni0"))))
                 : Optional.empty();
     }
 

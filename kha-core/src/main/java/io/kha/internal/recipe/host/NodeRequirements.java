@@ -7,7 +7,7 @@ import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
@@ -64,7 +64,7 @@ public final class NodeRequirements {
                     seen,
                     fleet,
                     "the host has cgroups of version 2, which the kubelet supports from 1.19 on",
-                    Help.of("boot the host with systemd.unified_cgroup_hierarchy=0 on the kernel's command line")
+                    Remedies.of("boot the host with systemd.unified_cgroup_hierarchy=0 on the kernel's command line")
                             .orAfter(", ", "or use a newer" + " Kubernetes"));
         }
         return one
@@ -75,7 +75,8 @@ public final class NodeRequirements {
                         seen,
                         fleet,
                         "the host has cgroups of version 1, with which the kubelet does not start from 1.35 on",
-                        Help.of("boot the host with systemd.unified_cgroup_hierarchy=1 on the kernel's command line")
+                        Remedies.of(
+                                        "boot the host with systemd.unified_cgroup_hierarchy=1 on the kernel's command line")
                                 .or("or allow version 1: ", Remedy.CGROUPS_V1))
                 : Optional.empty();
     }
@@ -92,7 +93,7 @@ public final class NodeRequirements {
                         fleet,
                         "the host has Linux " + release + ", but kubeadm " + cluster.kubernetes()
                                 + " needs 4.19 or later",
-                        Help.of("use Kubernetes 1.34 or later")
+                        Remedies.of("use Kubernetes 1.34 or later")
                                 .orAfter(", ", "or 1.31")
                                 .or("or skip kubeadm's check: ", Remedy.IGNORE_PREFLIGHT.of("SystemVerification")))
                 : Optional.empty();
@@ -105,7 +106,7 @@ public final class NodeRequirements {
                         seen,
                         fleet,
                         "the host has one processor, but kubeadm needs two on a master",
-                        Help.of("add a processor")
+                        Remedies.of("add a processor")
                                 .orAfter(", ", "or allow one: ", Remedy.IGNORE_PREFLIGHT.of("NumCPU")))
                 : Optional.empty();
     }
@@ -118,7 +119,7 @@ public final class NodeRequirements {
                                 seen,
                                 fleet,
                                 has + ", but kubeadm needs " + MASTER_MEMORY + " on a master",
-                                Help.of(more(seen))
+                                Remedies.of(more(seen))
                                         .orAfter(", ", "or allow less: ", Remedy.IGNORE_PREFLIGHT.of("Mem"))))
                 : Optional.empty();
     }
@@ -169,7 +170,7 @@ public final class NodeRequirements {
                 || cluster.kubeadm().ignorePreflight().stream().anyMatch(check::equalsIgnoreCase);
     }
 
-    private static Optional<Decision> refused(Seen seen, Fleet fleet, String what, Help help) {
-        return Optional.of(Reported.refused(fleet, seen.host().name(), what, help));
+    private static Optional<Decision> refused(Seen seen, Fleet fleet, String what, Remedies remedy) {
+        return Optional.of(Reported.refused(fleet, seen.host().name(), what, remedy));
     }
 }

@@ -9,7 +9,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.runtime.Fapolicyd;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
@@ -102,7 +102,7 @@ public final class Selinux extends NamedStep implements Reviewer {
                         fleet,
                         String.join(", ", hosts),
                         "SELinux is enforcing, and Debian's policy does not let the kubelet write its files, so it cannot start",
-                        Help.of("set ", Remedy.SELINUX_PERMISSIVE, ", unless you have changed the policy for it")));
+                        Remedies.of("set ", Remedy.SELINUX_PERMISSIVE, ", unless you have changed the policy for it")));
     }
 
     private static boolean wouldConfine(Seen seen) {

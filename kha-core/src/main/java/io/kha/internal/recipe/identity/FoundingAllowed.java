@@ -5,7 +5,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.FixedReadsStep;
@@ -54,9 +54,9 @@ public final class FoundingAllowed extends FixedReadsStep {
         var others =
                 nodes.stream().filter(host -> !Ownership.isOurs(host, fleet)).toList();
         var back = existing
-                ? Help.of("put your copy of " + PkiFiles.FOLDER
+                ? Remedies.of("put your copy of " + PkiFiles.FOLDER
                         + " on one master, and plan again: etcd still has the cluster")
-                : Help.of("bring the cluster back by ", Remedy.RESTORE, ", which keeps the pods running");
+                : Remedies.of("bring the cluster back by ", Remedy.RESTORE, ", which keeps the pods running");
         return Reported.refused(
                 fleet,
                 "new cluster",
@@ -68,7 +68,7 @@ public final class FoundingAllowed extends FixedReadsStep {
                                 "If nobody needs the cluster any more, ",
                                 Remedy.RESET,
                                 " removes it from the hosts")
-                        : Help.of("first solve the problems that are listed for these hosts"));
+                        : Remedies.of("first solve the problems that are listed for these hosts"));
     }
 
     /** A definition that is meant to adopt a cluster may lack its masters, as by a typo. */
@@ -87,7 +87,7 @@ public final class FoundingAllowed extends FixedReadsStep {
                 "new cluster",
                 "no master in the definition has a cluster, but some workers are nodes of one",
                 server.orElse(nodes + ". ") + "An apply would build a second, empty cluster",
-                Help.of("to adopt that cluster, list its masters as masters, as ", Remedy.ADOPT.mention(), " does")
+                Remedies.of("to adopt that cluster, list its masters as masters, as ", Remedy.ADOPT.mention(), " does")
                         .or("for a new cluster, ", Remedy.FORGET.of(nodes)));
     }
 }

@@ -8,7 +8,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.KnownNetworks;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.Flanneld;
@@ -91,10 +91,10 @@ public final class OtherNetworks {
                         "the host has the CNI configuration of another network, which the runtime may use instead of "
                                 + own + ", so pods would not start",
                         String.join(", ", others),
-                        Help.of("use another host")
+                        Remedies.of("use another host")
                                 .or(
                                         "or, if nobody needs that network, run ",
-                                        Help.command(seen.host(), "rm " + Words.quote(others))
+                                        Remedies.command(seen.host(), "rm " + Words.quote(others))
                                                 .as("`rm " + String.join(" ", others) + "`"))));
     }
 
@@ -134,7 +134,7 @@ public final class OtherNetworks {
                                 seen.host().name(),
                                 "the cluster runs the network " + running.getFirst()
                                         + ", and the definition has another, so pods would lose their network",
-                                Help.of("keep the running network in the definition")
+                                Remedies.of("keep the running network in the definition")
                                         .or("or rebuild the cluster after ", Remedy.RESET_CLUSTER)
                                         .or(
                                                 "to migrate as the new CNI plugin's manual describes, define the network as none, and name its add-ons in addons.keep")))

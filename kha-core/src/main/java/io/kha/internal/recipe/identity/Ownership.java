@@ -9,7 +9,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PkiFiles;
@@ -174,7 +174,7 @@ public final class Ownership {
                         "of the definition's masters, only " + masters
                                 + " belong to a cluster, and that cluster has hosts which the definition lacks",
                         String.join(", ", unknown) + ". It may be another cluster named " + cluster.name(),
-                        Help.of("if the definition is out of date, take the host out of it")
+                        Remedies.of("if the definition is out of date, take the host out of it")
                                 .orAfter(
                                         ". ", "If this is the cluster that you mean, add those hosts to the definition")
                                 .orAfter(", ", "or name them in ", Remedy.LEAVING.on(unknown))));
@@ -248,11 +248,11 @@ public final class Ownership {
                                 "the host belongs to another cluster named " + cluster.name() + " (" + of(host)
                                         + ") than the masters (" + ours + ")",
                                 isLeftOver(host)
-                                        ? Help.of(
+                                        ? Remedies.of(
                                                         "that cluster has no master any more. To reset the host, name it in ",
                                                         Remedy.LEAVING.on(host))
                                                 .line(". ", "Afterwards it can join this cluster")
-                                        : Help.of("the definition may be out of date: take the host out of it")
+                                        : Remedies.of("the definition may be out of date: take the host out of it")
                                                 .orAfter(
                                                         ". ",
                                                         "To give the host to this cluster, first remove it from the other one, with that cluster's definition")
@@ -288,7 +288,7 @@ public final class Ownership {
                         host.name(),
                         what + " with hosts that the definition lacks",
                         String.join(", ", unknown),
-                        Help.of("the definition may be out of date: use that cluster's own definition")
+                        Remedies.of("the definition may be out of date: use that cluster's own definition")
                                 .orAfter(", ", "or take the host out of this one")
                                 .orAfter(". ", "If those hosts are gone for good, restore a backup")
                                 .or(
@@ -302,7 +302,7 @@ public final class Ownership {
         var ownership = new Ownership(fleet);
         Known.orEmpty(() -> ownership.mixedMasters().or(() -> ownership.reusedMasters(false)))
                 .ifPresent(why -> {
-                    throw Help.of(why.why())
+                    throw Remedies.of(why.why())
                             .exception(
                                     ErrorCode.OTHER_CLUSTER,
                                     fleet.cluster().wording(),
@@ -350,7 +350,7 @@ public final class Ownership {
                         cluster.name(),
                         "the cluster has hosts that the definition lacks, and they keep running: "
                                 + String.join(", ", unknown),
-                        Help.of("add them to the definition")
+                        Remedies.of("add them to the definition")
                                 .orAfter(", ", "or name them in ", Remedy.LEAVING.on(unknown))));
     }
 }

@@ -13,7 +13,7 @@ import io.kha.internal.recipe.binaries.SettingsKept;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.KubeadmTimeouts;
@@ -98,18 +98,18 @@ public record KubeadmRun(String verb, String mark) {
     /** The refusal to change settings of a node. */
     public static Decision settingsRefusal(Seen seen, Fleet fleet, List<String> changed, String said) {
         var cluster = fleet.cluster();
-        var help = Help.of(
+        var remedy = Remedies.of(
                 "keep the cluster's settings. kha does not change them on existing nodes",
                 changed.stream().anyMatch(name -> name.matches(".*[eE]ndpoint.*"))
-                        ? Help.NONE
+                        ? Remedies.NONE
                         : changed.stream().anyMatch(name -> name.startsWith("cloudProvider.providerId"))
-                                ? Help.alternative("; ", "or ", Help.rejoin(cluster, seen.host()))
-                                : Help.alternative(
+                                ? Remedies.alternative("; ", "or ", Remedies.rejoin(cluster, seen.host()))
+                                : Remedies.alternative(
                                         "; ",
                                         "or change them by hand on all hosts, as in Kubernetes' documentation, and then in ",
                                         said));
         var what = "the host is already a node, and its settings in " + said + " differ from the definition";
-        return new Decision.Refused(help.error(
+        return new Decision.Refused(remedy.error(
                 ErrorCode.UNSUPPORTED, cluster.wording(), seen.host().name(), what, String.join(", ", changed)));
     }
 
@@ -143,22 +143,22 @@ public record KubeadmRun(String verb, String mark) {
                                         .seen(seen.host())
                                         .file(Notes.ETCD_FORMED)
                                         .exists()
-                        ? Help.of("keep the host's role")
+                        ? Remedies.of("keep the host's role")
                                 .or(
                                         "or first apply a definition that names the host in ",
                                         Remedy.LEAVING.on(seen.host()),
                                         Remedy.APPLY.as(""),
-                                        Help.manual(", and then this one"))
-                        : Help.of("keep the host's role")
+                                        Remedies.manual(", and then this one"))
+                        : Remedies.of("keep the host's role")
                                 .or(
                                         "or ",
-                                        Help.manual("drain the node"),
+                                        Remedies.manual("drain the node"),
                                         ", run ",
-                                        Help.command(List.of(), "kubectl delete node " + seen.host()),
+                                        Remedies.command(List.of(), "kubectl delete node " + seen.host()),
                                         ", and on the host ",
                                         master ? "" : "stop and disable keepalived and the load balancer, and ",
                                         "run ",
-                                        Help.command(seen.host(), reset),
+                                        Remedies.command(seen.host(), reset),
                                         reset.contains(" --")
                                                 ? " (a reset without this option can delete the data of an etcd member)"
                                                 : "",

@@ -10,7 +10,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.KeptPrograms;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.releases.Artifacts;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.KubeletUnit;
@@ -82,7 +82,7 @@ final class KubeletConversion {
                     fleet,
                     seen.host().name(),
                     "the definition asks for packages, but the node's kubelet is in " + ForeignKubelet.FOLDER,
-                    Help.of("let kha send the binaries: ", Remedy.PROGRAMS_FOLDER));
+                    Remedies.of("let kha send the binaries: ", Remedy.PROGRAMS_FOLDER));
         }
         if (!replaced && (!hasOtherSettings(now, fleet) || new ForeignKubelet(now).followsKubeadm())) {
             return Decision.of("kubeadm's files lack the flags or fields of the installer's kubelet", ops);

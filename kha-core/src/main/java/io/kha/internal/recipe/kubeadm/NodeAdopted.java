@@ -18,7 +18,7 @@ import io.kha.internal.recipe.node.PoolFieldsPlaced;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.step.MaintenanceStep;
@@ -112,10 +112,10 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
                     host.name(),
                     "the node was not set up by kha, and the definition does not agree with it",
                     String.join("; ", against),
-                    Help.of(
+                    Remedies.of(
                             Remedy.ADOPT.as("apply the definition that "),
                             Remedy.ADOPT.mention(),
-                            Help.manual(" generates, and change it afterwards")));
+                            Remedies.manual(" generates, and change it afterwards")));
         }
         var ops = new ArrayList<>(PoolFieldsPlaced.ops(seen, cluster));
         ops.addAll(new NodeFiles(seen).withPoolFlags(cluster));
@@ -175,7 +175,7 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
                     fleet,
                     fleet.cluster().name(),
                     "the nodes may have settings that the definition lacks: " + u.getMessage(),
-                    Help.of("read the warnings of ", Remedy.ADOPT)));
+                    Remedies.of("read the warnings of ", Remedy.ADOPT)));
         }
     }
 }

@@ -5,7 +5,7 @@ import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.IpFailure;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.step.NeedsControlPlane;
@@ -93,7 +93,7 @@ public final class BridgeCheck extends NamedCheck implements NeedsControlPlane {
                                 .as("apply a plan")
                                 .or(
                                         "if the routes are still missing, ",
-                                        Help.inspect(seen.host(), "journalctl -u " + PodRoutes.UNIT),
+                                        Remedies.inspect(seen.host(), "journalctl -u " + PodRoutes.UNIT),
                                         " on the host says why")));
     }
 }

@@ -8,7 +8,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Service;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.Leaving;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.PodRoutes;
@@ -148,7 +148,7 @@ public final class BridgeNetwork extends NamedStep {
                         fleet,
                         seen.host().name(),
                         "the pod network " + routes.family().podSubnet() + " has no free subnet for this host",
-                        Help.of(
+                        Remedies.of(
                                 "define fewer nodes. Existing nodes keep their subnets even if you change ",
                                 Remedy.NODE_PREFIX.mention()));
             }

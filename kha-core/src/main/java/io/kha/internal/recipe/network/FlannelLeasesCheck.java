@@ -6,7 +6,7 @@ import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
@@ -84,9 +84,9 @@ public final class FlannelLeasesCheck extends NamedCheck implements SymptomCheck
                         node.name(),
                         "docker0 has " + own + ", but etcd has " + leased
                                 + " for the host, so other nodes do not reach its pods",
-                        Help.of(
+                        Remedies.of(
                                 "run ",
-                                Help.command(node, "systemctl restart flanneld"),
+                                Remedies.command(node, "systemctl restart flanneld"),
                                 " on the host, then ",
                                 Remedy.APPLY.as("apply a plan"))));
             }

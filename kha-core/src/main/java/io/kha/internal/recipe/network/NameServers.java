@@ -8,7 +8,7 @@ import io.kha.Host;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.Ip;
@@ -142,15 +142,15 @@ record NameServers(String file, List<IPAddress> servers) {
             });
         }
         boolean fails = awaited && stopping.size() == Where.nodes(cluster).size();
-        var remedy = Help.of(
+        var remedy = Remedies.of(
                 "give the hosts a name server that pods can reach",
                 Release.of(cluster).hasCoreDns()
-                        ? Help.alternative(
+                        ? Remedies.alternative(
                                 ", ",
                                 "or name one in ",
                                 Remedy.DNS_UPSTREAM,
                                 "; at a site without a name server, name a master's address there")
-                        : Help.NONE);
+                        : Remedies.NONE);
         return troubles.entrySet().stream()
                 .map(trouble -> fails
                         ? Reported.error(

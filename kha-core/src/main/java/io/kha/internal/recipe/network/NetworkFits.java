@@ -6,7 +6,7 @@ import io.kha.internal.recipe.base.HostAddresses;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ApiserverProxy;
 import io.kha.internal.render.TokenIssuer;
@@ -58,14 +58,14 @@ public final class NetworkFits extends NamedStep implements Reviewer {
                                 fleet,
                                 seen.host().name(),
                                 "pods are to get an MTU of " + mtu + ", but the host's interface has " + own,
-                                Help.of(
+                                Remedies.of(
                                                 "set ",
                                                 Remedy.MTU.mention(),
-                                                Help.set("network.mtu", own),
+                                                Remedies.set("network.mtu", own),
                                                 " to ",
                                                 own,
                                                 " or less")
-                                        .orAfter(", ", "or remove it", Help.remove("network.mtu")))))
+                                        .orAfter(", ", "or remove it", Remedies.remove("network.mtu")))))
                 .orElseGet(Decision::satisfied);
     }
 
@@ -137,7 +137,7 @@ public final class NetworkFits extends NamedStep implements Reviewer {
                         "kubeadm",
                         "the hosts have a proxy, but apiservers connect to the OIDC issuer " + issuer.url()
                                 + " without it",
-                        Help.of("set ", Remedy.APISERVER_PROXY)
+                        Remedies.of("set ", Remedy.APISERVER_PROXY)
                                 .or("or, if masters reach the issuer directly, add its name to the proxy's noProxy")))
                 .toList();
     }

@@ -5,7 +5,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.state.Machine;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
@@ -84,7 +84,7 @@ public final class ImagesLoaded extends NamedStep implements Reviewer {
                         seen.host().name(),
                         "Docker cannot load an image under a name with a digest",
                         Shown.plain(byDigest.get()),
-                        Help.of("name the image by its tag and create the archive again, or use containerd"));
+                        Remedies.of("name the image by its tag and create the archive again, or use containerd"));
             }
             loads.add(new Op.LoadImages(engine, archive.file(), archive.images()));
         }

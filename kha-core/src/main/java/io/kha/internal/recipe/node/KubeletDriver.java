@@ -7,7 +7,7 @@ import io.kha.internal.recipe.runtime.RuntimeCheck;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
@@ -77,12 +77,12 @@ public final class KubeletDriver extends NamedStep {
     }
 
     /** How the runtime gets a driver. */
-    static Help remedy(String driver, Cluster cluster) {
+    static Remedies remedy(String driver, Cluster cluster) {
         return cluster.runtime().engine() == Engine.DOCKER
-                ? Help.manual("set \"exec-opts\": [\"native.cgroupdriver=" + driver
+                ? Remedies.manual("set \"exec-opts\": [\"native.cgroupdriver=" + driver
                         + "\"] in /etc/docker/daemon.json and restart Docker")
-                : Help.manual("set SystemdCgroup = " + driver.equals("systemd") + " in " + ContainerdConfig.PATH)
-                        .and(", and run ", Help.command(List.of(), "systemctl restart containerd kubelet"));
+                : Remedies.manual("set SystemdCgroup = " + driver.equals("systemd") + " in " + ContainerdConfig.PATH)
+                        .and(", and run ", Remedies.command(List.of(), "systemctl restart containerd kubelet"));
     }
 
     private static Optional<Decision> refusal(Seen seen, Fleet fleet) {

@@ -8,7 +8,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.runtime.RuntimeReady;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.KubeletUnit;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.Reported;
@@ -52,9 +52,9 @@ public final class KubeletFlags extends FixedReadsStep {
                     seen.host().name(),
                     "the host name is " + own + ", and kubeadm "
                             + fleet.cluster().kubernetes() + " names nodes after their hosts",
-                    Help.of(
+                    Remedies.of(
                                     "run ",
-                                    Help.command(seen.host(), "hostnamectl set-hostname " + seen.host()),
+                                    Remedies.command(seen.host(), "hostnamectl set-hostname " + seen.host()),
                                     " on the host")
                             .orAfter(", ", "or use that name in the definition"));
         }

@@ -14,7 +14,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.KubeletUnit;
@@ -137,7 +137,7 @@ public final class KubernetesFiles extends NamedStep {
                     seen.host().name(),
                     "the host has no crictl, which kubeadm " + fleet.cluster().kubernetes() + " needs, and "
                             + fleet.cluster().programs() + " has none to send",
-                    Help.of("install crictl on the host (Debian's package cri-tools)")
+                    Remedies.of("install crictl on the host (Debian's package cri-tools)")
                             .orAfter(
                                     ", ",
                                     "or let kha send it: ",

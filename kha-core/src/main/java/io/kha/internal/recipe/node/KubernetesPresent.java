@@ -8,7 +8,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.KeptPrograms;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Artifacts;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
@@ -78,8 +78,8 @@ public final class KubernetesPresent extends NamedStep {
                     : Decision.of("the node gets other binaries than it was adopted with", KeptPrograms.forget(seen));
         }
         var cluster = fleet.cluster();
-        var sources = Help.of(Remedy.PROGRAMS_FOLDER)
-                .orAfter(" ", Help.of("or ", Remedy.PROGRAMS_APT).when(Artifacts.existFor(cluster.kubernetes())));
+        var sources = Remedies.of(Remedy.PROGRAMS_FOLDER)
+                .orAfter(" ", Remedies.of("or ", Remedy.PROGRAMS_APT).when(Artifacts.existFor(cluster.kubernetes())));
         for (var read : List.of(KUBEADM, KUBELET)) {
             var answer = seen.get(read);
             var kept =
@@ -92,7 +92,7 @@ public final class KubernetesPresent extends NamedStep {
                         fleet,
                         seen.host().name(),
                         "the node has Kubernetes " + version(answer) + ", not " + cluster.kubernetes(),
-                        Help.of("define the version that the nodes have")
+                        Remedies.of("define the version that the nodes have")
                                 .or("for an upgrade, let kha install the binaries: ", sources));
             }
             return Reported.refused(
@@ -102,7 +102,7 @@ public final class KubernetesPresent extends NamedStep {
                             + (answer.ok() ? " is " + answer.out().strip() : " is not installed")
                             + ", but the definition needs v" + cluster.kubernetes()
                             + (answer.ok() ? rule(read, version(answer), cluster.kubernetes()) : ""),
-                    Help.of("install this version").orAfter(", ", "or let kha do it: ", sources));
+                    Remedies.of("install this version").orAfter(", ", "or let kha do it: ", sources));
         }
         var unit = seen.get(UNIT);
         return unit.enabled().equals("disabled") || NeededOps.masked(unit)

@@ -8,7 +8,7 @@ import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Trait;
@@ -27,8 +27,9 @@ public final class NoWorkers {
         var bare = Where.takingPods(cluster).isEmpty();
         var untaint = "kubectl taint nodes --all " + NodeRoles.masterTaint(cluster.kubernetes()) + "-";
         var open = cluster.kubernetes().atLeast(1, 15)
-                ? Help.set("mastersRunPods", true).as(": set mastersRunPods in the definition")
-                : Help.of(Remedy.APPLY, Help.command(List.of(), untaint)).as(" after the apply: `" + untaint + "`");
+                ? Remedies.set("mastersRunPods", true).as(": set mastersRunPods in the definition")
+                : Remedies.of(Remedy.APPLY, Remedies.command(List.of(), untaint))
+                        .as(" after the apply: `" + untaint + "`");
         return !Trait.CHANGES_NODES.isAmong(steps)
                         || Where.takingPods(cluster).stream()
                                 .map(cluster::node)
@@ -42,8 +43,8 @@ public final class NoWorkers {
                                 ? "no node accepts ordinary pods: the cluster has no workers, and masters have a taint"
                                 : "no node accepts ordinary pods: each has the taint of a master or of its pool",
                         bare
-                                ? Help.of("add a worker, or let the masters run pods", open)
-                                : Help.of("leave some nodes without a taint, or give the pods tolerations")));
+                                ? Remedies.of("add a worker, or let the masters run pods", open)
+                                : Remedies.of("leave some nodes without a taint, or give the pods tolerations")));
     }
 
     private static boolean isClosed(Fleet fleet) {

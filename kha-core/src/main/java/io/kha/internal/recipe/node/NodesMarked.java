@@ -9,7 +9,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
@@ -186,12 +186,12 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
                                 host.name(),
                                 "the taint " + taint
                                         + " immediately evicts all pods that do not tolerate it, regardless of their PodDisruptionBudgets",
-                                Help.of(
+                                Remedies.of(
                                                 "run ",
-                                                Help.command(
+                                                Remedies.command(
                                                         List.of(), "kubectl drain " + host + " --ignore-daemonsets"))
                                         .and(Remedy.APPLY.as(" before the apply and "))
-                                        .and(Help.command(List.of(), "kubectl uncordon " + host), " after it")
+                                        .and(Remedies.command(List.of(), "kubectl uncordon " + host), " after it")
                                         .or("or use the effect NoSchedule"))))
                 .toList();
     }

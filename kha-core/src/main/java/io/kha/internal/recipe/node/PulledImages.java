@@ -8,7 +8,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.runtime.ContainerdFile;
 import io.kha.internal.recipe.state.ControlPlane;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Flannel;
 import io.kha.internal.render.KubeRouter;
@@ -43,7 +43,7 @@ public final class PulledImages {
                         fleet,
                         fleet.cluster().name(),
                         "NetworkPolicies will not be enforced, because the hosts cannot get " + KubeRouter.IMAGE,
-                        Help.of("add that image to the archives or the bundle")
+                        Remedies.of("add that image to the archives or the bundle")
                                 .or("or name a copy that they can pull in ", Remedy.POLICY_IMAGE.mention())));
     }
 

@@ -15,7 +15,7 @@ import io.kha.internal.recipe.host.RepositoriesPlaced;
 import io.kha.internal.releases.AptPackages;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.Reported;
@@ -54,13 +54,13 @@ public final class SigningKeys extends NamedCheck {
     }
 
     /** A key that expires. Its place is a setting, or a file on hosts. */
-    private record Key(String place, Instant end, Help remedy) {
-        Key helped(Help other) {
+    private record Key(String place, Instant end, Remedies remedy) {
+        Key helped(Remedies other) {
             return new Key(place, end, other);
         }
 
         static Optional<Key> of(String place, String text, String remedy) {
-            return KeyExpiry.of(text).map(end -> new Key(place, end, Help.of(remedy)));
+            return KeyExpiry.of(text).map(end -> new Key(place, end, Remedies.of(remedy)));
         }
 
         /** Keys may be binary, and only a secret is read as bytes. */

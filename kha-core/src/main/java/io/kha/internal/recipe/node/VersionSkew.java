@@ -13,7 +13,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
@@ -52,7 +52,7 @@ public final class VersionSkew {
         }
         var to = plan.fleet().cluster().kubernetes();
         return Known.orEmpty(() -> running(plan.fleet())).filter(has -> has.compareTo(to) > 0).stream()
-                .map(has -> Help.of(
+                .map(has -> Remedies.of(
                                 "if you do not want that, ",
                                 Remedy.SET_VERSION.of(has).as("define " + has))
                         .line(". ", "Your copy of the definition may be outdated")
@@ -110,10 +110,10 @@ public final class VersionSkew {
                                     && running(fleet)
                                             .filter(it -> it.minor() < from.minor())
                                             .isPresent()
-                            ? Help.of(
+                            ? Remedies.of(
                                     "the masters were rolled back without this worker, so let it join again after ",
                                     Remedy.RESET_HOSTS.on(name))
-                            : Help.of("define " + from + " or a later version, as in ", Remedy.SET_VERSION.of(from))
+                            : Remedies.of("define " + from + " or a later version, as in ", Remedy.SET_VERSION.of(from))
                                     .and(
                                             "; the only way to downgrade to an earlier minor version is to restore a backup or snapshot from that time: ",
                                             Remedy.RESTORE.mention())
@@ -128,12 +128,12 @@ public final class VersionSkew {
                     name,
                     what,
                     WorkersBehind.remedy(seen.host(), from, fleet)
-                            .orElse(Help.set("kubernetes")
+                            .orElse(Remedies.set("kubernetes")
                                     .as("upgrade to 1." + (from.minor() + 1)
                                             + " first, because Kubernetes cannot skip a minor version")
                                     .orAfter(
                                             ". ",
-                                            Help.of("To go through the versions between, ", Remedy.STAGES)
+                                            Remedies.of("To go through the versions between, ", Remedy.STAGES)
                                                     .when(Artifacts.followVersion(cluster, from))))));
         }
         if (cluster.holdsVersion(seen.host())) { // its configuration follows the cluster's, and loses the cgroup driver

@@ -9,7 +9,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RunningSettings;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Symptom;
@@ -60,12 +60,12 @@ public final class VersionsCheck extends NamedCheck implements SymptomCheck {
     }
 
     /** How an apply is made. None goes back to an earlier minor version. */
-    public static Help remedy(Fleet fleet) {
+    public static Remedies remedy(Fleet fleet) {
         var version = running(fleet).values().stream()
                 .max(Comparator.naturalOrder())
                 .filter(newest -> newest.minor() > fleet.cluster().kubernetes().minor());
         var apply = Remedy.APPLY.run();
-        return version.map(newest -> Help.of("set ", Remedy.SET_VERSION.of(newest), ", and ", apply)
+        return version.map(newest -> Remedies.of("set ", Remedy.SET_VERSION.of(newest), ", and ", apply)
                         .and(" (if this definition is an old copy, the cluster's history has the current one)"))
                 .orElse(apply);
     }

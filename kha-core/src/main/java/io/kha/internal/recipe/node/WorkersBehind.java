@@ -12,7 +12,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.releases.Artifacts;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
@@ -57,11 +57,11 @@ public final class WorkersBehind {
                                     + (cluster.binaries().isEmpty()
                                             ? ", and kubeadm refuses to begin while its node exists"
                                             : ""),
-                            Help.of("bring it back and up to date before this upgrade")
+                            Remedies.of("bring it back and up to date before this upgrade")
                                     .or(
                                             "or run ",
-                                            Help.command(List.of(), "kubectl delete node " + worker),
-                                            Help.manual(" and, when it is back, "),
+                                            Remedies.command(List.of(), "kubectl delete node " + worker),
+                                            Remedies.manual(" and, when it is back, "),
                                             rejoin(worker, cluster))));
                 }
             }
@@ -72,30 +72,30 @@ public final class WorkersBehind {
     }
 
     /** The way for a worker that is too old for the definition's version; empty if it is the same as for the masters. */
-    static Optional<Help> remedy(Host host, Version has, Fleet fleet) {
+    static Optional<Remedies> remedy(Host host, Version has, Fleet fleet) {
         var cluster = fleet.cluster();
         var running = VersionSkew.running(fleet).orElse(has);
         if (has.minor() >= KubeletSkew.oldest(running)
                 && has.minor() < Math.min(running.minor(), KubeletSkew.oldest(cluster.kubernetes()))
                 && !cluster.holdsVersion(host)
                 && Known.orElse(() -> KubeletSkew.wasAdopted(fleet.seen(host)), false)) {
-            return Optional.of(Help.of("the node keeps the kubelet that it was adopted with. To upgrade it, ")
+            return Optional.of(Remedies.of("the node keeps the kubelet that it was adopted with. To upgrade it, ")
                     .and(Remedy.SET_VERSION
                             .of(running)
                             .as("first apply the definition with " + running
                                     + " as its version and in `upgradeThrough`"))
-                    .orAfter(", ", Help.of("or ", Remedy.STAGES).when(Artifacts.followVersion(cluster, has))));
+                    .orAfter(", ", Remedies.of("or ", Remedy.STAGES).when(Artifacts.followVersion(cluster, has))));
         }
         if (!cluster.workers().contains(host)) {
             return Optional.empty();
         }
         if (has.minor() < KubeletSkew.oldest(running)) {
-            return Optional.of(Help.of(
+            return Optional.of(Remedies.of(
                     "the worker has missed an upgrade, and is too far behind to catch up. To join it again, ",
                     rejoin(host, cluster)));
         }
         if (cluster.holdsVersion(host)) {
-            return Optional.of(Help.of(release(cluster)));
+            return Optional.of(Remedies.of(release(cluster)));
         }
         return Optional.of(Remedy.SET_VERSION
                         .of(running)
@@ -110,13 +110,13 @@ public final class WorkersBehind {
                 + Remedy.HOLD.in(cluster) + ", or define an earlier version";
     }
 
-    private static Help rejoin(Host worker, Cluster cluster) {
+    private static Remedies rejoin(Host worker, Cluster cluster) {
         return cluster.etcdMembers().contains(worker)
-                ? Help.of(
+                ? Remedies.of(
                         "apply a definition that has the host only in ",
                         Remedy.LEAVING.on(worker),
                         ", which drains and resets it, and then this one")
-                : Help.of(
+                : Remedies.of(
                         cluster.wording() == Wording.JAVA ? "apply " : "run ",
                         Remedy.RESET_HOST.of(worker),
                         Remedy.APPLY.as(", which drains and resets it, and then a new plan, which joins it again"));

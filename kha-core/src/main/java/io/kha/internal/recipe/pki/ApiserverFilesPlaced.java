@@ -10,7 +10,7 @@ import io.kha.internal.recipe.state.CopiedFiles;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
@@ -83,7 +83,7 @@ public final class ApiserverFilesPlaced extends NamedStep {
                     fleet,
                     "kubeadm.encryptionKeys",
                     "the masters have encryption keys for Secrets, but the definition has none",
-                    Help.of(Remedy.GIVE_KEYS, ", which are in ", EncryptionConfig.PATH)));
+                    Remedies.of(Remedy.GIVE_KEYS, ", which are in ", EncryptionConfig.PATH)));
         }
         var inUse =
                 Settled.unlessPending(() -> EncryptionFile.inUse(seen, cluster)).flatMap(path -> path);
@@ -95,7 +95,7 @@ public final class ApiserverFilesPlaced extends NamedStep {
                     fleet,
                     seen.host().name(),
                     "the apiserver encrypts Secrets, but no master that answers has the key",
-                    Help.manual("put " + EncryptionConfig.KEY_PATH + " back on one master, from a backup or from a"
+                    Remedies.manual("put " + EncryptionConfig.KEY_PATH + " back on one master, from a backup or from a"
                                     + " directory in " + Notes.SNAPSHOTS + ", and ")
                             .and(Remedy.RETRY)
                             .or(Remedy.RESTORE.run())));
@@ -109,7 +109,7 @@ public final class ApiserverFilesPlaced extends NamedStep {
                     "masters",
                     "the masters have different keys for Secrets",
                     "Compare " + EncryptionConfig.KEY_PATH + " and the key named kha in " + EncryptionConfig.PATH,
-                    Help.manual("move each file that has another key than your backups aside, and ")
+                    Remedies.manual("move each file that has another key than your backups aside, and ")
                             .and(Remedy.RETRY)));
         }
         var foreign = inUse.filter(path -> !path.equals(EncryptionConfig.PATH));

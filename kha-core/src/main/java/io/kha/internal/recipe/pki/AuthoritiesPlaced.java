@@ -9,7 +9,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.NamedStep;
@@ -68,18 +68,18 @@ public final class AuthoritiesPlaced extends NamedStep {
                             fleet,
                             "pki",
                             "the given CA is not the cluster's " + ca.certificate(),
-                            Help.of(
+                            Remedies.of(
                                             "if the definition is from before a rotation, set the cluster's current CA in it, or no CA",
-                                            Help.set("pki"))
+                                            Remedies.set("pki"))
                                     .or("to switch to the given CA, use ", Remedy.ROTATE)
-                                    .or("for a restore, set the backup's CA or no CA", Help.set("pki")));
+                                    .or("for a restore, set the backup's CA or no CA", Remedies.set("pki")));
                 }
                 return Reported.refused(
                         fleet,
                         seen.host().name(),
                         "different CAs exist as " + ca.certificate() + ", on " + present.values()
                                 + (given.isPresent() ? ", including the given CA" : ""),
-                        Help.of("if a master has missed a rotation, move it to ", Remedy.LEAVING)
+                        Remedies.of("if a master has missed a rotation, move it to ", Remedy.LEAVING)
                                 .or(
                                         "otherwise find out which CA the cluster uses, and remove the other with its key. kha never overwrites a CA"));
             }
@@ -88,7 +88,7 @@ public final class AuthoritiesPlaced extends NamedStep {
                         fleet,
                         seen.host().name(),
                         "no master that answers has " + ca.key(),
-                        Help.of("restore the key on one master")
+                        Remedies.of("restore the key on one master")
                                 .orAfter(", ", "or give the CA: ", Remedy.CLUSTER_CA)
                                 .or(dropUnused(ca, PlannedFleet.advisory(fleet))));
             }
@@ -106,15 +106,16 @@ public final class AuthoritiesPlaced extends NamedStep {
     }
 
     /** Early in a first build, only one master has the CA, and nothing trusts it yet. */
-    private static Help dropUnused(CaFiles ca, Fleet fleet) {
+    private static Remedies dropUnused(CaFiles ca, Fleet fleet) {
         var cluster = fleet.cluster();
         Predicate<Seen> inUse = seen -> seen.get(Roles.KUBELET).exists();
         boolean unused = Known.orElse(
                 () -> Where.nodes(cluster).stream().map(fleet::seen).noneMatch(inUse)
                         && ControlPlane.existingEtcd(fleet).isEmpty(),
                 false);
-        var remove = Help.command(cluster.masters(), "rm -f " + ca.certificate());
-        return Help.of("if the first build never finished, kha makes a new CA after you run on each master ", remove)
+        var remove = Remedies.command(cluster.masters(), "rm -f " + ca.certificate());
+        return Remedies.of(
+                        "if the first build never finished, kha makes a new CA after you run on each master ", remove)
                 .when(unused);
     }
 

@@ -12,12 +12,12 @@ import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RunningSettings;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.HostFileReaders;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YamlTrees;
@@ -167,14 +167,14 @@ public final class OwnEncryption {
                         Reported.refused(
                                 fleet,
                                 seen.host().name(),
-                                Statement.of("the apiserver could no longer decrypt its data")
-                                        .detail(
+                                Diagnostics.of("the apiserver could no longer decrypt its data")
+                                        .withDetail(
                                                 ". ",
                                                 "It encrypts with "
                                                         + Shown.plain(String.join(", ", writing))
                                                         + ", which is missing from the definition's "
                                                         + EncryptionConfig.FLAG + " or has another secret there"),
-                                Help.of("keep the current key unchanged"
+                                Remedies.of("keep the current key unchanged"
                                                 + new RunningSettings(now, fleet.cluster())
                                                         .encryptionFile()
                                                         .map(file -> ", as " + file + " has it")

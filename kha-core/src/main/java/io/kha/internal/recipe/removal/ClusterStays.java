@@ -8,7 +8,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
@@ -75,18 +75,18 @@ public final class ClusterStays extends FixedReadsStep implements MaintenanceSte
                         fleet,
                         "leaving",
                         "kha cannot drain or wipe nodes that are not adopted yet",
-                        Help.of("first apply with " + nodes
+                        Remedies.of("first apply with " + nodes
                                 + " still listed as masters or workers, and let them leave in a second apply"));
     }
 
-    private static Help inTwoApplies(List<Host> holding, Fleet fleet) {
+    private static Remedies inTwoApplies(List<Host> holding, Fleet fleet) {
         return fleet.answering(holding).stream().map(fleet::seen).anyMatch(Roles::isUnadopted)
-                ? Help.of("the cluster is not adopted yet: first apply with its masters still listed as masters,"
+                ? Remedies.of("the cluster is not adopted yet: first apply with its masters still listed as masters,"
                         + " beside the new ones, and let them leave in a second apply")
-                : Help.of("add the new hosts first, and let the old ones leave in a second apply");
+                : Remedies.of("add the new hosts first, and let the old ones leave in a second apply");
     }
 
-    private static Help wipeEtcd(Fleet fleet) {
+    private static Remedies wipeEtcd(Fleet fleet) {
         var wipe = Repairs.wipeUnusedEtcd(fleet);
         return wipe.when(!wipe.isEmpty()
                 && fleet.answering(fleet.cluster().etcdMembers()).stream().anyMatch(host -> {

@@ -17,9 +17,8 @@ import io.kha.internal.recipe.host.HostNames;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.step.Reported;
@@ -106,12 +105,12 @@ final class ForgottenHosts {
         return hosts.isEmpty()
                 ? List.of()
                 : List.of(Reported.warning(
-                        fleet,
-                        fleet.cluster().name(),
-                        Statement.of("hosts of an unfinished apply are no longer in the definition, and may keep"
-                                        + " the CA keys and kha's services")
-                                .detail(": ", named(hosts)),
-                        Help.of("to wipe them, name them in ", Remedy.LEAVING.on(addresses))));
+                                fleet,
+                                fleet.cluster().name(),
+                                "hosts of an unfinished apply are no longer in the definition, and may keep"
+                                        + " the CA keys and kha's services",
+                                Remedies.of("to wipe them, name them in ", Remedy.LEAVING.on(addresses)))
+                        .withDetail(": ", named(hosts)));
     }
 
     /** Nodes that the definition has only as members of etcd. */
@@ -126,12 +125,11 @@ final class ForgottenHosts {
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Reported.error(
-                        fleet,
-                        cluster.name(),
-                        Statement.of(
-                                        "the apply would cut off Kubernetes nodes that the definition lists only as etcd members")
-                                .detail(": ", String.join(", ", names)),
-                        EtcdInstructions.otherRole(names)));
+                                fleet,
+                                cluster.name(),
+                                "the apply would cut off Kubernetes nodes that the definition lists only as etcd members",
+                                EtcdInstructions.otherRole(names))
+                        .withDetail(": ", String.join(", ", names)));
     }
 
     private String text(Host master, String path) {
@@ -179,14 +177,14 @@ final class ForgottenHosts {
         return parts.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Reported.error(
-                        fleet,
-                        cluster.name(),
-                        Statement.of("the apply would cut off hosts that are not in the definition")
-                                .detail(", ", "but " + String.join("; or ", parts)),
-                        Help.of("put them back into the definition")
-                                .or(
-                                        "or to remove them from the cluster, dead or alive, name them in ",
-                                        Remedy.LEAVING.on(addresses))));
+                                fleet,
+                                cluster.name(),
+                                "the apply would cut off hosts that are not in the definition",
+                                Remedies.of("put them back into the definition")
+                                        .or(
+                                                "or to remove them from the cluster, dead or alive, name them in ",
+                                                Remedy.LEAVING.on(addresses)))
+                        .withDetail(", ", "but " + String.join("; or ", parts)));
     }
 
     /** Earlier releases have forgotten the subnets of such nodes, so a new node could get one of them. */

@@ -42,12 +42,12 @@ public final class FormerMembersCheck extends NamedCheck {
     }
 
     private Diagnostic finding(Host host, Fleet fleet) {
-        var help = Remedy.KEEP_OFF
+        var remedy = Remedy.KEEP_OFF
                 .on(host)
                 .as("power the host off")
                 .or("or, to wipe the host and its etcd data, ", Remedy.APPLY.run());
         return EtcdMember.of(host, fleet).healthy(fleet.seen(host))
-                ? error(fleet, host.name(), "the leaving host runs a second etcd cluster (split brain)", help)
-                : warning(fleet, host.name(), "the leaving host is up, with the data of a former etcd member", help);
+                ? error(fleet, host.name(), "the leaving host runs a second etcd cluster (split brain)", remedy)
+                : warning(fleet, host.name(), "the leaving host is up, with the data of a former etcd member", remedy);
     }
 }

@@ -9,7 +9,7 @@ import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.node.Marks;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Reported;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -64,12 +64,12 @@ final class NodeMarks {
                 .collect(Collectors.joining(" "));
         var name = ApiLists.name(node);
         var lost = new ArrayList<String>();
-        var commands = new ArrayList<Help>();
+        var commands = new ArrayList<Remedies>();
         new TreeMap<>(Map.of("label", labels, "taint", taints)).forEach((kind, marks) -> {
             if (!marks.isEmpty()) {
                 lost.add("the " + kind + (marks.contains(" ") ? "s " : " ") + marks.replace(" ", ", "));
-                var command = Help.command(List.of(), "kubectl " + kind + " node " + name + " " + marks);
-                commands.add(Help.of(commands.isEmpty() ? "" : " and ", command));
+                var command = Remedies.command(List.of(), "kubectl " + kind + " node " + name + " " + marks);
+                commands.add(Remedies.of(commands.isEmpty() ? "" : " and ", command));
             }
         });
         return lost.isEmpty()
@@ -78,6 +78,6 @@ final class NodeMarks {
                         fleet,
                         name,
                         "the node is deleted with " + String.join(" and ", lost),
-                        Help.manual("if the host joins again, run ").and(commands.toArray())));
+                        Remedies.manual("if the host joins again, run ").and(commands.toArray())));
     }
 }

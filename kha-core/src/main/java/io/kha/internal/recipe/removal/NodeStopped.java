@@ -22,7 +22,7 @@ import io.kha.internal.recipe.workloads.DrainGates;
 import io.kha.internal.recipe.workloads.DrainsPaced;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.NginxConfig;
 import io.kha.internal.step.ErrorCodes;
@@ -82,7 +82,7 @@ public record NodeStopped(StepId stepId) implements StepWithId, EvictingStep, Di
                     ErrorCode.UNSAFE_CHANGE,
                     host.name(),
                     "the host is an etcd member, so it cannot be reset by itself",
-                    Help.of(
+                    Remedies.of(
                             "take the host out of the definition and name it in ",
                             Remedy.LEAVING.on(host),
                             ", which keeps etcd's quorum"));

@@ -12,9 +12,8 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
@@ -103,12 +102,11 @@ public final class ProvidersReview {
         if (!all.isEmpty()
                 && all.stream().allMatch(it -> rebuilt.contains(it.host().name()) && providers.isDaemonSet(it))) {
             problems.add(Reported.error(
-                    fleet,
-                    "endpoint",
-                    Statement.of(
-                                    "the restore would wipe every host on which kube-vip's DaemonSet provides the endpoint")
-                            .detail(". ", "Its pods cannot start again without the endpoint"),
-                    Help.of("first give the masters kube-vip as a static pod, which a restore keeps")));
+                            fleet,
+                            "endpoint",
+                            "the restore would wipe every host on which kube-vip's DaemonSet provides the endpoint",
+                            Remedies.of("first give the masters kube-vip as a static pod, which a restore keeps"))
+                    .withDetail(". ", "Its pods cannot start again without the endpoint"));
         }
     }
 
@@ -140,19 +138,21 @@ public final class ProvidersReview {
             // A tool that kha does not know looks like an address that somebody has added by hand.
             boolean added = last.stream().anyMatch(providers::hasAddedAddress);
             problems.add(Reported.error(
-                    fleet,
-                    "endpoint",
-                    Statement.of(endpoint + " would be down without " + names(last))
-                            .detail(
-                                    ", ",
-                                    added
-                                            ? "as far as kha can tell: it finds nothing that would move the address"
-                                            : "because no other host provides it"),
-                    Help.of(
-                                    added
-                                            ? "first move the address to a master that stays"
-                                            : "keep the host until a master that stays provides the endpoint")
-                            .or("or first move the cluster to another endpoint, such as ", Remedy.ANY_VIP.mention())));
+                            fleet,
+                            "endpoint",
+                            endpoint + " would be down without " + names(last),
+                            Remedies.of(
+                                            added
+                                                    ? "first move the address to a master that stays"
+                                                    : "keep the host until a master that stays provides the endpoint")
+                                    .or(
+                                            "or first move the cluster to another endpoint, such as ",
+                                            Remedy.ANY_VIP.mention()))
+                    .withDetail(
+                            ", ",
+                            added
+                                    ? "as far as kha can tell: it finds nothing that would move the address"
+                                    : "because no other host provides it"));
         } else if (going.stream().anyMatch(host -> providers.omitting(host).isEmpty())
                 && !staying.isEmpty()
                 && listed.findAny().isEmpty()) {
@@ -160,7 +160,7 @@ public final class ProvidersReview {
                     fleet,
                     "endpoint",
                     "HAProxy at " + endpoint + " lists no master that stays",
-                    Help.of("first add the masters to HAProxy's configuration, and reload it")));
+                    Remedies.of("first add the masters to HAProxy's configuration, and reload it")));
         }
     }
 
@@ -268,7 +268,7 @@ public final class ProvidersReview {
     }
 
     private void warn(String where, String what, String remedy) {
-        problems.add(Reported.warning(fleet, where, what, Help.of(remedy)));
+        problems.add(Reported.warning(fleet, where, what, Remedies.of(remedy)));
     }
 
     private static String names(List<Host> hosts) {

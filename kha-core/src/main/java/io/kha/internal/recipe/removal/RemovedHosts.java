@@ -12,7 +12,7 @@ import io.kha.internal.recipe.etcdmember.EtcdInstructions;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.host.HostNames;
 import io.kha.internal.recipe.state.Pending;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
@@ -164,7 +164,7 @@ public final class RemovedHosts {
     }
 
     /** For hosts by their names or addresses. */
-    private static Help wayOut(Cluster cluster, Collection<String> hosts, Object leaving) {
+    private static Remedies wayOut(Cluster cluster, Collection<String> hosts, Object leaving) {
         var kept = cluster.hosts().stream()
                 .filter(host -> hosts.contains(host.name()) || hosts.contains(host.address()))
                 .toList();

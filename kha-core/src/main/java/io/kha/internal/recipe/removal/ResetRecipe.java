@@ -10,7 +10,7 @@ import io.kha.Plan;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.upgrade.MaintenanceAllowed;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
@@ -49,7 +49,7 @@ public final class ResetRecipe {
                         fleet,
                         "reset",
                         "the Kubernetes API does not answer, so the hosts are not drained, and their Nodes stay",
-                        Help.of(
+                        Remedies.of(
                                 "if a host is not to join again, name it in ",
                                 Remedy.LEAVING.on(hosts),
                                 " when the API is back")))

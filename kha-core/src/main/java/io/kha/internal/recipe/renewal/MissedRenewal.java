@@ -12,7 +12,7 @@ import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.util.Lists;
@@ -51,7 +51,7 @@ public final class MissedRenewal {
         return Optional.of(plan.skipped(
                 "certificates have become due, and are not renewed where a host is out for repair: "
                         + Lists.few(missed.stream().map(Host::name).toList()),
-                Help.of("after the repair, ", Remedy.END_REPAIR.of(missed), " and ", Remedy.APPLY.run())
+                Remedies.of("after the repair, ", Remedy.END_REPAIR.of(missed), " and ", Remedy.APPLY.run())
                         .or("or accept that they may expire until then: ", Remedy.RENEW_WITHOUT.of(missed))));
     }
 

@@ -26,9 +26,8 @@ import io.kha.internal.recipe.state.RebuildFiles;
 import io.kha.internal.recipe.state.ResetScope;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.KubeletState;
 import io.kha.internal.render.PodRoutes;
 import io.kha.internal.step.Destructive;
@@ -120,15 +119,14 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                         .map(it -> misfits.reason(it, running.getFirst()))
                         .anyMatch(Optional::isEmpty)) {
             all.add(Reported.warning(
-                    fleet,
-                    "restore",
-                    Statement.of(
-                                    "masters are wiped only because their Kubernetes patch version differs from the backup's")
-                            .detail(", ", "although their version could use the backup's data"),
-                    Help.of(
-                            "to keep them, restore with ",
-                            Remedy.SET_VERSION.of(running.getFirst()),
-                            Remedy.RETRY.as(""))));
+                            fleet,
+                            "restore",
+                            "masters are wiped only because their Kubernetes patch version differs from the backup's",
+                            Remedies.of(
+                                    "to keep them, restore with ",
+                                    Remedy.SET_VERSION.of(running.getFirst()),
+                                    Remedy.RETRY.as("")))
+                    .withDetail(", ", "although their version could use the backup's data"));
         }
         KubeletState.otherRoot(cluster)
                 .filter(_ -> wiped.stream().anyMatch(host -> Roles.isNode(fleet.seen(host))))
@@ -148,16 +146,14 @@ final class HostRebuilt extends NamedStep implements MaintenanceStep, Destructiv
                     .filter(host -> fleet.seen(host).file(Notes.ETCD_FORMED).exists())
                     .limit(1)
                     .forEach(host -> all.add(Reported.warning(
-                            fleet,
-                            "restore",
-                            Statement.of("this plan keeps no snapshot of the present data")
-                                    .detail(", ", "because etcd has no quorum and no master can replay its newest WAL")
-                                    .detail(
-                                            ". ",
-                                            "kha cannot restore from the files that it moves to " + Notes.REBUILT),
-                            Help.of(
-                                    "if you may need that data and have no copy, first save it by ",
-                                    Remedy.BACKUP_FROM.of(host)))));
+                                    fleet,
+                                    "restore",
+                                    "this plan keeps no snapshot of the present data",
+                                    Remedies.of(
+                                            "if you may need that data and have no copy, first save it by ",
+                                            Remedy.BACKUP_FROM.of(host)))
+                            .withDetail(", ", "because etcd has no quorum and no master can replay its newest WAL")
+                            .withDetail(". ", "kha cannot restore from the files that it moves to " + Notes.REBUILT)));
         }
         var rejoined = FormerCluster.nodes(fleet).stream()
                 .filter(host -> !wiped.contains(host)

@@ -16,9 +16,8 @@ import io.kha.internal.recipe.settings.SettingsStep;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.recipe.upgrade.PoliciesKept;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.EtcdUnit;
@@ -32,6 +31,7 @@ import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.StepSeries;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -185,12 +185,12 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                 (leaves || !restore.swaps()) && !AllAddons.of(fleet.cluster()).isEmpty();
         var start = addons ? "the restore leaves the add-ons as they are, and" : "the restore";
         var what = work.isEmpty()
-                ? Statement.of(start + " may leave work for the next apply")
-                : Statement.of(start + " leaves work for the next apply").detail(": ", String.join(", ", work));
-        var help = Help.of("afterwards apply ", Remedy.NEW_PLAN)
+                ? Diagnostics.of(start + " may leave work for the next apply")
+                : Diagnostics.of(start + " leaves work for the next apply").withDetail(": ", String.join(", ", work));
+        var remedy = Remedies.of("afterwards apply ", Remedy.NEW_PLAN)
                 .and(leaves ? ", also if the restore fails for lack of a pending edit" : "");
         return leaves || addons || !work.isEmpty()
-                ? List.of(Reported.warning(fleet, "restore", what, help))
+                ? List.of(Reported.warning(fleet, "restore", what, remedy))
                 : List.of();
     }
 

@@ -11,8 +11,7 @@ import io.kha.internal.recipe.node.KubernetesFiles;
 import io.kha.internal.recipe.node.KubernetesPackages;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.upgrade.KubeletAsked;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.Reported;
@@ -99,15 +98,14 @@ final class RebuildTried extends FixedReadsStep implements MaintenanceStep, Revi
                 .filter(host -> isDue(fleet.seen(host), fleet) && !canFetch(fleet.seen(host), fleet))
                 .map(
                         host -> Reported.warning(
-                                fleet,
-                                host.name(),
-                                Statement.of(
-                                                "kha cannot test the download of packages and images before it wipes the host")
-                                        .detail(
-                                                ". ",
-                                                "Either the container runtime is stopped, or the host's files, proxy, repositories, mirrors or registry credentials change"),
-                                Help.of(
-                                        "check that the host can download the packages and images of the backup's Kubernetes version")))
+                                        fleet,
+                                        host.name(),
+                                        "kha cannot test the download of packages and images before it wipes the host",
+                                        Remedies.of(
+                                                "check that the host can download the packages and images of the backup's Kubernetes version"))
+                                .withDetail(
+                                        ". ",
+                                        "Either the container runtime is stopped, or the host's files, proxy, repositories, mirrors or registry credentials change"))
                 .toList();
     }
 }

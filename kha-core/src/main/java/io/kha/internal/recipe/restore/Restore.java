@@ -15,7 +15,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.History;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.step.PlannedFleet;
@@ -89,8 +89,8 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
     }
 
     /** How to go on without a lost host. The data from before a restore still lists its member, and needs a quorum. */
-    public Help without(Host host, List<Host> lostMembers, Cluster cluster, boolean quorum) {
-        var off = Help.of("keep each lost host switched off, and ");
+    public Remedies without(Host host, List<Host> lostMembers, Cluster cluster, boolean quorum) {
+        var off = Remedies.of("keep each lost host switched off, and ");
         // A majority that boots forms a second etcd, which kha notices only on hosts that it knows.
         boolean majority = 2 * lostMembers.size() > cluster.etcdMembers().size();
         if (kind() == Kind.RESTORE && swaps && majority && lostMembers.contains(host)) {
@@ -103,8 +103,8 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
         var saved = cluster.etcdMembers().stream()
                 .filter(member -> !swaps && !lostMembers.contains(member))
                 .findFirst()
-                .map(member -> Help.of("save the surviving data with ", Remedy.BACKUP_FROM.of(member), ", "))
-                .orElse(Help.NONE);
+                .map(member -> Remedies.of("save the surviving data with ", Remedy.BACKUP_FROM.of(member), ", "))
+                .orElse(Remedies.NONE);
         return quorum
                 ? off.and("move it to ", Remedy.LEAVING.on(host))
                 : off.and(saved, Remedy.FORGET.of(lostMembers), " or put clean hosts in their place")
@@ -112,7 +112,7 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
     }
 
     /** A master that an earlier restore has dropped still has the former data. Only an undo has a use for that. */
-    public Optional<Help> keptOff(Host host, Fleet fleet) {
+    public Optional<Remedies> keptOff(Host host, Fleet fleet) {
         var ended = History.of(fleet).entries().stream()
                 .filter(History.Entry::ended)
                 .toList();
@@ -121,14 +121,14 @@ public record Restore(String id, Optional<Unpacked> backup, boolean swaps) {
                         it -> masters(new History(List.of(it))).map(Host::name).noneMatch(host.name()::equals))
                 .count();
         boolean dropped = since > 0 && since < ended.size() && History.isRestore(ended.get(since - 1));
-        return Optional.of(Help.of(
+        return Optional.of(Remedies.of(
                         "masters that an earlier restore has dropped must not come back: ",
                         without(host, List.of(), fleet.cluster(), true)))
                 .filter(_ -> dropped && kind() == Kind.RESTORE && !PlannedFleet.refuses(fleet, host));
     }
 
-    static Help noteRemoved(List<Host> members) {
-        return Help.command(members, "rm " + NOTE.path()).as("remove " + NOTE.path());
+    static Remedies noteRemoved(List<Host> members) {
+        return Remedies.command(members, "rm " + NOTE.path()).as("remove " + NOTE.path());
     }
 
     /** The restore that a recipe carries out. */

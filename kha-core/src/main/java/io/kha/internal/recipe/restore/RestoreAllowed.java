@@ -11,7 +11,7 @@ import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
@@ -111,7 +111,7 @@ final class RestoreAllowed extends FixedReadsStep implements MaintenanceStep {
                         "etcd",
                         "members that the definition lacks still run",
                         String.join(", ", running),
-                        Help.of(SWITCH_OFF)));
+                        Remedies.of(SWITCH_OFF)));
     }
 
     /** An API that serves although the definition has no master or no healthy member, serves from other hosts. */

@@ -6,7 +6,7 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.ControlPlane;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.FixedReadsStep;
@@ -42,7 +42,7 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
     public List<Symptom> symptoms(Fleet fleet) {
         return problem(fleet).stream()
                 .map(found ->
-                        Reported.finding(fleet, Diagnostic.Severity.ERROR, id(), "", found.what(), Help.of(found)))
+                        Reported.finding(fleet, Diagnostic.Severity.ERROR, id(), "", found.what(), Remedies.of(found)))
                 .map(finding -> new Symptom(finding).root(Rank.OPERATION))
                 .toList();
     }
@@ -61,8 +61,8 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
                     fleet,
                     "etcd",
                     "a restore has put all of etcd's data in place, but has not finished",
-                    Help.of("apply ", Remedy.NEW_PLAN, ", which finishes the work")
-                            .or(Help.of("or roll back to the data from before the restore by ", Remedy.UNDO_RESTORE)
+                    Remedies.of("apply ", Remedy.NEW_PLAN, ", which finishes the work")
+                            .or(Remedies.of("or roll back to the data from before the restore by ", Remedy.UNDO_RESTORE)
                                     .when(kind == Restore.Kind.RESTORE))));
         }
         if (progress.members().stream()
@@ -74,7 +74,7 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
                     fleet,
                     "etcd",
                     "the undo of a restore was started and has not finished",
-                    Help.of(Remedy.UNDO_RESTORE.run(), " again")));
+                    Remedies.of(Remedy.UNDO_RESTORE.run(), " again")));
         }
         long having = progress.members().stream()
                 .filter(seen -> seen.file(Notes.ETCD_FORMED).exists())
@@ -85,7 +85,7 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
                     fleet,
                     "etcd",
                     "a restore was started and has not finished",
-                    Help.of("to continue, ", Remedy.RESTORE.run(), " again")));
+                    Remedies.of("to continue, ", Remedy.RESTORE.run(), " again")));
         }
         var swapped = progress.members().stream()
                 .anyMatch(seen -> RestoreProgress.reached(progress.latest().orElse(""), Restore.Stage.SWAPPED, seen));
@@ -93,7 +93,7 @@ public final class RestoreFinished extends FixedReadsStep implements Maintenance
                 fleet,
                 "etcd",
                 "a restore was started and has not finished",
-                Help.of("to continue, ", Remedy.RESTORE.run(), " again")
+                Remedies.of("to continue, ", Remedy.RESTORE.run(), " again")
                         .or(
                                 swapped
                                         ? "to roll back to the data from before the restore"

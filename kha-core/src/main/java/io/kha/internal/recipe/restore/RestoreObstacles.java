@@ -10,7 +10,7 @@ import io.kha.internal.recipe.pki.OutsideAuthority;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RunningSettings;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.PlannedFleet;
@@ -62,7 +62,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         if (!keys.isEmpty()) {
             reasons.add(
                     "the backup's Secrets need encryption keys that the definition lacks: " + String.join(", ", keys),
-                    Help.of(
+                    Remedies.of(
                             "add the keys that the cluster had on ",
                             contents.taken(),
                             " to encryptionKeys",
@@ -84,7 +84,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
             reasons.add(
                     "the backup has files that are neither in " + RestoredKeys.FOLDER + " nor named by the definition: "
                             + String.join(", ", elsewhere),
-                    Help.of(
+                    Remedies.of(
                             "define the apiserver's flags and extraVolumes that the cluster had",
                             Remedy.EXTRA_VOLUMES.as("")));
         }
@@ -122,9 +122,10 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
         if (!differences.isEmpty()) {
             reasons.add(
                     "the definition differs from the backup's cluster: " + String.join(", ", differences.values()),
-                    Help.of(
+                    Remedies.of(
                             Remedy.AS_IN_BACKUP,
-                            Help.of(", with ", Remedy.SET_VERSION.of(advised)).when(!fits)));
+                            Remedies.of(", with ", Remedy.SET_VERSION.of(advised))
+                                    .when(!fits)));
         }
         fleet.answering(cluster.etcdMembers()).stream()
                 .flatMap(member -> EtcdVersions.wanted(fleet.seen(member), fleet).stream())
@@ -135,7 +136,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                         .ifPresent(needed -> reasons.add(
                                 "the backup has data of etcd " + needed + ", which etcd 3." + etcd.getMinor()
                                         + " cannot use",
-                                Help.of(
+                                Remedies.of(
                                         "define an external etcd ",
                                         needed,
                                         " or later",
@@ -149,7 +150,7 @@ record RestoreObstacles(Restore restore, Fleet fleet) {
                             .isPresent()) {
                 reasons.add(
                         "the definition gives another CA than the backup's " + ca.certificate(),
-                        Help.of("set the backup's CAs in the definition, or set none", Remedy.CLUSTER_CA.as("")));
+                        Remedies.of("set the backup's CAs in the definition, or set none", Remedy.CLUSTER_CA.as("")));
             }
         }
     }

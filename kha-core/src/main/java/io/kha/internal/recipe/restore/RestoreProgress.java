@@ -5,7 +5,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.restore.Restore.Stage;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
@@ -152,7 +152,7 @@ public record RestoreProgress(Fleet fleet) {
                         "etcd",
                         "a restore has put data into " + fleet.cluster().etcd().dataDir() + " on " + hosts
                                 + ", but the directory is empty now",
-                        Help.of(Help.manual("mount etcd's disk there, and "), Remedy.RETRY)
+                        Remedies.of(Remedies.manual("mount etcd's disk there, and "), Remedy.RETRY)
                                 .or(
                                         "if the disk is lost for good, ",
                                         Restore.noteRemoved(hosts),

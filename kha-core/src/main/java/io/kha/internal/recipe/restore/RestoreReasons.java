@@ -1,6 +1,6 @@
 package io.kha.internal.recipe.restore;
 
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -13,20 +13,20 @@ import java.util.Set;
 /** Collects the reasons of one refusal. Advice that wipes hosts is held back until nothing else is in the way. Not thread-safe. */
 final class RestoreReasons {
     private final List<String> reasons = new ArrayList<>();
-    private final Set<Help> harmless = new LinkedHashSet<>();
-    private final Set<Help> wiping = new LinkedHashSet<>();
+    private final Set<Remedies> harmless = new LinkedHashSet<>();
+    private final Set<Remedies> wiping = new LinkedHashSet<>();
 
     void add(String reason, String remedy) {
-        add(reason, Help.manual(remedy));
+        add(reason, Remedies.manual(remedy));
     }
 
-    void add(String reason, Help remedy) {
+    void add(String reason, Remedies remedy) {
         reasons.add(reason);
         harmless.add(remedy);
     }
 
     /** Adds a reason whose remedy resets hosts. */
-    void addWiping(String reason, Help remedy) {
+    void addWiping(String reason, Remedies remedy) {
         reasons.add(reason);
         wiping.add(remedy);
     }

@@ -24,7 +24,7 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.EtcdUnit;
@@ -199,7 +199,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
                     ErrorCode.STALE_PLAN,
                     "restore",
                     "the plan is out of date: a later restore has begun, this one was undone or has progressed, or a member has lost its data",
-                    Help.of("make a new plan. ", Remedy.PLAN, " shows the state of the restore")));
+                    Remedies.of("make a new plan. ", Remedy.PLAN, " shows the state of the restore")));
         }
         return disks.or(() -> committed
                         || restore.kind() == Restore.Kind.RESTORE

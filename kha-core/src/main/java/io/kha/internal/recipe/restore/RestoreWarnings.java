@@ -10,12 +10,12 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.etcd.FullEtcd;
 import io.kha.internal.recipe.state.Repairs;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.step.Reported;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -37,8 +37,8 @@ public final class RestoreWarnings {
                 new RestoreProgress(fleet).latest().isEmpty()
                         ? "no etcd member has a record of a restore, so there is nothing to undo"
                         : "the last restore has already been undone or abandoned",
-                Help.of("to roll back to another point in time, use ", Remedy.RESTORE)
-                        .or(Help.of(
+                Remedies.of("to roll back to another point in time, use ", Remedy.RESTORE)
+                        .or(Remedies.of(
                                         "to undo the restore before that one too, ",
                                         Restore.noteRemoved(fleet.cluster().etcdMembers()),
                                         " on all members, and ",
@@ -51,12 +51,12 @@ public final class RestoreWarnings {
         var progress = new RestoreProgress(fleet);
         var data = fleet.cluster().etcd().dataDir() + "/";
         var all = new ArrayList<Diagnostic>();
-        BiConsumer<Statement, Object> warn =
-                (what, remedy) -> all.add(Reported.warning(fleet, "restore", what, Help.of(remedy)));
+        BiConsumer<Diagnostic, Object> warn =
+                (what, remedy) -> all.add(Reported.warning(fleet, "restore", what, Remedies.of(remedy)));
         if (restore.kind() == Restore.Kind.UNDO) {
             warn.accept(
-                    Statement.of("etcd's revision decreases, so clients that watch the API stop seeing changes")
-                            .detail(
+                    Diagnostics.of("etcd's revision decreases, so clients that watch the API stop seeing changes")
+                            .withDetail(
                                     ". ",
                                     "kha restarts the node components and the workloads of kube-system, flannel, Calico and Cilium"),
                     "afterwards restart all other pods that watch the API, such as operators and ingress controllers, and the kubelets of nodes that this plan leaves out");
@@ -64,11 +64,11 @@ public final class RestoreWarnings {
         if (!restore.swaps()) {
             if (restore.kind() == Restore.Kind.RESTORE) {
                 warn.accept(
-                        Statement.of("an earlier restore has put its data in place")
-                                .detail(
+                        Diagnostics.of("an earlier restore has put its data in place")
+                                .withDetail(
                                         ", ",
                                         "so this plan only finishes that restore, and keeps what was written since"),
-                        Help.of("to restore the same backup again, finish this restore first")
+                        Remedies.of("to restore the same backup again, finish this restore first")
                                 .or(
                                         "if etcd has lost its quorum for good, ",
                                         Restore.noteRemoved(fleet.cluster().etcdMembers()),
@@ -78,7 +78,7 @@ public final class RestoreWarnings {
         }
         if (restore.kind() == Restore.Kind.UNDO) {
             warn.accept(
-                    Statement.of("this plan reverts every change since the restore"
+                    Diagnostics.of("this plan reverts every change since the restore"
                             + FormerCluster.of(fleet)
                                     .map(former -> " of " + Instant.ofEpochSecond(Restore.second(former.id())))
                                     .orElse("")),
@@ -90,11 +90,11 @@ public final class RestoreWarnings {
                 && progress.unfinished().isPresent()
                 && progress.hasSwapped()) {
             warn.accept(
-                    Statement.of("an earlier restore has not finished, and this plan starts over")
-                            .detail(
+                    Diagnostics.of("an earlier restore has not finished, and this plan starts over")
+                            .withDetail(
                                     ": ",
                                     "the backup or the members differ, or a member has lost its copy of the restored data"),
-                    Help.of("if the API has accepted writes since then, make a backup first")
+                    Remedies.of("if the API has accepted writes since then, make a backup first")
                             .or(Remedy.UNDO_RESTORE, " rolls back to the data from before that restore"));
         }
         restore.backup().ifPresent(backup -> ofEtcd(backup, fleet.cluster(), warn));
@@ -103,8 +103,8 @@ public final class RestoreWarnings {
                 .toList();
         if (!others.isEmpty()) {
             warn.accept(
-                    Statement.of("the cluster had other files or patches when the backup was made")
-                            .detail(
+                    Diagnostics.of("the cluster had other files or patches when the backup was made")
+                            .withDetail(
                                     ". ",
                                     "It starts with the files of the definition, and the backup's files are saved on the masters as "
                                             + String.join(", ", others)),
@@ -118,16 +118,16 @@ public final class RestoreWarnings {
                     .toList();
             if (!hosts.isEmpty()) {
                 warn.accept(
-                        Statement.of("this plan deletes " + data + folder + " on " + hosts
+                        Diagnostics.of("this plan deletes " + data + folder + " on " + hosts
                                 + ", which may be the only copy of the data "
                                 + (folder.equals(Names.BEFORE_RESTORE)
                                         ? "from before the last restore"
                                         : "that was set aside when an earlier restore was undone")),
-                        Help.of(
+                        Remedies.of(
                                         "copy the directory elsewhere if you need it and ",
                                         Remedy.SNAPSHOTS.mention(),
                                         " has no snapshot of that time")
-                                .or(Help.of("or roll back to that data first, by ", Remedy.UNDO_RESTORE)
+                                .or(Remedies.of("or roll back to that data first, by ", Remedy.UNDO_RESTORE)
                                         .when(folder.equals(Names.BEFORE_RESTORE)
                                                 && hosts.size()
                                                         == progress.members().size())));
@@ -161,38 +161,37 @@ public final class RestoreWarnings {
         return restore.backup().map(backup -> backup.contents().settings().get("kubernetes")).stream()
                 .filter(saved -> !saved.equals(cluster.kubernetes().toString()))
                 .map(saved -> Reported.warning(
-                        fleet,
-                        "restore",
-                        Statement.of(Repairs.absence(away, fleet))
-                                .detail(
-                                        ". ",
-                                        "While a node is down, kube-proxy can stay at the backup's " + saved
-                                                + " on all nodes"),
-                        Help.of("afterwards " + RepairWaits.STALLED)))
+                                fleet,
+                                "restore",
+                                Repairs.absence(away, fleet),
+                                Remedies.of("afterwards " + RepairWaits.STALLED))
+                        .withDetail(
+                                ". ",
+                                "While a node is down, kube-proxy can stay at the backup's " + saved + " on all nodes"))
                 .toList();
     }
 
-    private static void ofEtcd(Restore.Unpacked backup, Cluster cluster, BiConsumer<Statement, Object> warn) {
+    private static void ofEtcd(Restore.Unpacked backup, Cluster cluster, BiConsumer<Diagnostic, Object> warn) {
         new SavedEtcd(backup.contents())
                 .alarm()
                 .ifPresent(
                         alarm -> warn.accept(
-                                Statement.of("etcd had the alarm " + alarm
+                                Diagnostics.of("etcd had the alarm " + alarm
                                         + " when the backup was made. The restore removes the alarm"),
                                 alarm.equals("CORRUPT")
                                         ? "the members' data differed at that time, so use an earlier backup if you have one"
                                         : "etcd accepted no writes at that time, so check that the quota leaves room for more data"));
         if (backup.bytes() >= FullEtcd.definedQuota(cluster)) {
             warn.accept(
-                    Statement.of("the backup's database has " + (backup.bytes() >> 20)
+                    Diagnostics.of("the backup's database has " + (backup.bytes() >> 20)
                             + " MiB and fills the definition's quota, so the restored etcd would accept no writes"),
-                    Help.of(
+                    Remedies.of(
                             "set ",
                             FullEtcd.QUOTA,
                             "=",
                             2 * backup.bytes(),
                             " in etcd's extraArgs; for a stacked etcd that still runs, apply that before the restore",
-                            Help.set("etcd.extraArgs.quota-backend-bytes", String.valueOf(2 * backup.bytes()))));
+                            Remedies.set("etcd.extraArgs.quota-backend-bytes", String.valueOf(2 * backup.bytes()))));
         }
     }
 

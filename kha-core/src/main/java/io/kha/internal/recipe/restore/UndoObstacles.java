@@ -6,11 +6,11 @@ import io.kha.internal.recipe.etcdmember.EtcdData;
 import io.kha.internal.recipe.etcdmember.EtcdMembership;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Apiservers;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.Reported;
+import io.kha.internal.util.Diagnostics;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -44,9 +44,9 @@ final class UndoObstacles {
             return Optional.of(Reported.refused(
                     fleet,
                     "restore",
-                    Statement.of("no member has " + FormerCluster.READ.path()
+                    Diagnostics.of("no member has " + FormerCluster.READ.path()
                                     + ", which an earlier version of kha did not write")
-                            .detail(
+                            .withDetail(
                                     ", ",
                                     "so kha cannot tell whether the data in " + Names.BEFORE_RESTORE
                                             + " matches this cluster"),
@@ -67,7 +67,7 @@ final class UndoObstacles {
         if (!unnamed.isEmpty()) {
             reasons.add(
                     "before the restore, etcd had members that the definition lacks: " + String.join(", ", unnamed),
-                    Help.of(
+                    Remedies.of(
                             "add these hosts to the definition, or name dead ones in ",
                             Remedy.LEAVING.on(unnamed.stream()
                                     .map(url -> url.replaceAll("^\\w+://\\[?|]?:\\d+$", ""))
@@ -84,7 +84,7 @@ final class UndoObstacles {
             former.filter(_ -> Apiservers.existing(fleet).isEmpty()).ifPresent(noted -> changes(noted, fleet, reasons));
             having.forEach(host -> EtcdData.trouble(fleet.seen(host), fleet)
                     .ifPresent(trouble ->
-                            reasons.add("on " + host + " " + trouble.why().what(), Help.of(trouble.why()))));
+                            reasons.add("on " + host + " " + trouble.why().what(), Remedies.of(trouble.why()))));
         } else {
             changes(former.orElseThrow(), fleet, reasons);
             var later = FormerCluster.nodes(fleet).stream()
@@ -102,9 +102,9 @@ final class UndoObstacles {
                                 + later,
                         later.stream().anyMatch(cluster.masters()::contains)
                                 ? otherWay()
-                                : Help.of("first reset these hosts with ", Remedy.RESET_HOSTS.on(later))
+                                : Remedies.of("first reset these hosts with ", Remedy.RESET_HOSTS.on(later))
                                         .or(
-                                                Help.manual("or switch them off, and "),
+                                                Remedies.manual("or switch them off, and "),
                                                 Remedy.FORGET.on(later).as("take them out of the definition")));
             }
         }
@@ -121,7 +121,7 @@ final class UndoObstacles {
             reasons.add(
                     "the Secrets from before the restore need encryption keys that the definition lacks: "
                             + String.join(", ", missing),
-                    Help.of(
+                    Remedies.of(
                             "add the keys that the cluster had before the restore to encryptionKeys",
                             Remedy.GIVE_KEYS.as("")));
         }
@@ -152,7 +152,7 @@ final class UndoObstacles {
             reasons.add(
                     "the data from before the restore is for Kubernetes " + String.join("", version)
                             + ", but the definition has " + cluster.kubernetes(),
-                    Help.of(
+                    Remedies.of(
                             "define the former version, and upgrade afterwards",
                             Remedy.SET_VERSION.of(String.join("", version)).as("")));
         }
@@ -165,8 +165,8 @@ final class UndoObstacles {
         }
     }
 
-    private static Help otherWay() {
-        return Help.of(
+    private static Remedies otherWay() {
+        return Remedies.of(
                         "restore another backup or snapshot, or continue a restore that has not ended, with ",
                         Remedy.RESTORE)
                 .line(". ", "If etcd had a quorum before the restore, a master kept a snapshot of that time")

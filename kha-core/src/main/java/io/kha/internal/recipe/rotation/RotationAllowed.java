@@ -27,7 +27,7 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.Reported;
@@ -122,7 +122,10 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                 var keep =
                         live.isEmpty() ? "" : ", with " + live + " back in the cluster until this stage has finished";
                 return Reported.refused(
-                        fleet, WHERE, "these nodes have not left yet: " + leaving, Help.of(applyFirst(fleet), keep));
+                        fleet,
+                        WHERE,
+                        "these nodes have not left yet: " + leaving,
+                        Remedies.of(applyFirst(fleet), keep));
             }
             // a stage that was cut off may have to bring the API back
             return note.map(RotationNote::done).orElse(true)
@@ -159,7 +162,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                     fleet,
                     WHERE,
                     note.get().state(fleet) + ", but you named " + RotationNote.spelled(keys, fleet),
-                    Help.of(
+                    Remedies.of(
                             "all keys of a rotation go through its stages together: ",
                             note.get().remedy(fleet.cluster())));
         }
@@ -184,8 +187,8 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                 : Optional.empty();
     }
 
-    private static Help begin() {
-        return Help.of("to begin one, name at least one key in ", Remedy.ROTATE_KEYS.of(Rotation.TRUST_BOTH));
+    private static Remedies begin() {
+        return Remedies.of("to begin one, name at least one key in ", Remedy.ROTATE_KEYS.of(Rotation.TRUST_BOTH));
     }
 
     /** Whether a node has to join before the stage. A new master that has the keys waits until there is one signer again. */
@@ -199,16 +202,16 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
     }
 
     /** An apply refuses a new CA before its rotation. During one it postpones an upgrade, and the joins that need it. */
-    private Help applyFirst(Fleet fleet) {
+    private Remedies applyFirst(Fleet fleet) {
         var cluster = fleet.cluster();
-        var apply = Help.of("apply ", Remedy.NEW_PLAN);
+        var apply = Remedies.of("apply ", Remedy.NEW_PLAN);
         if (RotationNote.of(fleet).isEmpty()) {
             var given = keys.stream()
                     .flatMap(key -> CaFiles.of(key).stream())
                     .anyMatch(ca -> ca.given(cluster).isPresent());
-            return Help.of("first ", apply, given ? ", still without the new CA" : "");
+            return Remedies.of("first ", apply, given ? ", still without the new CA" : "");
         }
-        return RotationNote.withRunningVersion(fleet).orElse(Help.of("first ", apply));
+        return RotationNote.withRunningVersion(fleet).orElse(Remedies.of("first ", apply));
     }
 
     private static Stream<Step> earlierWork(Host host, Cluster cluster) {
@@ -243,8 +246,8 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                     fleet,
                     WHERE,
                     "with kubeadm.certificatesDir the controller-manager would not see the files of the rotation",
-                    Help.of(
-                            Help.remove("kubeadm.certificatesDir"),
+                    Remedies.of(
+                            Remedies.remove("kubeadm.certificatesDir"),
                             "first ",
                             Remedy.APPLY.as("apply the definition"),
                             " without certificatesDir"));
@@ -254,7 +257,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                     fleet,
                     WHERE,
                     "kha does not rotate the CA of an existing etcd",
-                    Help.of("leave ", Remedy.spelled(Rotation.Key.ETCD_CA, fleet), " out")
+                    Remedies.of("leave ", Remedy.spelled(Rotation.Key.ETCD_CA, fleet), " out")
                             .or(
                                     "to change the apiservers' credentials, give new ones to ",
                                     Remedy.EXISTING_ETCD,
@@ -263,7 +266,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
         }
         if (seen.get(Read.text(Notes.RESTORE_BEGUN)).exists()) {
             return Reported.refused(
-                    fleet, WHERE, "a restore has not finished", Help.of("first ", Remedy.RESTORE.run()));
+                    fleet, WHERE, "a restore has not finished", Remedies.of("first ", Remedy.RESTORE.run()));
         }
         if (Pending.upgrade(fleet)
                 || seen.get(Pending.UPGRADE.read()).exists()
@@ -285,8 +288,8 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                     fleet,
                     WHERE,
                     "these flags of the definition name files that kha does not rotate: " + String.join(", ", flags),
-                    Help.of(
-                            Help.set("kubeadm.extraArgs"),
+                    Remedies.of(
+                            Remedies.set("kubeadm.extraArgs"),
                             Remedy.APPLY.as("apply the definition"),
                             " without these flags first"));
         }
@@ -332,7 +335,7 @@ public record RotationAllowed(Rotation stage, Set<Rotation.Key> keys) implements
                         fleet,
                         WHERE,
                         "these nodes are not in the definition, and would lose the API: " + String.join(", ", others),
-                        Help.of("add them to the definition")
+                        Remedies.of("add them to the definition")
                                 .or(
                                         "or name ",
                                         String.join(", ", others),

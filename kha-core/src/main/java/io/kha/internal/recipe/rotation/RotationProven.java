@@ -4,7 +4,7 @@ import io.kha.Rotation;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.recipe.certificates.CertificatesCheck;
 import io.kha.internal.recipe.state.RotationNote;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
@@ -58,8 +58,8 @@ record RotationProven(Rotation stage) implements Step {
                                 seen.host().name(),
                                 "these files were not updated by the rotation stage " + Remedy.spelled(stage, fleet),
                                 String.join(", ", behind),
-                                Help.of(
-                                        Help.command(seen.host(), "rm -f " + RotationStep.MARKERS + "*")
+                                Remedies.of(
+                                        Remedies.command(seen.host(), "rm -f " + RotationStep.MARKERS + "*")
                                                 .as("remove " + RotationStep.MARKERS + "* on the host, and "),
                                         Remedy.ROTATE_STAGE.of(stage).as("apply that stage again"))));
     }

@@ -5,7 +5,7 @@ import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.History;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
@@ -69,8 +69,8 @@ public final class StaleMasters {
         return History.on(master).newest().map(History.Entry::number).orElse(0);
     }
 
-    public static Help remedy(List<String> names) {
-        return Help.of(
+    public static Remedies remedy(List<String> names) {
+        return Remedies.of(
                 "use the current definition, with ",
                 String.join(", ", names),
                 " in ",

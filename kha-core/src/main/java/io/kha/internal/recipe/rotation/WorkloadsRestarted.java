@@ -12,7 +12,7 @@ import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.Disruptive;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.workloads.Workloads;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.PlannedFleet;
@@ -119,8 +119,8 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
                     "rotation",
                     "these pods still use the credentials that they started with",
                     left.stream().map(ObjectConditions::name).collect(Collectors.joining(", ")),
-                    Help.of(
-                                    Help.manual("delete the pods or wait until they finish"),
+                    Remedies.of(
+                                    Remedies.manual("delete the pods or wait until they finish"),
                                     Remedy.RETRY.as(", then apply the stage again"))
                             .or(
                                     "if a pod reloads its token and CA files or does not use them, give it the annotation io.kha/reloads-credentials=true"));

@@ -37,7 +37,7 @@ public final class ContainerdCheck extends NamedCheck implements SymptomCheck {
         var cluster = fleet.cluster();
         var name = seen.host().name();
         var refusal = ContainerdNeed.refusal(seen, cluster);
-        var remedy = refusal.map(Unfit::help).orElse(Remedy.APPLY.as("apply a plan, which sends the binaries"));
+        var remedy = refusal.map(Unfit::remedies).orElse(Remedy.APPLY.as("apply a plan, which sends the binaries"));
         var sent = SentPrograms.of(seen);
         return Stream.of(RuntimeProject.values())
                 .flatMap(project -> sent.missing(project, seen).stream())

@@ -8,7 +8,7 @@ import io.kha.Version;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.runtime.RuntimeCheck.Unfit;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
@@ -144,16 +144,16 @@ public final class ContainerdNeed {
     }
 
     private static Optional<Unfit> ofDocker(Seen seen, Cluster cluster) {
-        var help = byHand(seen, "install containerd " + oldest(cluster) + " or later from the same source as Docker")
+        var remedy = byHand(seen, "install containerd " + oldest(cluster) + " or later from the same source as Docker")
                 .or("or, if nothing needs Docker, run ")
-                .and(Help.command(seen.host(), "systemctl disable --now docker.socket docker.service"));
+                .and(Remedies.command(seen.host(), "systemctl disable --now docker.socket docker.service"));
         return DOCKER.stream()
                 .map(seen::unit)
                 .filter(unit -> unit.isActive() || unit.enabled().equals("enabled"))
                 .findFirst()
                 .map(_ -> new Unfit(
                         lack(seen, cluster) + ", and Docker on this host would use the containerd that kha sends",
-                        help));
+                        remedy));
     }
 
     /** What no package has brought is in the way of kha's files, or would hide them. */
@@ -212,9 +212,9 @@ public final class ContainerdNeed {
                 ? Optional.of(new Unfit(
                         "the definition downloads containerd " + wanted + ", but Kubernetes " + cluster.kubernetes()
                                 + " needs " + oldest(cluster) + " or later",
-                        Help.remove("downloads.versions.containerd")
+                        Remedies.remove("downloads.versions.containerd")
                                 .as("remove containerd's version from the definition's downloads")
-                                .or("or set a later one", Help.set("downloads.versions.containerd"))))
+                                .or("or set a later one", Remedies.set("downloads.versions.containerd"))))
                 : Optional.empty();
     }
 

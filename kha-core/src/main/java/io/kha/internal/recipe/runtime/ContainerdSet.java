@@ -11,8 +11,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.TomlText;
@@ -23,6 +22,7 @@ import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -200,11 +200,11 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
         return Reported.refused(
                 fleet,
                 seen.host().name(),
-                Statement.of("kha cannot add the definition's settings to " + PATH)
-                        .detail(
+                Diagnostics.of("kha cannot add the definition's settings to " + PATH)
+                        .withDetail(
                                 ", ",
                                 "which has inline tables, dotted keys, strings of several lines, or no `version` of 2 or more"),
-                Help.of(
+                Remedies.of(
                         "write the file with its version and a header for each table, as `containerd config default` does"));
     }
 
@@ -214,15 +214,15 @@ public final class ContainerdSet extends NamedStep implements MaintenanceStep, R
                 seen.host().name(),
                 "containerd has the node's images and containers in " + has
                         + ", and would lose them with the directory " + wanted,
-                Help.of(
+                Remedies.of(
                                 "set system.containerd.root to ",
                                 has,
                                 fleet.cluster().node(seen.host()).pool().isPresent() ? " for this host's pool" : "",
-                                Help.set("system.containerd.root", has)
+                                Remedies.set("system.containerd.root", has)
                                         .when(fleet.cluster()
                                                 .node(seen.host())
                                                 .pool()
                                                 .isEmpty()))
-                        .or("or ", Help.rejoin(fleet.cluster(), seen.host())));
+                        .or("or ", Remedies.rejoin(fleet.cluster(), seen.host())));
     }
 }

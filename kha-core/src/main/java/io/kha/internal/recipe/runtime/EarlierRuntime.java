@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Version;
 import io.kha.internal.recipe.base.Known;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
@@ -64,7 +64,7 @@ final class EarlierRuntime {
                     fleet,
                     hosts,
                     project + " " + has + " stays, because kha does not downgrade it to the definition's " + wanted,
-                    Help.of(
+                    Remedies.of(
                                     "set ",
                                     Remedy.DOWNLOAD_VERSION.of(project.toString(), has.toString()),
                                     " or a later version")
@@ -76,7 +76,7 @@ final class EarlierRuntime {
                 hosts,
                 project + " " + has + " from an earlier version of kha stays installed, although "
                         + (above ? "it has vulnerabilities that are fixed in " : "kha now defaults to ") + next,
-                Help.of(
+                Remedies.of(
                                 "set ",
                                 Remedy.DOWNLOAD_VERSION.of(project.toString(), next.toString()),
                                 ", which drains one node after the other")

@@ -3,8 +3,7 @@ package io.kha.internal.recipe.runtime;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.recipe.base.Known;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
 import io.kha.transport.Read;
@@ -23,14 +22,17 @@ public final class Fapolicyd {
                 .toList();
         return hosts.isEmpty()
                 ? List.of()
-                : List.of(Reported.warning(
-                        fleet,
-                        String.join(", ", hosts),
-                        Statement.of("fapolicyd is active")
-                                .detail(
+                : List.of(
+                        Reported.warning(
+                                        fleet,
+                                        String.join(", ", hosts),
+                                        "fapolicyd is active",
+                                        Remedies.of("make sure that the rules in /etc/fapolicyd/rules.d allow them")
+                                                .or(
+                                                        "or run ",
+                                                        Remedies.command(hosts, "systemctl disable --now fapolicyd")))
+                                .withDetail(
                                         ". ",
-                                        "It can block binaries that come from no package, such as the kubelet and the CNI plugins, with \"Operation not permitted\""),
-                        Help.of("make sure that the rules in /etc/fapolicyd/rules.d allow them")
-                                .or("or run ", Help.command(hosts, "systemctl disable --now fapolicyd"))));
+                                        "It can block binaries that come from no package, such as the kubelet and the CNI plugins, with \"Operation not permitted\""));
     }
 }

@@ -6,7 +6,7 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.DockerSettings;
 import io.kha.internal.step.NamedStep;
@@ -87,11 +87,11 @@ public final class MirrorsUsed extends NamedStep {
                     seen.host().name(),
                     "Docker " + version
                             + " reads its mirrors only when it starts, and a restart stops the host's containers",
-                    Help.manual("drain the node, write \"registry-mirrors\": " + DockerSettings.json(wanted) + " into "
-                                    + DockerSettings.PATH)
+                    Remedies.manual("drain the node, write \"registry-mirrors\": " + DockerSettings.json(wanted)
+                                    + " into " + DockerSettings.PATH)
                             .and(
                                     ", run ",
-                                    Help.command(seen.host(), "systemctl restart docker"),
+                                    Remedies.command(seen.host(), "systemctl restart docker"),
                                     ", and ",
                                     Remedy.RETRY));
         }

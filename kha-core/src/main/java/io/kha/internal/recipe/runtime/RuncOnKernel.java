@@ -4,7 +4,7 @@ import io.kha.Downloads;
 import io.kha.Version;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.releases.Artifact;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
@@ -51,7 +51,7 @@ final class RuncOnKernel {
                         fleet,
                         seen.host().name(),
                         "runc " + version + " starts no container on Ubuntu's kernel 5.4",
-                        Help.of(
+                        Remedies.of(
                                         "set ",
                                         Remedy.DOWNLOAD_VERSION.of("runc", Artifact.RUNC.version(cluster.kubernetes())),
                                         cluster.downloads()

@@ -7,7 +7,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.KubeadmDocuments;
@@ -41,9 +41,9 @@ public final class RuntimeCheck {
     private static final Pattern API = Pattern.compile("1\\.(\\d{1,4})");
 
     /** Why a runtime does not suit its node. Downloads ask this too, before there is a fleet to report to. */
-    public record Unfit(String what, Help help) {
+    public record Unfit(String what, Remedies remedies) {
         public Decision.Refused refusal(Seen seen, Fleet fleet) {
-            return Reported.refused(fleet, seen.host().name(), what, help);
+            return Reported.refused(fleet, seen.host().name(), what, remedies);
         }
     }
 
@@ -68,7 +68,7 @@ public final class RuntimeCheck {
     public static Optional<Unfit> ofNode(Seen seen) {
         var restore = byHand(seen, "restore the node's earlier file, or copy the file from a similar node");
         return disabled(seen, seen.text(ContainerdConfig.PATH))
-                .map(it -> new Unfit(it.what, restore.or("or ", it.help)));
+                .map(it -> new Unfit(it.what, restore.or("or ", it.remedies)));
     }
 
     private static Optional<Unfit> docker(Seen seen) {
@@ -151,12 +151,12 @@ public final class RuntimeCheck {
     }
 
     private static Optional<Unfit> tooNew(Seen seen, Cluster cluster, String what) {
-        var help = byHand(seen, "install containerd 1.7 on the host, and ")
+        var remedies = byHand(seen, "install containerd 1.7 on the host, and ")
                 .and(Remedy.RETRY)
                 .or("or ", Remedy.VERSION.as("use Kubernetes 1.23 or later"));
         return Release.of(cluster).worksWithContainerd2()
                 ? Optional.empty()
-                : Optional.of(new Unfit(what + ", which kubelets up to 1.22 cannot use", help));
+                : Optional.of(new Unfit(what + ", which kubelets up to 1.22 cannot use", remedies));
     }
 
     /** Refuses to install a containerd that the kubelet could not use. Docker's repository has version 2 as well. */
@@ -191,16 +191,16 @@ public final class RuntimeCheck {
     }
 
     /** A removed package leaves its configuration behind, and there is nothing to restart then. */
-    private static Help remedy(Seen seen, String edit) {
+    private static Remedies remedy(Seen seen, String edit) {
         var delete = "containerd is not installed, so delete " + ContainerdConfig.PATH + ", and kha writes its own";
         return isAbsent(seen)
                 ? byHand(seen, delete).or(byHand(seen, "or, to keep the file, " + edit + ". Then "), Remedy.RETRY)
                 : byHand(seen, edit + ", run ")
-                        .and(Help.command(seen.host(), "systemctl restart containerd"), ", and ", Remedy.RETRY);
+                        .and(Remedies.command(seen.host(), "systemctl restart containerd"), ", and ", Remedy.RETRY);
     }
 
-    static Help byHand(Seen seen, String words) {
-        return Help.manual(words).on(seen.host());
+    static Remedies byHand(Seen seen, String words) {
+        return Remedies.manual(words).on(seen.host());
     }
 
     /** Whether the host is to get a containerd, and keeps a configuration that leaves the sandbox's image to that one's default. */

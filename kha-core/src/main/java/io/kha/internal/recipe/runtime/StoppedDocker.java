@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.NginxConfig;
@@ -48,23 +48,23 @@ public final class StoppedDocker {
             return Optional.empty();
         }
         var first = !unit.exists()
-                ? Help.manual("install Docker again, ")
-                : Help.of("run ", Help.command(seen.host(), "systemctl unmask docker"), ", ")
+                ? Remedies.manual("install Docker again, ")
+                : Remedies.of("run ", Remedies.command(seen.host(), "systemctl unmask docker"), ", ")
                         .when(NeededOps.masked(unit));
         return Optional.of(Reported.refused(
                 fleet,
                 seen.host().name(),
                 "Docker does not run, so kha cannot see the containers that it has made there",
-                Help.of(
+                Remedies.of(
                                 first,
                                 "run ",
-                                Help.command(seen.host(), "systemctl start docker"),
+                                Remedies.command(seen.host(), "systemctl start docker"),
                                 " on the host, then ",
                                 Remedy.RETRY)
                         .orAfter(
                                 ". ",
                                 "If Docker cannot be fixed, ",
-                                Help.manual("switch the host off"),
+                                Remedies.manual("switch the host off"),
                                 " and name it in ",
                                 Remedy.LEAVING.on(seen.host()))
                         .orAfter(", ", "or as absent for ", Remedy.RESET_CLUSTER.on(seen.host()))));

@@ -15,7 +15,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Patches;
 import io.kha.internal.render.SettingGroup;
@@ -181,9 +181,10 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
                 fleet,
                 "serviceProxy",
                 "the cluster runs kube-proxy, and kha does not remove it from a running cluster, because that breaks connections",
-                Help.of("remove serviceProxy", Help.remove("serviceProxy"))
-                        .or(Help.manual("or turn on the CNI plugin's kube-proxy replacement as its manual says, run "))
-                        .and(Help.command(List.of(), "kubectl -n kube-system delete daemonset kube-proxy"))
+                Remedies.of("remove serviceProxy", Remedies.remove("serviceProxy"))
+                        .or(Remedies.manual(
+                                "or turn on the CNI plugin's kube-proxy replacement as its manual says, run "))
+                        .and(Remedies.command(List.of(), "kubectl -n kube-system delete daemonset kube-proxy"))
                         .and(", then ", Remedy.RETRY));
     }
 }

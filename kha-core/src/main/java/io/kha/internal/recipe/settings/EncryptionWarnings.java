@@ -5,7 +5,7 @@ import io.kha.Rotation;
 import io.kha.internal.model.SafeDefault;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.state.ControlPlane;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.Reported;
@@ -33,7 +33,7 @@ public final class EncryptionWarnings {
                         fleet,
                         "kubeadm.encryptSecrets",
                         "all Secrets will be stored in plain text, in etcd and in its snapshots",
-                        Help.of("to encrypt them, set ", SafeDefault.ENCRYPTION.edit(fleet.cluster()))))
+                        Remedies.of("to encrypt them, set ", SafeDefault.ENCRYPTION.edit(fleet.cluster()))))
                 : List.of();
     }
 
@@ -49,9 +49,9 @@ public final class EncryptionWarnings {
                 plan.fleet(),
                 "rotation",
                 "a rotation does not replace the key that encrypts Secrets",
-                Help.of(
+                Remedies.of(
                         "if that key may have leaked, make one with `head -c 32 /dev/urandom | base64` after the last stage, ",
-                        Help.set("kubeadm.encryptionKeys"),
+                        Remedies.set("kubeadm.encryptionKeys"),
                         "list it in kubeadm.encryptionKeys, and ",
                         Remedy.APPLY.run())));
     }

@@ -15,7 +15,7 @@ import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.PlannedFleet;
@@ -83,7 +83,7 @@ public final class EndpointMoved extends SettingsStep implements BatchedStep, Di
                     fleet,
                     "endpoint",
                     "a move of the endpoint needs all nodes, and some are leaving",
-                    Help.of(former.map(Remedy.SET_ENDPOINT::of).orElse(Help.NONE), Remedy.APPLY)
+                    Remedies.of(former.map(Remedy.SET_ENDPOINT::of).orElse(Remedies.NONE), Remedy.APPLY)
                             .as("remove the leaving nodes first, by an apply with the present endpoint"
                                     + former.map(" "::concat).orElse(""))));
         }

@@ -6,7 +6,7 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.recipe.base.NamedCheck;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ApiserverProxy;
 import io.kha.internal.render.ControlPlaneFiles;
@@ -68,11 +68,11 @@ public final class IssuersCheck extends NamedCheck {
         return findings;
     }
 
-    private static Help remedy(TokenIssuer issuer, Cluster cluster) {
+    private static Remedies remedy(TokenIssuer issuer, Cluster cluster) {
         boolean byProxy = byProxy(issuer, cluster);
-        return Help.of("check that the issuer runs, that masters reach it " + (byProxy ? "through the" : "without a")
-                        + " proxy, and that the definition has its CA")
-                .or(Help.of("if they need the proxy, set ", Remedy.APISERVER_PROXY)
+        return Remedies.of("check that the issuer runs, that masters reach it "
+                        + (byProxy ? "through the" : "without a") + " proxy, and that the definition has its CA")
+                .or(Remedies.of("if they need the proxy, set ", Remedy.APISERVER_PROXY)
                         .when(!byProxy && ApiserverProxy.wouldCarry(issuer, cluster)));
     }
 

@@ -18,7 +18,7 @@ import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.runtime.ContainerdPlaced;
 import io.kha.internal.recipe.state.KeptPrograms;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.KubeletState;
@@ -101,7 +101,7 @@ public final class KubeletSet extends SettingsStep implements BatchedStep {
                     fleet,
                     seen.host().name(),
                     "the node's kubeadm is too old to change the kubelet's fields in this cluster",
-                    Help.of("let kha send the binaries: ", Remedy.PROGRAMS_FOLDER)));
+                    Remedies.of("let kha send the binaries: ", Remedy.PROGRAMS_FOLDER)));
         }
         return SettingNotes.inForce(SettingGroup.KUBELET_FLAGS, now.seen(seen.host()), now)
                 .flatMap(flags -> KubeletState.moved(

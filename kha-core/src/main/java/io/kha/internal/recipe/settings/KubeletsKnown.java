@@ -12,9 +12,8 @@ import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.MaintenanceStep;
@@ -22,6 +21,7 @@ import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -72,8 +72,8 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
             return Reported.refused(
                     fleet,
                     KubeletServing.SETTING,
-                    Statement.of(WOULD_FAIL + "on these hosts")
-                            .detail(
+                    Diagnostics.of(WOULD_FAIL + "on these hosts")
+                            .withDetail(
                                     ", ",
                                     "which" + Repairs.silence(Where.nodes(fleet.cluster()), fleet)
                                             + " and so get no serving certificate: "
@@ -116,12 +116,12 @@ public final class KubeletsKnown extends NamedStep implements MaintenanceStep {
                 : Reported.refused(
                         fleet,
                         KubeletServing.SETTING,
-                        Statement.of(WOULD_FAIL + "on these nodes")
-                                .detail(
+                        Diagnostics.of(WOULD_FAIL + "on these nodes")
+                                .withDetail(
                                         ", ",
                                         "which are neither masters nor workers of the definition and so get no serving certificate: "
                                                 + String.join(", ", others.keySet())),
-                        Help.of(
+                        Remedies.of(
                                         "remove these nodes first: by an apply that has them in ",
                                         Remedy.LEAVING.on(ApiLists.withAddresses(fleet, others.keySet())))
                                 .line(". ", "They can come back as workers of the definition"));

@@ -11,9 +11,8 @@ import io.kha.internal.recipe.node.VersionSkew;
 import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
@@ -22,6 +21,7 @@ import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
 import io.kha.step.Decision;
@@ -142,10 +142,10 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
             return Reported.refused(
                     fleet,
                     "kubeadm",
-                    Statement.of(
+                    Diagnostics.of(
                                     "the definition changes a network, a domain or a name that cannot change in a running cluster")
-                            .detail(": ", String.join(", ", lasting)),
-                    Help.of("keep these flags and fields as they were"));
+                            .withDetail(": ", String.join(", ", lasting)),
+                    Remedies.of("keep these flags and fields as they were"));
         }
         var now = PlannedFleet.advisory(fleet);
         if (Pending.upgrade(now) && !Pending.hasBegun(now)) { // once it has begun, a setting may be what lets it end
@@ -157,10 +157,10 @@ public abstract class SettingsStep extends NamedStep implements MaintenanceStep 
                     lost
                             ? "an upgrade cannot begin while " + seen.host().name() + " lacks " + NodeFiles.KUBELET_PATH
                             : "the definition changes the Kubernetes version together with " + reason,
-                    Help.of("apply the " + (lost ? "repair" : "settings") + " and the version one after the other")
+                    Remedies.of("apply the " + (lost ? "repair" : "settings") + " and the version one after the other")
                             .and(VersionSkew.running(now)
-                                    .map(running -> Help.of(", first with ", Remedy.SET_VERSION.of(running)))
-                                    .orElse(Help.NONE))
+                                    .map(running -> Remedies.of(", first with ", Remedy.SET_VERSION.of(running)))
+                                    .orElse(Remedies.NONE))
                             .orAfter(", ", lost ? "" : "or first with the former settings"));
         }
         // A kubelet's flags are in none of the ConfigMaps that the masters share.

@@ -5,7 +5,7 @@ import io.kha.internal.model.SafeDefault;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.RunningSettings;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
@@ -30,7 +30,7 @@ public final class UnprefixedGroups {
                 fleet,
                 "kubeadm.oidc",
                 "without a prefix, whoever can name a group at the issuer could become system:masters",
-                Help.of("set ", prefix.edit(fleet.cluster())).or("or set it to \"\" for none")));
+                Remedies.of("set ", prefix.edit(fleet.cluster())).or("or set it to \"\" for none")));
     }
 
     /** Groups that the apiservers know already keep their names, because RBAC bindings have them. */

@@ -5,7 +5,7 @@ import io.kha.Host;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ErrorCodes;
@@ -38,11 +38,11 @@ public final class ControlPlane {
     public static Optional<Decision> notBuilt(Fleet fleet) {
         boolean bare = fleet.cluster().masters().stream()
                 .allMatch(m -> fleet.answers(m) && !Roles.isMaster(fleet.seen(m)) && !Roles.isNode(fleet.seen(m)));
-        var help = Help.of("to build the cluster, ", Remedy.APPLY.run())
+        var remedy = Remedies.of("to build the cluster, ", Remedy.APPLY.run())
                 .or("or use a definition that names a running master of the cluster");
         return bare
                 ? Optional.of(ErrorCodes.refused(
-                        fleet, ErrorCode.NOT_BUILT, "masters", "no master has a control plane", help))
+                        fleet, ErrorCode.NOT_BUILT, "masters", "no master has a control plane", remedy))
                 : Optional.empty();
     }
 

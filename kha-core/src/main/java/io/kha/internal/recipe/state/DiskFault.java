@@ -5,7 +5,7 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Templates;
 import io.kha.internal.shell.Words;
@@ -23,10 +23,10 @@ import java.util.stream.Stream;
 /**
  * A disk of the runtime, the kubelet or etcd that takes no writes.
  *
- * @param help its actions have no hosts yet, so equal faults of several hosts are equal
+ * @param remedies their actions have no hosts yet, so equal faults of several hosts are equal
  * @param hangs whether writes hang, rather than fail
  */
-public record DiskFault(String headline, List<String> details, Help help, boolean hangs, boolean stopsEtcd) {
+public record DiskFault(String headline, List<String> details, Remedies remedies, boolean hangs, boolean stopsEtcd) {
     private static final String SCRIPT = Templates.text("disk-faults");
 
     public String what() {
@@ -93,20 +93,21 @@ public record DiskFault(String headline, List<String> details, Help help, boolea
             faults.add(new DiskFault(
                     "the disk is stalled",
                     List.of("I/O hangs in " + String.join(", ", stalled)),
-                    Help.of("check dmesg for errors, and ", Remedy.REPAIR_DISK),
+                    Remedies.of("check dmesg for errors, and ", Remedy.REPAIR_DISK),
                     true,
                     stalled.contains("etcd")));
         }
         readOnly.forEach((mount, directories) -> faults.add(new DiskFault(
                 "the file system of " + String.join(", ", directories) + " is read-only",
                 List.of(),
-                Help.of("unless dmesg shows disk errors, run ", remount(mount)).or("otherwise ", Remedy.REPAIR_DISK),
+                Remedies.of("unless dmesg shows disk errors, run ", remount(mount))
+                        .or("otherwise ", Remedy.REPAIR_DISK),
                 false,
                 directories.contains(cluster.etcd().dataDir()))));
         return faults;
     }
 
-    private static Help remount(String mount) {
-        return Help.command(List.of(), "mount -o remount,rw " + Words.shown(mount));
+    private static Remedies remount(String mount) {
+        return Remedies.command(List.of(), "mount -o remount,rw " + Words.shown(mount));
     }
 }

@@ -12,7 +12,7 @@ import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.PlannedFleet;
@@ -50,27 +50,27 @@ public final class Repairs {
 
     /** Postpones work that cannot do without these hosts. */
     public static Decision postponement(String need, List<Host> away, Fleet fleet) {
-        var help = wayBack(away, fleet).and(formerVersion(PlannedFleet.advisory(fleet)));
-        return Reported.postponed(fleet, need + ", but " + absence(away, fleet), help);
+        var remedy = wayBack(away, fleet).and(formerVersion(PlannedFleet.advisory(fleet)));
+        return Reported.postponed(fleet, need + ", but " + absence(away, fleet), remedy);
     }
 
     /** Two stacked members cannot be upgraded without an outage, and a third joins only with the version in kubeadm's ConfigMap. */
-    private static Help formerVersion(Fleet fleet) {
+    private static Remedies formerVersion(Fleet fleet) {
         var cluster = fleet.cluster();
         if (!cluster.etcd().isStacked()
                 || ControlPlane.allAnswer(fleet)
                 || !fleet.answers(Fleet.API)
                 || Apiservers.existing(fleet).size() != 2
                 || Pending.hasBegun(fleet)) {
-            return Help.NONE;
+            return Remedies.NONE;
         }
         return Pending.manifestVersion(fleet.seen(Apiservers.existing(fleet).getFirst()), cluster)
                 .filter(running -> Known.asked(() -> ApiLists.clusterConfiguration(fleet))
                         .map(stored -> asText(Documents.first(stored).path("kubernetesVersion")))
                         .equals(Optional.of("v" + running)))
-                .map(running -> Help.of(
+                .map(running -> Remedies.of(
                         ", go back to ", Remedy.SET_VERSION.of(running), " for that apply, and upgrade afterwards"))
-                .orElse(Help.NONE);
+                .orElse(Remedies.NONE);
     }
 
     /** Says why kha cannot reach these hosts. */
@@ -103,7 +103,7 @@ public final class Repairs {
     }
 
     /** The remedy if some of these hosts are up, but kha has no access. They may still serve, so they must stay. */
-    public static Optional<Help> regainAccess(List<Host> hosts, Fleet fleet) {
+    public static Optional<Remedies> regainAccess(List<Host> hosts, Fleet fleet) {
         var up = hosts.stream().filter(it -> PlannedFleet.refuses(fleet, it)).toList();
         return up.stream().findFirst().map(first -> {
             var kind = failure(first, fleet);
@@ -112,29 +112,29 @@ public final class Repairs {
             return switch (kind) {
                 case AUTHENTICATION -> Remedy.FIX_LOGIN.on(alike).as("first fix the SSH login to " + names);
                 case HOST_KEY ->
-                    Help.manual("first find out which machine answers as " + names
+                    Remedies.manual("first find out which machine answers as " + names
                             + ", and trust its host key only if it is yours");
-                default -> Help.manual("first fix the error reported for " + names);
+                default -> Remedies.manual("first fix the error reported for " + names);
             };
         });
     }
 
     /** The remedy for hosts that are out for repair, or do not answer. */
-    public static Help wayBack(List<Host> away, Fleet fleet) {
+    public static Remedies wayBack(List<Host> away, Fleet fleet) {
         var cluster = fleet.cluster();
         var names = Lists.few(away.stream().map(Host::name).toList());
-        var leave = Help.of("if that cannot be done, move " + names + " to ", Remedy.LEAVING.on(away));
+        var leave = Remedies.of("if that cannot be done, move " + names + " to ", Remedy.LEAVING.on(away));
         boolean master = away.stream().anyMatch(cluster.masters()::contains);
         return regainAccess(away, fleet).orElseGet(() -> back(away, cluster).or(leave.withNewMaster(master)));
     }
 
     /** The same for those of some hosts that are away. */
-    public static Help wayBackAmong(List<Host> hosts, Fleet fleet) {
+    public static Remedies wayBackAmong(List<Host> hosts, Fleet fleet) {
         return wayBack(away(hosts, fleet), fleet);
     }
 
     /** The same while no master that answers has a cluster which they could leave. Other hosts may show one. */
-    public static Help backOrForgotten(List<Host> hosts, Fleet fleet) {
+    public static Remedies backOrForgotten(List<Host> hosts, Fleet fleet) {
         var away = away(hosts, fleet);
         var access = regainAccess(away, fleet);
         if (access.isPresent()) {
@@ -157,7 +157,7 @@ public final class Repairs {
                 !cluster.etcd().isStacked() && onMasters && members.size() + survivors.size() - away.size() == 2;
         var add = Remedy.ADD_MASTER.as("").when(leavesTwo);
         var added = leavesTwo ? " and add a master" : "";
-        var keep = Help.of(Remedy.KEEP_MASTERS.of(survivors), ", ").when(!survivors.isEmpty());
+        var keep = Remedies.of(Remedy.KEEP_MASTERS.of(survivors), ", ").when(!survivors.isEmpty());
         var otherwise = back(away, cluster).or("if that cannot be done, ", keep, add);
         if (!survivors.isEmpty() && (!onMasters || survivors.size() > away.size())) {
             return otherwise.and("move " + away + " to ", Remedy.LEAVING.on(away), added);
@@ -175,7 +175,7 @@ public final class Repairs {
                             Remedy.PLAN.mention(),
                             " shows how to continue");
         }
-        var forget = Help.of(Remedy.FORGET.of(Lists.concat(away, away(cluster.leaving(), fleet))), added);
+        var forget = Remedies.of(Remedy.FORGET.of(Lists.concat(away, away(cluster.leaving(), fleet))), added);
         // A restore's plan shows a surviving master as wiped, so ask what the hosts have now.
         boolean nothingSurvives = Known.orElse(
                 () -> ControlPlane.existingCluster(PlannedFleet.advisory(fleet)).isEmpty(), false);
@@ -192,7 +192,7 @@ public final class Repairs {
     }
 
     /** The members that an interrupted first build has started store their peers, and would accept no others. */
-    public static Help wipeUnusedEtcd(Fleet fleet) {
+    public static Remedies wipeUnusedEtcd(Fleet fleet) {
         var cluster = fleet.cluster();
         var started = having(
                 seen -> seen.get(EtcdFolder.read(cluster)).exists()
@@ -206,16 +206,16 @@ public final class Repairs {
                 && !started.isEmpty()
                 && having(used.negate(), Where.withLeaving(cluster), fleet)
                         .equals(fleet.answering(Where.withLeaving(cluster)));
-        return Help.of(
+        return Remedies.of(
                         ". If the first build never finished, also delete etcd's unused data on " + started + " with ",
-                        Help.command(started, EtcdFolder.wiping(cluster)))
+                        Remedies.command(started, EtcdFolder.wiping(cluster)))
                 .when(unused);
     }
 
     /** The way out for a cluster that has lost its only control plane or its quorum before it was ever used. */
-    public static Help startOver(List<Host> lost, Help edit, Fleet fleet) {
+    public static Remedies startOver(List<Host> lost, Remedies edit, Fleet fleet) {
         var reset = lost.isEmpty() ? Remedy.RESET.run() : Remedy.RESET_WITHOUT.run(lost);
-        return Help.of("if the first build never finished, ", reset, ", ", edit, ", then ", Remedy.APPLY.run())
+        return Remedies.of("if the first build never finished, ", reset, ", ", edit, ", then ", Remedy.APPLY.run())
                 .when(FirstBuild.isUnfinished(fleet));
     }
 
@@ -232,11 +232,11 @@ public final class Repairs {
     }
 
     /** Brings hosts back into service. */
-    public static Help back(List<Host> away, Cluster cluster) {
+    public static Remedies back(List<Host> away, Cluster cluster) {
         var each = away.stream()
                 .map(host -> (cluster.outForRepair().contains(host) ? Remedy.END_REPAIR : Remedy.REACH).of(host))
                 .toList();
-        return Help.of(each.toArray())
+        return Remedies.of(each.toArray())
                 .as(Lists.few(
                         each.stream().map(it -> it.text(cluster.wording())).toList()));
     }

@@ -7,8 +7,7 @@ import io.kha.PlannedStep;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.KubeletState;
 import io.kha.internal.render.ScriptText;
 import io.kha.internal.step.Reported;
@@ -115,16 +114,13 @@ public record ResetScope(Host host, List<String> lines) {
             if (names.contains(host.name())) {
                 var scope = of(fleet.seen(host), fleet.cluster());
                 scope.paths("absent")
-                        .ifPresent(
-                                folder -> warnings.add(
-                                        Reported.warning(
-                                                fleet,
-                                                host.name(),
-                                                Statement.of("etcd's data is not in " + folder
-                                                                + ", so the reset does not delete it")
-                                                        .detail("; ", "it may be on a disk that is not mounted"),
-                                                Help.of(
-                                                        "if there is such a disk, mount it and plan again, or erase it yourself, because it contains the cluster's Secrets"))));
+                        .ifPresent(folder -> warnings.add(Reported.warning(
+                                        fleet,
+                                        host.name(),
+                                        "etcd's data is not in " + folder + ", so the reset does not delete it",
+                                        Remedies.of(
+                                                "if there is such a disk, mount it and plan again, or erase it yourself, because it contains the cluster's Secrets"))
+                                .withDetail("; ", "it may be on a disk that is not mounted")));
                 KubeletState.otherRoot(fleet.cluster())
                         .filter(_ -> Where.isNode(fleet.cluster(), host)
                                 || fleet.cluster().leaving().contains(host))

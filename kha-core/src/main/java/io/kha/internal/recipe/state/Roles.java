@@ -8,7 +8,7 @@ import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.Reported;
@@ -102,7 +102,7 @@ public final class Roles {
                         fleet,
                         host.name(),
                         "the host is already the node " + node + ", and a node cannot be renamed",
-                        Help.of(
+                        Remedies.of(
                                         "keep the name: ",
                                         Remedy.HOST.of(node, host.address()).on(host))
                                 .or(

@@ -8,7 +8,7 @@ import io.kha.Rotation;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.PlannedFleet;
@@ -117,9 +117,9 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
         return keys.stream().sorted().map(key -> Remedy.spelled(key, fleet)).toList();
     }
 
-    public Help remedy(Cluster cluster) {
+    public Remedies remedy(Cluster cluster) {
         var out = cluster.outForRepair().stream().map(Host::name).toList();
-        return Help.of(Remedy.END_REPAIR.of(String.join(", ", out)).on(out), ", apply ", Remedy.NEW_PLAN, ", and ")
+        return Remedies.of(Remedy.END_REPAIR.of(String.join(", ", out)).on(out), ", apply ", Remedy.NEW_PLAN, ", and ")
                 .when(!out.isEmpty())
                 .and(Remedy.ROTATE_STAGE.run(next()));
     }
@@ -148,12 +148,12 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
             return u.why() == UnknownRead.Why.UNASKED
                     ? List.of()
                     : List.of(Reported.error(
-                            plan.fleet(), "rotation", String.valueOf(u.getMessage()), Help.of(Remedy.RETRY)));
+                            plan.fleet(), "rotation", String.valueOf(u.getMessage()), Remedies.of(Remedy.RETRY)));
         }
     }
 
     /** A stage needs all hosts joined, and a join would wait with the upgrade. */
-    private static Help joinFirst(Reviewer.Draft plan) {
+    private static Remedies joinFirst(Reviewer.Draft plan) {
         return Trait.JOINS.isAmong(plan.steps())
                         || Stream.of(StepId.values())
                                 .map(StepId::id)
@@ -161,16 +161,16 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
                                 .anyMatch(id -> PlannedFleet.postpones(plan.fleet(), id))
                 ? withRunningVersion(plan.fleet())
                         .map(first -> first.and(", then "))
-                        .orElse(Help.NONE)
-                : Help.NONE;
+                        .orElse(Remedies.NONE)
+                : Remedies.NONE;
     }
 
     /** The advice to apply the definition without its upgrade; empty if it has none. */
-    public static Optional<Help> withRunningVersion(Fleet fleet) {
+    public static Optional<Remedies> withRunningVersion(Fleet fleet) {
         return Apiservers.existing(fleet).stream()
                 .flatMap(master -> Pending.runningVersion(fleet.seen(master), fleet.cluster()).stream())
                 .findFirst()
-                .map(version -> Help.of(
+                .map(version -> Remedies.of(
                         "set ",
                         Remedy.SET_VERSION.of(version),
                         " until the rotation finishes, and apply ",

@@ -6,7 +6,7 @@ import io.kha.OperatingSystem;
 import io.kha.internal.recipe.base.NamedCheck;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.SymptomCheck;
@@ -72,7 +72,7 @@ public final class SystemHolds extends NamedCheck implements SymptomCheck {
                         findings.add(
                                 error(fleet, host.name(), change.reason(), Remedy.APPLY.as("apply the definition")));
                     case Decision.Blocked it ->
-                        findings.add(error(fleet, host.name(), it.why().what(), Help.of(it.why())));
+                        findings.add(error(fleet, host.name(), it.why().what(), Remedies.of(it.why())));
                     case Decision.Satisfied _ -> {}
                 }
             }

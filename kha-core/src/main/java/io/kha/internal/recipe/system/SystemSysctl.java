@@ -16,7 +16,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.host.KernelSettings;
 import io.kha.internal.recipe.host.SysctlFiles;
 import io.kha.internal.recipe.runtime.ContainerdProfile;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
@@ -181,7 +181,7 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
                         String.join(", ", hosts),
                         "kha lifts AppArmor's restriction of unconfined processes (" + APPARMOR.key()
                                 + "), because under it this containerd keeps a container's processes from signalling each other",
-                        Help.manual("to keep the restriction, use containerd 2.3.8, 2.4.3 or later")));
+                        Remedies.manual("to keep the restriction, use containerd 2.3.8, 2.4.3 or later")));
     }
 
     /** Whether the host has settings from a definition. */

@@ -8,7 +8,7 @@ import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.Reported;
@@ -67,8 +67,8 @@ public final class AddonsSpared extends FixedReadsStep implements MaintenanceSte
                         fleet,
                         addon.name(),
                         addon.comesBack(fleet.cluster()),
-                        Help.of("delete its ConfigMap too, so that kubeadm leaves it out: ")
-                                .and(Help.command(
+                        Remedies.of("delete its ConfigMap too, so that kubeadm leaves it out: ")
+                                .and(Remedies.command(
                                         List.of(), "kubectl -n kube-system delete configmap " + addon.name()))))
                 .orElseGet(Decision::satisfied);
     }

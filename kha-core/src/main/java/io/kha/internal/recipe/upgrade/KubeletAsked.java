@@ -14,7 +14,7 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.releases.AcceptedSettings;
 import io.kha.internal.releases.AptPackages;
 import io.kha.internal.releases.Artifacts;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.Reported;
@@ -86,7 +86,7 @@ public final class KubeletAsked extends FixedReadsStep implements MaintenanceSte
                 seen.host().name(),
                 "the kubelet " + fleet.cluster().kubernetes() + " does not start with these flags",
                 String.join(", ", removed),
-                Help.of(
+                Remedies.of(
                         removed.stream().anyMatch(defined::containsKey)
                                 ? "remove them from the definition's extraArgs, and apply that with the running version first"
                                 : "remove them from " + String.join(" and ", new NodeFiles(seen).placesOf(removed))

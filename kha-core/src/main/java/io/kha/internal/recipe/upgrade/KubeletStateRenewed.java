@@ -9,7 +9,7 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.components.Components;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.state.Roles;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HardenedFiles;
 import io.kha.internal.render.KubeletState;
@@ -226,7 +226,7 @@ public final class KubeletStateRenewed extends DrainingStep {
                 fleet,
                 seen.host().name(),
                 "the kubelet's settings for CPUs or memory change together with " + other,
-                Help.manual("")
+                Remedies.manual("")
                         .and(Remedy.APPLY.as("apply the definition without the change of these settings first")));
     }
 

@@ -18,7 +18,7 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.recipe.workloads.DrainGates;
 import io.kha.internal.recipe.workloads.PlannedDrains;
 import io.kha.internal.recipe.workloads.Webhooks;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
@@ -62,7 +62,7 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
                     fleet,
                     "masters",
                     "no master with a control plane would be left",
-                    Help.of("leave a master out").or(Remedy.RESET_CLUSTER, " destroys the whole cluster"));
+                    Remedies.of("leave a master out").or(Remedy.RESET_CLUSTER, " destroys the whole cluster"));
         }
         if (!fleet.answers(Fleet.API)) {
             return Decision.satisfied(); // the same plan may bring the API back
@@ -102,8 +102,8 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
             problems.stream()
                     .filter(problem -> problem.severity() == Diagnostic.Severity.ERROR)
                     .findFirst()
-                    .ifPresent(error -> steps.forEach(
-                            drain -> plan.postpone(drain.id(), error.where() + ": " + error.what(), Help.of(error))));
+                    .ifPresent(error -> steps.forEach(drain ->
+                            plan.postpone(drain.id(), error.where() + ": " + error.what(), Remedies.of(error))));
         }
         return problems;
     }
@@ -138,10 +138,10 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
                     "finish the join first by applying the definition with " + before + ", then make the change again");
         }
         var remedy = cluster.leaving().stream().anyMatch(host -> host.name().equals(name))
-                ? Help.of(
+                ? Remedies.of(
                         "a master that answers cannot leave during " + work
                                 + ": keep it among the masters until that is finished, or switch it off for good. If it has not begun, you can also let the master leave first, in an apply that changes nothing else")
-                : Help.of("add all masters to the definition")
+                : Remedies.of("add all masters to the definition")
                         .orAfter(
                                 ". ",
                                 "If this one is to go, apply the definition with it in ",
@@ -160,15 +160,15 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
     }
 
     /** A host that kha cannot read may still run an etcd member that the quorum needs. */
-    private static Help reachOrStop(Host host, Fleet fleet) {
+    private static Remedies reachOrStop(Host host, Fleet fleet) {
         var cluster = fleet.cluster();
         var reach = Repairs.regainAccess(List.of(host), fleet)
-                .orElseGet(() -> Help.of(Remedy.REACH.of("the host").on(host)));
+                .orElseGet(() -> Remedies.of(Remedy.REACH.of("the host").on(host)));
         var away = Repairs.away(Lists.concat(cluster.etcdMembers(), cluster.leaving()), fleet);
         var off = away.size() > 1
                 ? "if it runs etcd, keep it on: with other hosts away, the quorum may need it. If it is off, "
                 : "or, only if etcd keeps its quorum without it, switch the host off, and ";
-        return reach.or(Help.manual(off), Remedy.RETRY, " when the node is not Ready, after a minute");
+        return reach.or(Remedies.manual(off), Remedy.RETRY, " when the node is not Ready, after a minute");
     }
 
     private static Optional<Decision> wrongHost(Fleet fleet) {
@@ -178,7 +178,7 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
             for (var node : nodes) {
                 var name = ApiLists.name(node);
                 if (name.equals(host.name()) && !fleet.answers(host) && isAlive(host, node, fleet)) {
-                    var byName = Help.of("if " + name + " has no DNS record, ", entryOf(node, host))
+                    var byName = Remedies.of("if " + name + " has no DNS record, ", entryOf(node, host))
                             .when(fleet.cluster().dnsName(host).equals(Optional.of(name)));
                     return Optional.of(Reported.refused(
                             fleet,
@@ -199,10 +199,10 @@ public final class MaintenanceAllowed extends FixedReadsStep implements Maintena
         return Optional.empty();
     }
 
-    private static Help entryOf(JsonNode node, Host host) {
+    private static Remedies entryOf(JsonNode node, Host host) {
         var addresses = ApiLists.addresses(node);
         var address = addresses.isEmpty() || addresses.contains(host.address()) ? host.address() : addresses.getFirst();
-        return Help.of(
+        return Remedies.of(
                 "give the leaving host its node's name and address, and keep any SSH settings that it had: ",
                 Remedy.NODE_HOST.of(ApiLists.name(node), address));
     }

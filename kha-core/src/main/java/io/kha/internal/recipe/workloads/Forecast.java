@@ -8,9 +8,8 @@ import io.kha.ErrorCode;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.OtherNodes.Obstacle;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -188,7 +187,7 @@ final class Forecast {
                     evicted,
                     true,
                     "the PDB never allows an eviction",
-                    Help.of("give the application more replicas")
+                    Remedies.of("give the application more replicas")
                             .orAfter(", ", "or ", Remedy.ALLOW_EVICTION, ": ", kubectl)));
         }
         var lost = evicted.stream()
@@ -221,7 +220,7 @@ final class Forecast {
                         evicted,
                         false,
                         "the PDB allows no eviction now, with " + healthy + " of " + expected + " pods healthy",
-                        Help.of("make these pods ready before the apply")
+                        Remedies.of("make these pods ready before the apply")
                                 .orAfter(", ", "or ", Remedy.ALLOW_EVICTION.as(relax + kubectl))));
     }
 
@@ -229,7 +228,7 @@ final class Forecast {
         return unplaced.getOrDefault(pod, new Obstacle("no controller creates them again", true));
     }
 
-    private Diagnostic blocks(JsonNode budget, List<Pod> evicted, boolean lasting, String why, Help remedy) {
+    private Diagnostic blocks(JsonNode budget, List<Pod> evicted, boolean lasting, String why, Remedies remedy) {
         var name = ObjectConditions.name(budget);
         var accepted = cluster.maintenance().acceptPdbs();
         var certain = lasting
@@ -242,13 +241,13 @@ final class Forecast {
         boolean refuses = certain && !drains.resumes();
         var waits =
                 "the PDB is accepted, so the drain waits for a Kubernetes operator to move the pods; if that times out, ";
-        var help = refuses
+        var remedies = refuses
                 ? remedy.and(APPLY_FIRST)
                         .or(
                                 "if a Kubernetes operator moves these pods during the drain, accept the PDB: ",
                                 Remedy.ACCEPT_PDBS.of(Lists.with(accepted, name)))
-                : Help.of(accepted.contains(name) ? waits : "", remedy);
-        var error = help.error(ErrorCode.UNKNOWN, cluster.wording(), WHERE, what);
+                : Remedies.of(accepted.contains(name) ? waits : "", remedy);
+        var error = remedies.error(ErrorCode.UNKNOWN, cluster.wording(), WHERE, what);
         return refuses ? error : error.as(Diagnostic.Severity.WARNING, WHERE);
     }
 
@@ -256,15 +255,16 @@ final class Forecast {
         var problems = new TreeMap<String, Diagnostic>();
         unplaced.keySet().stream().collect(Collectors.groupingBy(Pod::workload)).forEach((workload, own) -> {
             var goes = own.stream().anyMatch(pod -> drains.going().contains(pod.node));
-            var what = Statement.of((own.size() == 1 ? "a pod" : own.size() + " pods") + " of " + workload + " on "
-                            + Lists.few(nodes(own)) + (own.size() == 1 ? " fits" : " fit") + " on no other node")
-                    .detail(": ", obstacle(own.getFirst()).words());
+            var what = (own.size() == 1 ? "a pod" : own.size() + " pods") + " of " + workload + " on "
+                    + Lists.few(nodes(own)) + (own.size() == 1 ? " fits" : " fit") + " on no other node";
             var remedy = "first add a node that can run these pods, or "
                     + (goes
                             ? "scale the workload down. Otherwise they stay Pending, and the apply may stop to wait for them"
                             : "accept that they are Pending until their node is back");
-            var warning = Diagnostic.warning(WHERE, "", remedy);
-            problems.put(workload, what.to(warning));
+            problems.put(
+                    workload,
+                    Diagnostic.warning(WHERE, what, remedy)
+                            .withDetail(": ", obstacle(own.getFirst()).words()));
         });
         return problems;
     }

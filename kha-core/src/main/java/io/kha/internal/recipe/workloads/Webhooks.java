@@ -7,8 +7,7 @@ import io.kha.PlannedStep;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Known;
-import io.kha.internal.remedy.Help;
-import io.kha.internal.remedy.Statement;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
@@ -71,24 +70,21 @@ public final class Webhooks {
                     .toList()) {
                 Lists.stream(configuration.path("webhooks"))
                         .filter(Webhooks::guardsPods)
-                        .forEach(
-                                hook -> trouble(hook, fleet, drained)
-                                        .ifPresent(
-                                                trouble -> warnings.add(
-                                                        Reported.warning(
-                                                                fleet,
-                                                                fleet.cluster().name(),
-                                                                Statement.of("evicted pods may not be created again")
-                                                                        .detail(
-                                                                                ": ",
-                                                                                "the webhook "
-                                                                                        + asText(hook.path("name"))
-                                                                                        + " of "
-                                                                                        + ApiLists.name(configuration)
-                                                                                        + " has to admit them, and "
-                                                                                        + trouble),
-                                                                Help.of(
-                                                                        "before the apply, run ready pods of the webhook on two nodes, set its failurePolicy to Ignore, or delete it if it is no longer used")))));
+                        .forEach(hook -> trouble(hook, fleet, drained)
+                                .ifPresent(trouble -> warnings.add(Reported.warning(
+                                                fleet,
+                                                fleet.cluster().name(),
+                                                "evicted pods may not be created again",
+                                                Remedies.of(
+                                                        "before the apply, run ready pods of the webhook on two nodes, set its failurePolicy to Ignore, or delete it if it is no longer used"))
+                                        .withDetail(
+                                                ": ",
+                                                "the webhook "
+                                                        + asText(hook.path("name"))
+                                                        + " of "
+                                                        + ApiLists.name(configuration)
+                                                        + " has to admit them, and "
+                                                        + trouble))));
             }
         }
         return warnings;

@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -25,10 +25,14 @@ final class AggregatedApis extends ApiCheck {
                         "",
                         "the APIService " + each.name() + " is unavailable, so deleted namespaces stay Terminating: "
                                 + Shown.plain(available.text("reason")),
-                        Help.of("check the pods of the Service ", service.text("namespace"), "/", service.text("name"))
+                        Remedies.of(
+                                        "check the pods of the Service ",
+                                        service.text("namespace"),
+                                        "/",
+                                        service.text("name"))
                                 .or(
                                         "if it is gone for good, run ",
-                                        Help.command(List.of(), "kubectl delete apiservice " + each.name())));
+                                        Remedies.command(List.of(), "kubectl delete apiservice " + each.name())));
             }
         }
     }

@@ -6,7 +6,7 @@ import io.kha.Diagnostic.Severity;
 import io.kha.Host;
 import io.kha.Wording;
 import io.kha.internal.objects.UnexpectedAnswer;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.ErrorCodes;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.Symptom;
@@ -123,21 +123,22 @@ abstract class ApiCheck implements SymptomCheck, NeedsControlPlane {
             all.add(new Symptom(Diagnostic.finding(Severity.ERROR, check, host, what, remedy), sign));
         }
 
-        void error(String host, String what, Help help) {
-            error(Sign.NONE, host, what, help);
+        void error(String host, String what, Remedies remedies) {
+            error(Sign.NONE, host, what, remedies);
         }
 
-        void error(Sign sign, String host, String what, Help help) {
-            all.add(new Symptom(Diagnostic.finding(Severity.ERROR, check, host, what, ""), sign).helped(help, wording));
+        void error(Sign sign, String host, String what, Remedies remedies) {
+            all.add(new Symptom(Diagnostic.finding(Severity.ERROR, check, host, what, ""), sign)
+                    .helped(remedies, wording));
         }
 
-        void warning(String host, String what, Help help) {
-            warning(Sign.NONE, host, what, help);
+        void warning(String host, String what, Remedies remedies) {
+            warning(Sign.NONE, host, what, remedies);
         }
 
-        void warning(Sign sign, String host, String what, Help help) {
+        void warning(Sign sign, String host, String what, Remedies remedies) {
             all.add(new Symptom(Diagnostic.finding(Severity.WARNING, check, host, what, ""), sign)
-                    .helped(help, wording));
+                    .helped(remedies, wording));
         }
 
         void warning(String host, String what, String remedy) {
@@ -150,10 +151,10 @@ abstract class ApiCheck implements SymptomCheck, NeedsControlPlane {
     }
 
     /** How to install an add-on of kubeadm. Without the stored configuration it would get kubeadm's default subnets, endpoint and images. */
-    static Help installing(String addon, List<Host> masters) {
+    static Remedies installing(String addon, List<Host> masters) {
         var master = masters.stream().limit(1);
         var command = "kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{.data.ClusterConfiguration}'"
                 + " >stored.yaml && kubeadm init phase addon " + addon + " --config stored.yaml";
-        return Help.of("on a master, run ", Help.command(master.toList(), command));
+        return Remedies.of("on a master, run ", Remedies.command(master.toList(), command));
     }
 }

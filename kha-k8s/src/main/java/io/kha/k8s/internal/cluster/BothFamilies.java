@@ -1,6 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.json.Pods;
@@ -49,9 +49,9 @@ final class BothFamilies extends ApiCheck {
                         pod.text("spec", "nodeName"),
                         "the pod " + pod.name() + " has only the address " + addresses.getFirst()
                                 + ", but the cluster has IPv4 and IPv6",
-                        Help.of(
-                                Help.manual("turn on both IP families in the pod network, then run "),
-                                Help.command(List.of(), "kubectl -n kube-system delete pod " + pod.name())));
+                        Remedies.of(
+                                Remedies.manual("turn on both IP families in the pod network, then run "),
+                                Remedies.command(List.of(), "kubectl -n kube-system delete pod " + pod.name())));
             }
         }
     }

@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.nodes.InitializedNodes;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.step.Fleet;
@@ -29,11 +29,11 @@ final class CloudNodes extends ApiCheck {
                         host.name(),
                         "no cloud-controller-manager has initialized the node, so it has the taint "
                                 + InitializedNodes.TAINT + " and accepts no ordinary pods",
-                        Help.of(
+                        Remedies.of(
                                 cloud.controller().isPresent()
                                                 || cloud.controllerChart().isPresent()
                                         ? Remedy.APPLY.as("apply the cluster").or("if the controller runs,")
-                                        : Help.of("install the cloud controller manager")
+                                        : Remedies.of("install the cloud controller manager")
                                                 .orAfter(", ", "or give its manifest to the definition's cloudProvider")
                                                 .or("if it runs,"),
                                 " its log says why it does not find the machine"));
@@ -43,7 +43,7 @@ final class CloudNodes extends ApiCheck {
                         host.name(),
                         "the node has " + (has.isEmpty() ? "no provider id" : "the provider id " + has)
                                 + ", but the definition has " + wanted,
-                        Help.of("correct the definition")
+                        Remedies.of("correct the definition")
                                 .or(
                                         "or if it is right, reset the host with ",
                                         Remedy.RESET_HOSTS.on(host),

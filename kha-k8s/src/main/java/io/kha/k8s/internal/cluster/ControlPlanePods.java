@@ -1,6 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -35,7 +35,7 @@ final class ControlPlanePods extends ApiCheck {
                     findings.error(
                             master.name(),
                             "pod " + name + " is not ready: " + Pods.trouble(pod.get()),
-                            Help.of("run ", Help.inspect(List.of(), "kubectl -n kube-system logs " + name)));
+                            Remedies.of("run ", Remedies.inspect(List.of(), "kubectl -n kube-system logs " + name)));
                 }
             }
         }

@@ -5,7 +5,7 @@ import io.kha.Loss;
 import io.kha.internal.nodes.NetworkAgents;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.RolloutStatus;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.RepairWaits;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.json.Pods;
@@ -37,7 +37,7 @@ final class DaemonSets {
     /** Finds those of the nodes that have no pod of it that is ready. */
     static void everywhere(
             String name, Doc daemonSet, Pods pods, List<Host> nodes, String command, ApiCheck.Findings findings) {
-        var remedy = Help.of("run ", Help.inspect(List.of(), command));
+        var remedy = Remedies.of("run ", Remedies.inspect(List.of(), command));
         var rolling = new RolloutStatus("DaemonSet", daemonSet).outdated().isPresent();
         var served = pods.onlyReady().nodes();
         for (var node : nodes) {

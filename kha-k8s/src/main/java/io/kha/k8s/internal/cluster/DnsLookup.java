@@ -2,7 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Binaries;
 import io.kha.Cluster;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -92,7 +92,7 @@ final class DnsLookup extends ApiCheck {
                 answer.out()
                         .lines()
                         .forEach(line -> trouble(line, cluster)
-                                .ifPresent(what -> findings.error(node.name(), what, help(cluster))));
+                                .ifPresent(what -> findings.error(node.name(), what, remedies(cluster))));
             }
         }
     }
@@ -113,8 +113,8 @@ final class DnsLookup extends ApiCheck {
                 : Optional.of(dns + " does not know " + name(cluster) + " when " + who + " asks");
     }
 
-    private static Help help(Cluster cluster) {
-        return Help.of(
+    private static Remedies remedies(Cluster cluster) {
+        return Remedies.of(
                 "check that ",
                 cluster.serviceProxy().isKubeProxy() ? "kube-proxy runs" : "the network replaces kube-proxy",
                 " on the node, ",
@@ -122,6 +122,6 @@ final class DnsLookup extends ApiCheck {
                         ? "that Docker has userland-proxy off, without which a DNS pod does not reach itself, "
                         : "",
                 "and that the pod network connects the node with the DNS pods. To find these pods, run ",
-                Help.inspect(List.of(), "kubectl -n kube-system get pod -o wide"));
+                Remedies.inspect(List.of(), "kubectl -n kube-system get pod -o wide"));
     }
 }

@@ -2,7 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cni;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.json.Warnings;
@@ -47,9 +47,9 @@ final class DnsPods extends ApiCheck {
             findings.error(
                     "",
                     "no DNS pod is ready: pods cannot resolve names",
-                    Help.of(
+                    Remedies.of(
                             "run ",
-                            Help.inspect(List.of(), "kubectl -n kube-system describe pod -l k8s-app=kube-dns")));
+                            Remedies.inspect(List.of(), "kubectl -n kube-system describe pod -l k8s-app=kube-dns")));
         }
         var staying = new Pods(pods).staying();
         var crowded = staying.onlyNode();
@@ -59,9 +59,9 @@ final class DnsPods extends ApiCheck {
             findings.warning(
                     crowded.get(),
                     "all DNS pods are on this node: if the node fails, pods cannot resolve names",
-                    Help.of(
+                    Remedies.of(
                             "run ",
-                            Help.command(
+                            Remedies.command(
                                     List.of(),
                                     "kubectl -n kube-system delete pod "
                                             + staying.on(crowded.get())
@@ -76,7 +76,9 @@ final class DnsPods extends ApiCheck {
                 findings.warning(
                         pod.text("spec", "nodeName"),
                         "pod " + pod.name() + " is not ready: " + Pods.trouble(pod) + warnings.of(pod.name()),
-                        Help.of("run ", Help.inspect(List.of(), "kubectl -n kube-system describe pod " + pod.name())));
+                        Remedies.of(
+                                "run ",
+                                Remedies.inspect(List.of(), "kubectl -n kube-system describe pod " + pod.name())));
             }
         }
     }

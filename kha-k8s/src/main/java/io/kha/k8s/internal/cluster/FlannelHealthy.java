@@ -5,7 +5,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Host;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
@@ -71,11 +71,11 @@ final class FlannelHealthy extends ApiCheck {
                             .as("apply the cluster, then verify again")
                             .or(
                                     "if the address stays, run ",
-                                    Help.command(
+                                    Remedies.command(
                                             List.of(),
                                             "kubectl -n kube-flannel delete pods --field-selector spec.nodeName="
                                                     + host),
-                                    Help.manual(", and read the log of the new pod")));
+                                    Remedies.manual(", and read the log of the new pod")));
         }
     }
 }

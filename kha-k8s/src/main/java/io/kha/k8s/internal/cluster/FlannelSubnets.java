@@ -2,7 +2,7 @@ package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Matches;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -54,9 +54,9 @@ final class FlannelSubnets extends ApiCheck {
                             "flannel gives pods on this node addresses of " + String.join(", ", subnets)
                                     + ", but the node has the subnet " + own
                                     + ", so other nodes do not reach these pods",
-                            Help.manual("drain the node, reboot it, then run ")
+                            Remedies.manual("drain the node, reboot it, then run ")
                                     .on(host)
-                                    .and(Help.command(List.of(), "kubectl uncordon " + host.name()))));
+                                    .and(Remedies.command(List.of(), "kubectl uncordon " + host.name()))));
         }
     }
 

@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.internal.nodes.HostPortRules;
 import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -51,11 +51,12 @@ final class HostPortsForwarded extends ApiCheck {
                     "the pod " + namespace + "/" + pod.name() + " has no NAT rule for its hostPort "
                             + String.join(", ", dead) + ", as after a firewall reload that flushes all rules",
                     pod.has("metadata", "annotations", RunningPods.HASH)
-                            ? Help.of(
+                            ? Remedies.of(
                                     "move this static pod's manifest out of the manifests directory until the pod has stopped, then move it back")
-                            : Help.of(
+                            : Remedies.of(
                                     "recreate the pod with ",
-                                    Help.command(List.of(), "kubectl -n " + namespace + " delete pod " + pod.name())));
+                                    Remedies.command(
+                                            List.of(), "kubectl -n " + namespace + " delete pod " + pod.name())));
         }
     }
 

@@ -1,7 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.json.Pods;
@@ -40,7 +40,7 @@ final class KubeProxyHealthy extends ApiCheck {
             findings.warning(
                     "",
                     "the cluster has no kube-proxy",
-                    Help.of("if the network replaces it, set serviceProxy none in the definition")
+                    Remedies.of("if the network replaces it, set serviceProxy none in the definition")
                             .or(
                                     "otherwise ",
                                     installing(

@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.nodes.ServedPorts;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -76,16 +76,16 @@ final class KubeletsReached extends ApiCheck {
     }
 
     /** With serving certificates kha sets the flag itself, and refuses a definition that has it. */
-    private static Help untrusted(Cluster cluster) {
+    private static Remedies untrusted(Cluster cluster) {
         var flag = "kubelet-certificate-authority";
-        var removal = Help.remove("kubeadm.extraArgs.apiserver.kubelet-certificate-authority")
+        var removal = Remedies.remove("kubeadm.extraArgs.apiserver.kubelet-certificate-authority")
                 .as("remove its flag " + flag + " from the definition, and ");
-        return Help.of(
+        return Remedies.of(
                         "the apiserver refuses the kubelet's certificate: ",
                         removal.when(cluster.kubeadm()
                                 .extraArgs(Kubeadm.Component.APISERVER)
                                 .containsKey(flag)),
-                        Help.set("pki.kubeletServingCertificates", true),
+                        Remedies.set("pki.kubeletServingCertificates", true),
                         Remedy.APPLY.as("apply a plan with pki.kubeletServingCertificates"))
                 .orAfter(", ", "or renew the certificate that you gave the kubelet");
     }

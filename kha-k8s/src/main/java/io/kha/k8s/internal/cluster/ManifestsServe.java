@@ -5,7 +5,7 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Kinds;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.RolloutStatus;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.RepairWaits;
@@ -86,7 +86,7 @@ final class ManifestsServe extends ApiCheck {
                             .map(each -> each.name() + " " + changes.state(each))
                             .toList());
             if (!kinds.isEmpty()) {
-                var remedy = Help.manual("install the CRD, unless an earlier add-on has it; then ")
+                var remedy = Remedies.manual("install the CRD, unless an earlier add-on has it; then ")
                         .and(Remedy.APPLY.as("apply the cluster"));
                 findings.error(Sign.DIFFERS, "", what + "; there is no CRD for " + Lists.few(kinds), remedy);
             } else if (due.stream()
@@ -102,15 +102,15 @@ final class ManifestsServe extends ApiCheck {
         for (var item : items) {
             var namespace = Kinds.namespace(item.assumed().path());
             var remedy = namespace.isEmpty()
-                    ? Help.of(
+                    ? Remedies.of(
                             "run ",
-                            Help.inspect(
+                            Remedies.inspect(
                                     List.of(),
                                     "kubectl describe " + item.kind() + " "
                                             + item.object().name()))
-                    : Help.of(
+                    : Remedies.of(
                             "look for the cause with ",
-                            Help.inspect(List.of(), "kubectl -n " + namespace + " get pods,events"));
+                            Remedies.inspect(List.of(), "kubectl -n " + namespace + " get pods,events"));
             var what = ManifestsReady.lack(item, api, fleet).map(lack -> addon + " is not ready: " + lack);
             if (what.isPresent() && ManifestsReady.isExcused(item, items, api, fleet)) {
                 findings.warning("", what.get() + RepairWaits.EXCUSE, remedy);

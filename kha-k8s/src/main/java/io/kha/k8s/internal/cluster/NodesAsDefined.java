@@ -5,7 +5,7 @@ import io.kha.Host;
 import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.step.Fleet;
@@ -38,7 +38,7 @@ final class NodesAsDefined extends ApiCheck {
                         "the node has the address " + String.join(", ", addresses(node)) + ", but the definition has "
                                 + host.address(),
                         master
-                                ? Help.of(
+                                ? Remedies.of(
                                                 "if the master has both addresses, start its kubelet with --node-ip=",
                                                 host.address())
                                         .or("otherwise give the master its former address again")
@@ -67,9 +67,9 @@ final class NodesAsDefined extends ApiCheck {
                 findings.warning(
                         host.name(),
                         "the worker's node has the label of a master",
-                        Help.of(
+                        Remedies.of(
                                 "run ",
-                                Help.command(
+                                Remedies.command(
                                         List.of(),
                                         "kubectl label node " + host + " " + String.join("- ", roles) + "-")));
             }
@@ -93,19 +93,19 @@ final class NodesAsDefined extends ApiCheck {
             findings.warning(
                     node.name(),
                     "the master's node has no taint, so it accepts ordinary pods",
-                    Help.of(
+                    Remedies.of(
                                     "run ",
-                                    Help.command(
+                                    Remedies.command(
                                             List.of(),
                                             "kubectl taint node " + node.name() + " "
                                                     + NodeRoles.masterTaint(cluster.kubernetes())
                                                     + ":NoSchedule"))
                             .or(
                                     "or, to allow pods on all masters, set mastersRunPods in the definition",
-                                    Help.set("mastersRunPods", true))
+                                    Remedies.set("mastersRunPods", true))
                             .or(
                                     "or, to allow pods on this master only, run ",
-                                    Help.command(
+                                    Remedies.command(
                                             List.of(),
                                             "kubectl annotate node " + node.name() + " " + RUNS_PODS + "=true")));
         }

@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.k8s.internal.client.Wait;
@@ -73,19 +73,19 @@ final class NodesHealthy extends ApiCheck {
                 findings.error(
                         host.name(),
                         seen,
-                        Help.of("install a pod network, because the definition brings none")
+                        Remedies.of("install a pod network, because the definition brings none")
                                 .or("if one is installed, ")
                                 .when(!ApiRecipe.hasNetwork(cluster) && seen.contains("network not ready"))
                                 .and("read the kubelet's log on the host with ")
-                                .and(Help.inspect(host, "journalctl -u kubelet")));
+                                .and(Remedies.inspect(host, "journalctl -u kubelet")));
             }
             for (var condition : pressure(node)) {
                 findings.error(
                         host.name(),
                         "the node has " + condition + ", so it evicts pods and accepts no new ones",
-                        Help.of(
+                        Remedies.of(
                                 Objects.requireNonNull(PRESSURE.get(condition)),
-                                Help.of(" (", Help.inspect(host, "df -h; df -i"), " on the host)")
+                                Remedies.of(" (", Remedies.inspect(host, "df -h; df -i"), " on the host)")
                                         .when(condition.equals("DiskPressure")),
                                 ", then wait a few minutes for the kubelet to clear the condition"));
             }
@@ -102,7 +102,7 @@ final class NodesHealthy extends ApiCheck {
                         host.name(),
                         "the node is cordoned, so it accepts no new pods",
                         repair(node).isEmpty()
-                                ? Help.of("run ", Help.command(List.of(), "kubectl uncordon " + host.name()))
+                                ? Remedies.of("run ", Remedies.command(List.of(), "kubectl uncordon " + host.name()))
                                 : Remedy.APPLY.as("apply the cluster, which returns the repaired host to service"));
             }
         }
@@ -136,7 +136,7 @@ final class NodesHealthy extends ApiCheck {
             findings.warning(
                     "",
                     "the definition does not name these nodes of the cluster: " + String.join(", ", others),
-                    Help.of("add them to the definition")
+                    Remedies.of("add them to the definition")
                             .orAfter(
                                     ", ",
                                     "or name them in ",

@@ -5,7 +5,7 @@ import io.kha.Host;
 import io.kha.Version;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -32,14 +32,14 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
     public static final String NODES = "/api/v1/nodes";
 
     /** The usual remedy for a kubelet of another version. */
-    static final Help KEEP = Remedy.APPLY
+    static final Remedies KEEP = Remedy.APPLY
             .as("apply a plan if the node has missed an upgrade or one was interrupted")
             .or(
                     "otherwise define the version that the nodes have. A kubelet that was replaced by hand needs a restart");
 
     /** How a host becomes a node that is none: a kubelet registers only when it starts. */
-    static Help join(Host host) {
-        var restart = Help.command(host, "systemctl restart kubelet");
+    static Remedies join(Host host) {
+        var restart = Remedies.command(host, "systemctl restart kubelet");
         return Remedy.APPLY
                 .as("apply the cluster to join the host")
                 .orAfter(". ", "If the host had joined before, run ", restart, " there");
@@ -102,7 +102,7 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
     }
 
     /** No apply takes a kubelet back by a minor version. */
-    static Help remedy(Host host, String version, Seen api, Cluster cluster) {
+    static Remedies remedy(Host host, String version, Seen api, Cluster cluster) {
         Predicate<Version> newer = it -> it.minor() > cluster.kubernetes().minor();
         var has = KubeletSkew.version(version).filter(newer);
         if (has.isEmpty()) {
@@ -114,8 +114,8 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
                         KubeletSkew.version(node.getValue().text("status", "nodeInfo", "kubeletVersion")).stream())
                 .anyMatch(newer);
         return upgraded
-                ? Help.of("if the cluster was upgraded, define ", Remedy.SET_VERSION.of(has.get()))
-                : Help.of(
+                ? Remedies.of("if the cluster was upgraded, define ", Remedy.SET_VERSION.of(has.get()))
+                : Remedies.of(
                         "if the masters were rolled back without this node, reset the host with ",
                         Remedy.RESET_HOSTS.on(host),
                         Remedy.APPLY.as(" and apply"));
@@ -127,10 +127,10 @@ public final class NodesReady extends AwaitReady implements NamedStep.Restoring 
                         fleet,
                         host.name(),
                         "the node at " + host.address() + " has the name " + n.name(),
-                        Help.of(
+                        Remedies.of(
                                         "use that name in the definition: ",
                                         Remedy.HOST.of(n.name(), host.address()).on(host))
-                                .or(Help.command(List.of(), "kubectl delete node " + n.name())
+                                .or(Remedies.command(List.of(), "kubectl delete node " + n.name())
                                         .as("or if the node no longer exists: kubectl delete node " + n.name()))));
     }
 

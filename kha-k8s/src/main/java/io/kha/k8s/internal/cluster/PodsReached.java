@@ -5,7 +5,7 @@ import io.kha.Cni;
 import io.kha.Host;
 import io.kha.internal.nodes.PodTraffic;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
@@ -49,13 +49,13 @@ final class PodsReached extends ApiCheck {
         });
     }
 
-    private static Help remedy(String node, String address, Cluster cluster) {
+    private static Remedies remedy(String node, String address, Cluster cluster) {
         var defined =
                 NodesReady.nodes(cluster).stream().anyMatch(host -> host.name().equals(node));
         return cluster.network().kind() == Cni.Kind.BRIDGE && !defined
-                ? Help.of("only the definition's nodes have routes to their pods: add the node")
+                ? Remedies.of("only the definition's nodes have routes to their pods: add the node")
                         .orAfter(", ", "or name it in ", Remedy.LEAVING.on(Map.of(node, address)))
-                : Help.of(
+                : Remedies.of(
                         PodTraffic.advice(cluster.network()),
                         ", and check that net.ipv4.ip_forward is 1 there",
                         PodTraffic.offloading(cluster));

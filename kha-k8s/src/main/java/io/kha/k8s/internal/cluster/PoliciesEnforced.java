@@ -5,9 +5,8 @@ import io.kha.ErrorCode;
 import io.kha.Manifests;
 import io.kha.internal.model.SafeDefault;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.remedy.Statement;
 import io.kha.internal.render.KubeRouter;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.PlannedFleet;
@@ -184,11 +183,11 @@ final class PoliciesEnforced extends ApiStep implements Reviewer {
         return policies.isEmpty() || !PoliciesHold.nothingEnforces(daemonSetsAfter(fleet), cluster)
                 ? List.of()
                 : List.of(Reported.warning(
-                        fleet,
-                        cluster.name(),
-                        Statement.of("nothing will enforce these NetworkPolicies: " + Lists.few(policies))
-                                .detail(". ", "All traffic stays allowed, and verify will fail"),
-                        PoliciesHold.install(cluster).or("or remove the policies from the manifests")));
+                                fleet,
+                                cluster.name(),
+                                "nothing will enforce these NetworkPolicies: " + Lists.few(policies),
+                                PoliciesHold.install(cluster).or("or remove the policies from the manifests"))
+                        .withDetail(". ", "All traffic stays allowed, and verify will fail"));
     }
 
     /** The cluster's DaemonSets without a controller that the plan removes, and those of the add-ons' manifests. */
@@ -209,7 +208,7 @@ final class PoliciesEnforced extends ApiStep implements Reviewer {
                 fleet,
                 fleet.cluster().name(),
                 "the hosts cannot get the image of " + TITLE + ", " + KubeRouter.IMAGE,
-                Help.of("add it to the image archives")
+                Remedies.of("add it to the image archives")
                         .or("or name a copy that they can pull in ", Remedy.POLICY_IMAGE.mention()));
     }
 
@@ -220,11 +219,11 @@ final class PoliciesEnforced extends ApiStep implements Reviewer {
         return policies.isEmpty()
                 ? List.of()
                 : List.of(Reported.warning(
-                        fleet,
-                        fleet.cluster().name(),
-                        Statement.of(
-                                        "this plan begins to enforce NetworkPolicies, which drops the traffic that they do not allow")
-                                .detail(". ", "The cluster has these: " + String.join(", ", policies)),
-                        Help.of("check first that they allow all traffic that your pods need, including DNS")));
+                                fleet,
+                                fleet.cluster().name(),
+                                "this plan begins to enforce NetworkPolicies, which drops the traffic that they do not allow",
+                                Remedies.of(
+                                        "check first that they allow all traffic that your pods need, including DNS"))
+                        .withDetail(". ", "The cluster has these: " + String.join(", ", policies)));
     }
 }

@@ -7,7 +7,7 @@ import io.kha.internal.model.PolicyController;
 import io.kha.internal.nodes.NetworkAgents;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.recipe.workloads.Workloads;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.util.Lists;
@@ -90,10 +90,10 @@ final class PoliciesHold extends ApiCheck {
                         || !agents.stream().allMatch(it -> it.name().contains("flannel")));
     }
 
-    static Help install(Cluster cluster) {
+    static Remedies install(Cluster cluster) {
         return PolicyController.isSupported(cluster)
-                ? Help.of("set ", Remedy.ENFORCE_POLICIES.of(), " and ", Remedy.APPLY.run())
-                : Help.manual("install a NetworkPolicy controller, such as kube-router");
+                ? Remedies.of("set ", Remedy.ENFORCE_POLICIES.of(), " and ", Remedy.APPLY.run())
+                : Remedies.manual("install a NetworkPolicy controller, such as kube-router");
     }
 
     /** Whether neither these DaemonSets nor a chart of the definition may enforce policies. A plan knows only a chart's name. */

@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.ServedPorts;
 import io.kha.internal.objects.Doc;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.List;
@@ -43,11 +43,11 @@ final class PortsLeftFree extends ApiCheck {
                     findings.error(
                             node.name(),
                             name + " has " + port + " as a hostPort, and intercepts the connections to that port",
-                            Help.of(ServedPorts.REMEDY)
+                            Remedies.of(ServedPorts.REMEDY)
                                     .or("if the pod stays because its node has lost the API, run ")
-                                    .and(Help.command(
+                                    .and(Remedies.command(
                                             node, "iptables -t nat -F CNI-HOSTPORT-DNAT && systemctl restart kubelet"))
-                                    .and(Help.manual(" there, and delete the node's other pods with a hostPort")
+                                    .and(Remedies.manual(" there, and delete the node's other pods with a hostPort")
                                             .on(node)));
                 }
             });

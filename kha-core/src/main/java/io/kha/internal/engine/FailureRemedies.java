@@ -7,7 +7,7 @@ import io.kha.Wording;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.releases.Release;
-import io.kha.internal.remedy.Help;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Advice;
 import io.kha.internal.step.CommandNote;
@@ -24,12 +24,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** What an operator does next when an operation fails. */
-public final class Remedies {
-    private static final Help AGAIN = Help.of("then ", Remedy.RETRY.as("try again (finished steps are not repeated)"));
-    private static final Help SHOWN = Help.manual("fix the cause shown above");
+public final class FailureRemedies {
+    private static final Remedies AGAIN =
+            Remedies.of("then ", Remedy.RETRY.as("try again (finished steps are not repeated)"));
+    private static final Remedies SHOWN = Remedies.manual("fix the cause shown above");
 
     /** For a plan that is out of date. */
-    static final Help REVIEW = Help.of(Remedy.RETRY, ", review the difference, then apply the new plan");
+    static final Remedies REVIEW = Remedies.of(Remedy.RETRY, ", review the difference, then apply the new plan");
 
     /** What the API answers to an eviction. */
     private static final String PDB_REFUSES = "would violate the pod's disruption budget";
@@ -45,7 +46,7 @@ public final class Remedies {
     private static final Pattern TOO_SLOW = Pattern.compile(
             "(?im)^(?!.*dial tcp).*(deadline exceeded|timed out|(handshake|handler) timeout|Client\\.Timeout|failed to reserve)");
 
-    private Remedies() {}
+    private FailureRemedies() {}
 
     /** What to do about a missing answer. */
     public static String of(UnknownRead u) {
@@ -60,19 +61,19 @@ public final class Remedies {
     }
 
     /** What to do about a host, or about the Kubernetes API, that does not answer. */
-    static Help reach(Host host) {
-        return Help.reach(host, Remedy.REACH.of(host));
+    static Remedies reach(Host host) {
+        return Remedies.reach(host, Remedy.REACH.of(host));
     }
 
     /** The alternative for a host that will never answer again, and {@link #canLeave}. */
-    public static Help ifLost(Host host, Cluster cluster) {
-        return Help.alternative("; ", leave(host, cluster), " and apply ", Remedy.NEW_PLAN);
+    public static Remedies ifLost(Host host, Cluster cluster) {
+        return Remedies.alternative("; ", leave(host, cluster), " and apply ", Remedy.NEW_PLAN);
     }
 
-    static Help leave(Host host, Cluster cluster) {
+    static Remedies leave(Host host, Cluster cluster) {
         var members = cluster.etcdMembers();
         boolean needsThree = !cluster.etcd().isStacked() && cluster.binaries().isEmpty();
-        return Help.of("if it is lost for good, move it to ", Remedy.LEAVING.on(host))
+        return Remedies.of("if it is lost for good, move it to ", Remedy.LEAVING.on(host))
                 .withNewMaster(needsThree
                         && cluster.etcd().members().isEmpty()
                         && members.size() == 3
@@ -100,24 +101,24 @@ public final class Remedies {
     }
 
     /** Work for a person, after which the same call can succeed. */
-    static Help thenPlanAgain(String work) {
-        return Help.manual(work).and(", then ", Remedy.RETRY);
+    static Remedies thenPlanAgain(String work) {
+        return Remedies.manual(work).and(", then ", Remedy.RETRY);
     }
 
-    static Help of(Host host, Op op, OpResult result, Cause cause, Cluster cluster) {
-        var running = Help.of(
+    static Remedies of(Host host, Op op, OpResult result, Cause cause, Cluster cluster) {
+        var running = Remedies.of(
                 ". The command keeps running for some minutes, and rolls back its change if the cause remains. Wait until ",
-                Help.command(host, "systemctl is-active " + cause.running()),
+                Remedies.command(host, "systemctl is-active " + cause.running()),
                 " says inactive on the host");
-        var help = first(host, op, result, cause, cluster)
+        var remedy = first(host, op, result, cause, cluster)
                 .and(running.when(!cause.running().isEmpty()));
         // A remedy for packages may end with a setting, which gets a line of its own.
-        return op instanceof Op.Install ? help.line(", ", AGAIN) : help.and(", ", AGAIN);
+        return op instanceof Op.Install ? remedy.line(", ", AGAIN) : remedy.and(", ", AGAIN);
     }
 
     /** The alternative to finishing a step; empty if it has none. */
-    static Help wayBack(String step) {
-        return Help.manual("or, to roll back, apply the former endpoint again: kha has not removed it")
+    static Remedies wayBack(String step) {
+        return Remedies.manual("or, to roll back, apply the former endpoint again: kha has not removed it")
                 .when(StepId.SETTINGS_ENDPOINT.id().equals(step));
     }
 
@@ -144,26 +145,27 @@ public final class Remedies {
     }
 
     /** What to do about a cause from a log. */
-    static Help of(String cause) {
+    static Remedies of(String cause) {
         return logged(cause).and(", ", AGAIN);
     }
 
-    private static Help logged(String cause) {
-        return KnownFailure.inLog(cause).map(KnownFailure::help).orElse(SHOWN);
+    private static Remedies logged(String cause) {
+        return KnownFailure.inLog(cause).map(KnownFailure::remedies).orElse(SHOWN);
     }
 
-    private static Help first(Host host, Op op, OpResult result, Cause cause, Cluster cluster) {
+    private static Remedies first(Host host, Op op, OpResult result, Cause cause, Cluster cluster) {
         var said = result.err() + result.out();
         if (said.contains(PDB_REFUSES)) {
             return Remedy.ALLOW_EVICTION.of();
         }
         if (said.contains(UNNAMED_LOSS)) {
-            return Help.manual("let these pods end or move them, unless you accept their loss in a new plan");
+            return Remedies.manual("let these pods end or move them, unless you accept their loss in a new plan");
         }
-        var known = KnownFailure.of(op, result).map(it -> it.help().on(host));
+        var known = KnownFailure.of(op, result).map(it -> it.remedies().on(host));
         if (op instanceof Op.Install) {
             // The repository that failed may not be the package's.
-            var misspelt = Help.manual("or correct the package's name").when(said.contains("Unable to locate package"));
+            var misspelt =
+                    Remedies.manual("or correct the package's name").when(said.contains("Unable to locate package"));
             return PackageRemedies.of(host, said)
                     .or(() -> known.map(it -> it.or(misspelt)))
                     .orElse(PackageRemedies.USUAL);
@@ -176,25 +178,29 @@ public final class Remedies {
             when wait.condition().equals(ReadyWorkloads.CONDITION) -> Remedy.MAKE_ROOM.as(ReadyWorkloads.REMEDY);
             case Op.AwaitCondition wait
             when wait.condition().equals(InitializedNodes.CONDITION) -> InitializedNodes.REMEDY;
-            case Op.AwaitCondition _ -> Help.manual("check the objects named above with `kubectl describe`");
-            case Op.Await _ -> Help.manual("read the last answer above and check the service that gave it");
+            case Op.AwaitCondition _ -> Remedies.manual("check the objects named above with `kubectl describe`");
+            case Op.Await _ -> Remedies.manual("read the last answer above and check the service that gave it");
             case Op.Unit u ->
-                Help.of(Help.manual("look at "), Help.command(host, "journalctl -u " + u.name()), " on the host");
+                Remedies.of(
+                        Remedies.manual("look at "),
+                        Remedies.command(host, "journalctl -u " + u.name()),
+                        " on the host");
             default -> withoutKnownCause(op, result, cause, cluster);
         };
     }
 
-    private static Help withoutKnownCause(Op op, OpResult result, Cause cause, Cluster cluster) {
+    private static Remedies withoutKnownCause(Op op, OpResult result, Cause cause, Cluster cluster) {
         var said = result.err() + result.out();
-        var unknown = Help.manual("kha found no cause: look for it in the host's logs, which ")
+        var unknown = Remedies.manual("kha found no cause: look for it in the host's logs, which ")
                 .and(Remedy.DIAGNOSE, " collects");
         if ((result.exit() == 137 || GAVE_UP.matcher(said).find())
                 && TOO_SLOW.matcher(cause.text()).find()) {
             long now = cluster.kubeadm().timeout().orElse(Duration.ZERO).toMinutes();
             long minutes = Math.clamp(2 * now, 15, 30); // a definition takes at most 30
-            var longer = Help.of("or let kubeadm wait longer, for example with ", Remedy.KUBEADM_TIMEOUT.of(minutes))
+            var longer = Remedies.of(
+                            "or let kubeadm wait longer, for example with ", Remedy.KUBEADM_TIMEOUT.of(minutes))
                     .when(minutes > now && new Release(cluster.kubernetes()).hasTimeouts());
-            return Help.manual(
+            return Remedies.manual(
                             "no component has failed, but the logs show timeouts, so the host may be too slow or overloaded: give it more CPU, memory or a faster disk")
                     .orAfter(
                             ", ",
@@ -202,9 +208,9 @@ public final class Remedies {
                                     op instanceof Op.Exec exec && exec.argv().contains("kubeadm")));
         }
         if (result.exit() == 137) {
-            return Help.of("the command was stopped after " + op.timeout().toSeconds() + " s, and ", unknown);
+            return Remedies.of("the command was stopped after " + op.timeout().toSeconds() + " s, and ", unknown);
         }
         var advice = CommandNote.of(op, Advice.class).flatMap(it -> it.after(said, cluster.wording()));
-        return said.isBlank() || GAVE_UP.matcher(said).find() ? unknown : SHOWN.and(advice.orElse(Help.NONE));
+        return said.isBlank() || GAVE_UP.matcher(said).find() ? unknown : SHOWN.and(advice.orElse(Remedies.NONE));
     }
 }

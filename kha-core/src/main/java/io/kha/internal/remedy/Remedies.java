@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * <p>A part is a {@link Remedy}, another help, a {@link Diagnostic} for its remedies, a {@link Fix.Action} that has no words of its own,
  * or anything else as text.
  */
-public final class Help {
-    public static final Help NONE = new Help(List.of());
+public final class Remedies {
+    public static final Remedies NONE = new Remedies(List.of());
 
     private final List<Object> parts;
 
@@ -42,39 +42,39 @@ public final class Help {
         }
     }
 
-    private Help(List<Object> parts) {
+    private Remedies(List<Object> parts) {
         this.parts = parts;
     }
 
-    public static Help of(Object... parts) {
+    public static Remedies of(Object... parts) {
         return NONE.and(parts);
     }
 
     /** An alternative to whatever this is appended to. */
-    public static Help alternative(String separator, Object... parts) {
+    public static Remedies alternative(String separator, Object... parts) {
         return of(new Alternative(separator), of(parts));
     }
 
     /** A shell command for a host, shown in backticks. */
-    public static Help command(Object hosts, String command) {
+    public static Remedies command(Object hosts, String command) {
         return of(Lines.typed("`" + command + "`", command), Actions.command(command))
                 .on(hosts);
     }
 
     /** A command that only shows the cause, which a person then has to fix. */
-    public static Help inspect(Object hosts, String command) {
+    public static Remedies inspect(Object hosts, String command) {
         return command(hosts, command).and(manual("")).on(hosts);
     }
 
     /** The usual way to bring a host back. The Kubernetes API is no host that an action could name. */
-    public static Help reach(Host host, Help usual) {
+    public static Remedies reach(Host host, Remedies usual) {
         return host.equals(Fleet.API)
                 ? manual("make the apiserver of a master answer (its log says why it does not)")
                 : usual.on(host);
     }
 
     /** For a setting that a node gets only when it joins. */
-    public static Help rejoin(Cluster cluster, Host host) {
+    public static Remedies rejoin(Cluster cluster, Host host) {
         var reset = cluster.masters().contains(host) || cluster.etcdMembers().contains(host)
                 ? of(Remedy.LEAVING.on(host), Remedy.APPLY, manual(""))
                 : Remedy.RESET_HOSTS.on(host);
@@ -87,74 +87,74 @@ public final class Help {
     }
 
     /** Work for a person that has to be done before or after other actions. */
-    public static Help manual(String words) {
+    public static Remedies manual(String words) {
         return of(words, Actions.manual("manual"));
     }
 
     /** An edit without words: gives the key at a dotted path a value that JSON can express. */
-    public static Help set(String path, Object value) {
+    public static Remedies set(String path, Object value) {
         return of(Actions.set(path, value));
     }
 
     /** An edit without words, whose value the user has to choose. */
-    public static Help set(String path) {
+    public static Remedies set(String path) {
         return of(Actions.edit("set", path));
     }
 
     /** An edit without words: removes the key at a dotted path. */
-    public static Help remove(String path) {
+    public static Remedies remove(String path) {
         return of(Actions.edit("remove", path));
     }
 
     /** Continues the last alternative. */
-    public Help and(Object... more) {
+    public Remedies and(Object... more) {
         var all = new ArrayList<>(parts);
         for (var part : more) {
             if (part instanceof Remedy remedy) {
                 all.addAll(remedy.of().parts);
-            } else if (part instanceof Help help) {
-                all.addAll(help.parts);
+            } else if (part instanceof Remedies remedies) {
+                all.addAll(remedies.parts);
             } else if (!part.equals("")) {
                 all.add(part);
             }
         }
-        return new Help(List.copyOf(all));
+        return new Remedies(List.copyOf(all));
     }
 
     /** Continues the last alternative on a new line. Only its text has the separator. */
-    public Help line(String separator, Object... more) {
+    public Remedies line(String separator, Object... more) {
         return and(new Break(separator), of(more));
     }
 
     /** Adds an alternative after a semicolon, unless it is empty. */
-    public Help or(Object... more) {
+    public Remedies or(Object... more) {
         return orAfter("; ", more);
     }
 
     /** Adds an alternative after other punctuation, unless it is empty. */
-    public Help orAfter(String separator, Object... more) {
+    public Remedies orAfter(String separator, Object... more) {
         var next = of(more);
         return next.isEmpty() ? this : isEmpty() ? next : and(alternative(separator, next));
     }
 
     /** Also adds a master. That action comes first, as a definition with two external etcd members is invalid. */
-    public Help withNewMaster(boolean needed) {
+    public Remedies withNewMaster(boolean needed) {
         return needed ? of(Remedy.ADD_MASTER.as(""), this, " and ", Remedy.ADD_MASTER.mention()) : this;
     }
 
-    public Help when(boolean condition) {
+    public Remedies when(boolean condition) {
         return condition ? this : NONE;
     }
 
     /** Gives all actions so far these hosts: a host, a name, a collection of either, or names to addresses. */
-    public Help on(Object hosts) {
-        return new Help(parts.stream()
+    public Remedies on(Object hosts) {
+        return new Remedies(parts.stream()
                 .map(part -> part instanceof Fix.Action it ? Actions.on(it, hosts) : part)
                 .toList());
     }
 
     /** The same actions in other words, which may be empty. */
-    public Help as(String words) {
+    public Remedies as(String words) {
         return of(words).and(parts.stream().filter(Fix.Action.class::isInstance).toArray());
     }
 
@@ -171,7 +171,7 @@ public final class Help {
         var fixes = new ArrayList<Fix>();
         var text = new ArrayList<Object>();
         var actions = new ArrayList<Fix.Action>();
-        for (var part : Lists.with(parts.stream().flatMap(Help::opened).toList(), new Alternative(""))) {
+        for (var part : Lists.with(parts.stream().flatMap(Remedies::opened).toList(), new Alternative(""))) {
             if (part instanceof Fix.Action action) {
                 actions.add(action);
             } else if (!(part instanceof Alternative)) {
@@ -179,8 +179,8 @@ public final class Help {
                         part instanceof Named it && wording == Wording.COMMAND
                                 ? it.remedy.typed(words(it, wording), it.arguments.toArray())
                                 : part);
-            } else if (!new Help(text).text(wording).isEmpty()) {
-                fixes.add(Fix.of(new Help(text).text(wording), actions).withLines(lines(text, wording)));
+            } else if (!new Remedies(text).text(wording).isEmpty()) {
+                fixes.add(Fix.of(new Remedies(text).text(wording), actions).withLines(lines(text, wording)));
                 text.clear();
                 actions.clear();
             }
@@ -222,7 +222,7 @@ public final class Help {
                 ? it.remedies().stream()
                         .map(fix -> of(new Lines(fix.text(), fix.lines()))
                                 .and(fix.actions().toArray()))
-                        .reduce(NONE, Help::or)
+                        .reduce(NONE, Remedies::or)
                         .parts
                         .stream()
                 : Stream.of(part);
@@ -243,7 +243,7 @@ public final class Help {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Help it && parts.equals(it.parts);
+        return other instanceof Remedies it && parts.equals(it.parts);
     }
 
     @Override
