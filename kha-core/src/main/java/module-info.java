@@ -53,4 +53,8 @@ module io.kha.core {
             tools.jackson.databind;
 
     uses io.kha.step.ClusterApi;
+    uses io.kha.internal.step.StandardSteps;
+
+    provides io.kha.internal.step.StandardSteps with
+            io.kha.internal.recipe.RecipeProvider;
 }

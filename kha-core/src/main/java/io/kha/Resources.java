@@ -24,8 +24,8 @@ import io.kha.internal.progress.Screen;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.Ownership;
+import io.kha.internal.step.Providers;
 import io.kha.internal.util.DaemonThreads;
-import io.kha.internal.util.Libraries;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Inventory;
@@ -100,7 +100,7 @@ final class Resources implements AutoCloseable {
         if (given != null) {
             return given;
         }
-        return recipe != null && recipe.api().isPresent() ? recipe.api().get() : Libraries.clusterApi();
+        return recipe != null && recipe.api().isPresent() ? recipe.api().get() : Providers.clusterApi();
     }
 
     void beginCall(String cluster, String run, Calls.Kind kind) {

@@ -4,14 +4,9 @@ import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.KhaException;
-import io.kha.internal.recipe.Drains;
-import io.kha.internal.recipe.StandardRecipe;
 import io.kha.internal.step.Anchored;
-import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.StepId;
-import io.kha.internal.step.Trait;
+import io.kha.internal.step.Providers;
 import io.kha.internal.util.CheckReturnValue;
-import io.kha.internal.util.Libraries;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,7 +16,6 @@ import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The steps that build a cluster, in order. Immutable: every change returns a new recipe. */
@@ -63,7 +57,7 @@ public final class Recipe {
      * @param api provides the steps that use the Kubernetes API; null for a recipe without them
      */
     public static Recipe standard(@Nullable ClusterApi api) {
-        return new Recipe(StandardRecipe.placements(api), api);
+        return new Recipe(Providers.standardSteps().placements(api), api);
     }
 
     /**
@@ -72,7 +66,7 @@ public final class Recipe {
      * @throws KhaException if the program does not have kha-k8s
      */
     public static Recipe standard() {
-        var api = Libraries.clusterApi();
+        var api = Providers.clusterApi();
         if (api == null) {
             throw ErrorCode.MISSING_DEPENDENCY.exception("no Kubernetes API client found", "add the module kha-k8s");
         }
@@ -84,12 +78,8 @@ public final class Recipe {
         var missing = new HashSet<String>();
         placements.forEach(p -> missing.addAll(p.after()));
         placements.forEach(p -> missing.remove(p.step().id()));
-        missing.removeIf(id -> StepId.of(id).isEmpty());
         return new Recipe(
-                missing.isEmpty()
-                        ? placements
-                        : lacking(placements, missing, StandardRecipe.placements(Libraries.clusterApi())),
-                null);
+                missing.isEmpty() ? placements : Providers.standardSteps().selected(placements, missing), null);
     }
 
     /** The client for the Kubernetes API that this recipe was created with. */
@@ -144,24 +134,7 @@ public final class Recipe {
     public Recipe without(String id) {
         var next = new ArrayList<>(placements);
         next.remove(index(id));
-        return new Recipe(lacking(next, Set.of(id), placements), api);
-    }
-
-    /** Drops the optional waits for missing steps, so that programs keep working when kha gets further steps or waits. */
-    private static List<Placement> lacking(List<Placement> kept, Set<String> missing, List<Placement> whole) {
-        var optional = whole.stream()
-                .filter(p -> p.step() instanceof MaintenanceStep)
-                .map(p -> p.step().id())
-                .collect(Collectors.toSet());
-        var next = new ArrayList<Placement>();
-        for (var p : kept) {
-            var step = p.step() instanceof MaintenanceStep ? Drains.fitted(p.step(), kept) : p.step();
-            boolean drops = step instanceof MaintenanceStep || Trait.DROPS_WAITS.isOf(step.id());
-            var after = new HashSet<>(p.after());
-            after.removeIf(id -> missing.contains(id) && (drops || optional.contains(id)));
-            next.add(new Placement(step, p.where(), after, p.rolling(), p.gate()));
-        }
-        return next;
+        return new Recipe(Providers.standardSteps().without(next, Set.of(id), placements), api);
     }
 
     private Recipe insert(Placement p, Anchored where) {

@@ -51,7 +51,7 @@ public final class Drains {
     }
 
     /** A step as a recipe with only these placements needs it: none expects the drains of a step that was left out. */
-    public static Step fitted(Step step, List<Placement> placements) {
+    static Step fitted(Step step, List<Placement> placements) {
         var steps = placements.stream().map(Placement::step).toList();
         var drains = ALL.stream().filter(steps::contains).toList();
         return Stream.of(allowed(drains), paced(drains), ended(drains))

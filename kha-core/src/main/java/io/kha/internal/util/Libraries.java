@@ -2,18 +2,14 @@ package io.kha.internal.util;
 
 import io.kha.ErrorCode;
 import io.kha.KhaException;
-import io.kha.step.ClusterApi;
 import java.lang.module.ModuleDescriptor;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.ServiceConfigurationError;
-import java.util.ServiceLoader;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.dataformat.yaml.YAMLMapper;
 
@@ -94,24 +90,6 @@ public final class Libraries {
             Stream.of(core.getClassLoader(), Thread.currentThread().getContextClassLoader())
                     .filter(Objects::nonNull)
                     .forEach(loader -> core.addExports(name, loader.getUnnamedModule()));
-        }
-    }
-
-    /** The client of the Kubernetes API that the program has, as the module kha-k8s provides it; null if there is none. */
-    @Nullable
-    public static ClusterApi clusterApi() {
-        exportToClassPath();
-        try {
-            return ServiceLoader.load(ClusterApi.class)
-                    .findFirst()
-                    .or(() -> ServiceLoader.load(ClusterApi.class, Libraries.class.getClassLoader())
-                            .findFirst())
-                    .orElse(null);
-        } catch (ServiceConfigurationError e) {
-            if (e.getCause() instanceof LinkageError missing) {
-                throw mismatch(missing);
-            }
-            throw e;
         }
     }
 
