@@ -24,6 +24,7 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.releases.ReleaseFile;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
+import io.kha.internal.userfiles.AllManifests;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.Shown;
 import java.io.IOException;
@@ -124,7 +125,7 @@ public final class Gathering {
             }
         }
         for (var manifest :
-                GivenManifest.allOf(cluster).filter(GivenManifest::isFromUrl).toList()) {
+                AllManifests.of(cluster).filter(GivenManifest::isFromUrl).toList()) {
             var file = Files.writeString(Files.createTempFile(folder, "manifest", ""), manifest.text());
             add(Entry.Kind.MANIFEST, Entry.name(manifest.source()), "", file);
         }

@@ -8,7 +8,7 @@ import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.node.NeededImages;
 import io.kha.internal.render.Flannel;
 import io.kha.internal.render.KubeRouter;
-import io.kha.internal.userfiles.GivenManifest;
+import io.kha.internal.userfiles.AllManifests;
 import io.kha.internal.userfiles.ManifestImages;
 import io.kha.internal.util.Lists;
 import io.kha.step.Inventory;
@@ -41,7 +41,7 @@ record Needs(Cluster cluster, Inventory local, List<String> leftOut) {
     Map<String, Boolean> images() {
         var all = new TreeMap<String, Boolean>();
         NeededImages.named(cluster).forEach(name -> all.put(name, false));
-        GivenManifest.textsOf(cluster)
+        AllManifests.texts(cluster)
                 .map(ManifestImages::in)
                 .forEach(found -> found.forEach((name, pulled) -> all.merge(name, pulled, Boolean::logicalOr)));
         return all;

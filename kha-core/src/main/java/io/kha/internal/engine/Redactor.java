@@ -15,7 +15,7 @@ import io.kha.Secret;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
 import io.kha.internal.render.Templates;
-import io.kha.internal.userfiles.GivenManifest;
+import io.kha.internal.userfiles.AllManifests;
 import io.kha.internal.userfiles.ManifestSecrets;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Logins;
@@ -141,7 +141,7 @@ public final class Redactor {
                 .flatMap(Optional::stream)
                 .forEach(authority -> learn(authority.key()));
         var objects = new ArrayList<JsonNode>();
-        GivenManifest.textsOf(cluster).forEach(manifest -> ManifestSecrets.eachObject(manifest, objects::add));
+        AllManifests.texts(cluster).forEach(manifest -> ManifestSecrets.eachObject(manifest, objects::add));
         for (var gate : Lists.concat(
                 cluster.maintenance().beforeDrain(), cluster.maintenance().afterReturn())) {
             if (gate.kind() == Gate.Kind.JOB) {

@@ -1,9 +1,7 @@
 package io.kha.internal.userfiles;
 
-import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
-import io.kha.internal.step.AllAddons;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.LocalPaths;
@@ -21,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /**
@@ -150,24 +147,6 @@ public record GivenManifest(String source, String text, String trouble, ErrorCod
         } catch (KhaException e) {
             return String.valueOf(e.getMessage());
         }
-    }
-
-    /** The texts of all manifests that a definition gives: for its network, its cloud's controller and its add-ons. */
-    public static Stream<String> textsOf(Cluster cluster) {
-        return allOf(cluster).map(GivenManifest::text);
-    }
-
-    /** The same with their sources. */
-    public static Stream<GivenManifest> allOf(Cluster cluster) {
-        var network = cluster.network();
-        return Stream.of(
-                        network.manifest().map(text -> new GivenManifest(network.manifestSource(), text, "")).stream(),
-                        cluster.cloudProvider().stream()
-                                .flatMap(cloud -> cloud.controller().stream()
-                                        .map(text -> new GivenManifest(cloud.controllerSource(), text, ""))),
-                        AllAddons.manifests(cluster).stream()
-                                .map(addon -> new GivenManifest(addon.source(), addon.text(), "")))
-                .flatMap(some -> some);
     }
 
     /** Whether a trouble with this code is that a URL gave no content. */

@@ -10,7 +10,7 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.step.AllAddons;
-import io.kha.internal.userfiles.GivenManifest;
+import io.kha.internal.userfiles.AllManifests;
 import io.kha.internal.userfiles.ManifestSecrets;
 import io.kha.internal.util.YamlTrees;
 import java.util.HashMap;
@@ -36,7 +36,7 @@ public final class PodAdmission {
                     .forEach(name -> own.put(asText(name), PodSecurity.PRIVILEGED));
         }
         labelling(cluster).forEach(addon -> own.putIfAbsent(addon.namespace(), addon.podSecurity()));
-        GivenManifest.textsOf(cluster)
+        AllManifests.texts(cluster)
                 .filter(text -> text.contains(PodSecurity.LABEL))
                 .forEach(text -> ManifestSecrets.eachObject(text, this::learn));
     }

@@ -13,7 +13,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Flannel;
 import io.kha.internal.render.KubeRouter;
 import io.kha.internal.step.Reported;
-import io.kha.internal.userfiles.GivenManifest;
+import io.kha.internal.userfiles.AllManifests;
 import io.kha.internal.userfiles.ManifestImages;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -86,7 +86,7 @@ public final class PulledImages {
                 all.add("pause");
             });
         }
-        GivenManifest.textsOf(cluster)
+        AllManifests.texts(cluster)
                 .forEach(manifest -> ManifestImages.in(manifest).keySet().stream()
                         .map(image -> image.replaceFirst("^docker\\.io/", ""))
                         .distinct()
