@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Lists;
@@ -11,7 +10,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The add-ons of a cluster. An apply installs them in their order, after the nodes and the cluster's DNS are ready, and waits until each
@@ -20,43 +18,26 @@ import java.util.function.Consumer;
  */
 @CheckReturnValue
 public final class Addons extends Setting {
-    private static final Addons NONE = new Addons(new Values());
 
-    private final Values values;
+    private List<Addon> install = List.of();
+    private Optional<Path> helm = Optional.empty();
+    private List<String> purge = List.of();
+    private List<String> keep = List.of();
 
-    private static final class Values extends SettingValues<Values> {
-        List<Addon> install = List.of();
-        Optional<Path> helm = Optional.empty();
-        List<String> purge = List.of();
-        List<String> keep = List.of();
-
-        @Override
-        protected void normalize() {
-            helm = helm.map(Path::toAbsolutePath);
-        }
-    }
-
-    private Addons(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private Addons with(Consumer<Values> change) {
-        return new Addons(values.with(change));
-    }
+    private Addons() {}
 
     /** No add-ons. */
     public static Addons none() {
-        return NONE;
+        return new Addons();
     }
 
     /** These add-ons, in this order. */
     public static Addons of(Addon... addons) {
-        return NONE.add(addons);
+        return none().add(addons);
     }
 
     Addons install(Collection<? extends Addon> addons) {
-        return with(v -> v.install = Given.list("install", addons));
+        return with(this, v -> v.install = Given.list("install", addons));
     }
 
     /** Adds these add-ons after the earlier ones. */
@@ -98,7 +79,7 @@ public final class Addons extends Setting {
      * @param program a file on this machine, built for the masters; {@code {arch}} in its path stands for {@code amd64}, {@code arm64} and so on
      */
     public Addons helm(Path program) {
-        return with(v -> v.helm = Optional.of(Objects.requireNonNull(program, "helm")));
+        return with(this, v -> v.helm = Optional.of(Objects.requireNonNull(program, "helm")));
     }
 
     /**
@@ -106,7 +87,7 @@ public final class Addons extends Setting {
      * in these. By default they stay.
      */
     public Addons purge(String... names) {
-        return with(v -> v.purge = Given.list("purge", names));
+        return with(this, v -> v.purge = Given.list("purge", names));
     }
 
     /**
@@ -114,31 +95,36 @@ public final class Addons extends Setting {
      * Kha#adopt(Host)} names those that it finds.
      */
     public Addons keep(String... names) {
-        return with(v -> v.keep = Given.list("keep", names));
+        return with(this, v -> v.keep = Given.list("keep", names));
     }
 
     /** The add-ons, in their order. The charts of the pod network and of the cloud controller manager are not among them. */
     public List<Addon> all() {
-        return values.install;
+        return install;
     }
 
     /** The Helm binary on this machine; empty if none was set. */
     public Optional<Path> helm() {
-        return values.helm;
+        return helm;
     }
 
     /** The names of the add-ons that are {@linkplain #purge purged}. The default is none. */
     public List<String> purged() {
-        return values.purge;
+        return purge;
     }
 
     /** The names of the add-ons that are {@linkplain #keep kept} as they are. The default is none. */
     public List<String> kept() {
-        return values.keep;
+        return keep;
+    }
+
+    @Override
+    void normalize() {
+        helm = helm.map(Path::toAbsolutePath);
     }
 
     @Override
     public String toString() {
-        return values.install.toString();
+        return install.toString();
     }
 }

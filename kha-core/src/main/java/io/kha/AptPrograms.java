@@ -2,52 +2,33 @@ package io.kha;
 
 import io.kha.internal.userfiles.ArmouredKey;
 import io.kha.internal.userfiles.GivenFile;
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Binaries from a repository of packages, which the host's own apt, dnf or yum installs. Immutable: every setter returns a new value.
  */
 @CheckReturnValue
 public final class AptPrograms extends Setting implements Programs {
-    static final AptPrograms DEFAULT = new AptPrograms(new Values());
 
-    private final Values values;
+    private Optional<String> uri = Optional.empty();
+    private Optional<String> key = Optional.empty();
+    private String readError = "";
+    private Optional<String> version = Optional.empty();
+    private boolean unsigned;
 
-    private static final class Values extends SettingValues<Values> {
-        Optional<String> uri = Optional.empty();
-        Optional<String> key = Optional.empty();
-        String readError = "";
-        Optional<String> version = Optional.empty();
-        boolean unsigned;
-
-        @Override
-        public String readError() {
-            return readError;
-        }
-    }
-
-    private AptPrograms(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private AptPrograms with(Consumer<Values> change) {
-        return new AptPrograms(values.with(change));
-    }
+    AptPrograms() {}
 
     /**
      * Sets a repository other than pkgs.k8s.io, of Debian packages or of RPMs as the hosts need. A Debian repository must be flat: without
      * distributions and components.
      */
     public AptPrograms uri(String uri) {
-        return with(v -> v.uri = Optional.of(plain(Objects.requireNonNull(uri, "uri"))));
+        return with(this, v -> v.uri = Optional.of(plain(Objects.requireNonNull(uri, "uri"))));
     }
 
     /**
@@ -55,7 +36,7 @@ public final class AptPrograms extends Setting implements Programs {
      * {@link #uri(String)} if the hosts already know its key.
      */
     public AptPrograms key(String key) {
-        return with(v -> {
+        return with(this, v -> {
             v.key = Optional.of(ArmouredKey.of(Objects.requireNonNull(key, "key")));
             v.readError = "";
         });
@@ -67,7 +48,7 @@ public final class AptPrograms extends Setting implements Programs {
      */
     public AptPrograms key(Path key) {
         var file = GivenFile.read(Objects.requireNonNull(key, "key"));
-        return with(v -> {
+        return with(this, v -> {
             v.key = Optional.of(ArmouredKey.of(file.bytes()));
             v.readError = file.trouble();
         });
@@ -75,12 +56,12 @@ public final class AptPrograms extends Setting implements Programs {
 
     /** Sets the version of the packages, such as {@code 1.36.2-1.1}. */
     public AptPrograms version(String version) {
-        return with(v -> v.version = Optional.of(Given.word("version", version)));
+        return with(this, v -> v.version = Optional.of(Given.word("version", version)));
     }
 
     /** Takes packages without verifying them, from a mirror that signs nothing. The definition then has a warning. */
     public AptPrograms unsigned() {
-        return with(v -> v.unsigned = true);
+        return with(this, v -> v.unsigned = true);
     }
 
     /** Removes surrounding blanks and puts the scheme in lower case, because apt requires both. */
@@ -92,26 +73,31 @@ public final class AptPrograms extends Setting implements Programs {
 
     /** The repository; empty if none was set. */
     public Optional<String> uri() {
-        return values.uri;
+        return uri;
     }
 
     /** The repository's public key; empty if none was set. */
     public Optional<String> key() {
-        return values.key;
+        return key;
     }
 
     /** Whether packages are taken without verifying them. */
     public boolean isUnsigned() {
-        return values.unsigned;
+        return unsigned;
     }
 
     /** The version of the packages; empty if none was set. */
     public Optional<String> version() {
-        return values.version;
+        return version;
+    }
+
+    @Override
+    String readError() {
+        return readError;
     }
 
     @Override
     public String toString() {
-        return "apt " + values.uri.orElse("pkgs.k8s.io");
+        return "apt " + uri.orElse("pkgs.k8s.io");
     }
 }

@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.userfiles.SignedFolder;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * A cluster without kubeadm: etcd, the control plane, the kubelets and kube-proxy run as systemd units. Their flags and fields are set
@@ -18,61 +16,45 @@ import java.util.function.Consumer;
  */
 @CheckReturnValue
 public final class Binaries extends Setting {
-    private final Values values;
+    private boolean environmentFiles;
+    private boolean plainHttp;
+    private boolean ecdsa;
+    private boolean dns = true;
+    private Optional<String> dnsImage = Optional.empty();
+    private Optional<String> flanneld = Optional.empty();
+    private List<String> packages = List.of();
+    private Optional<SignedFolder> signed = Optional.empty();
 
-    private Binaries(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private static final class Values extends SettingValues<Values> {
-        boolean environmentFiles;
-        boolean plainHttp;
-        boolean ecdsa;
-        boolean dns = true;
-        Optional<String> dnsImage = Optional.empty();
-        Optional<String> flanneld = Optional.empty();
-        List<String> packages = List.of();
-        Optional<SignedFolder> signed = Optional.empty();
-
-        @Override
-        public String readError() {
-            return String.join("\n", signed.map(SignedFolder::troubles).orElse(List.of()));
-        }
-    }
-
-    private Binaries with(Consumer<Values> change) {
-        return new Binaries(values.with(change));
-    }
+    private Binaries() {}
 
     /** Returns the defaults: flags in the units, TLS everywhere, RSA keys that kha certifies, and CoreDNS. */
     public static Binaries units() {
-        return new Binaries(new Values());
+        return new Binaries();
     }
 
     /** Keeps the flags in {@code /etc/etcd/etcd.conf} and {@code /etc/kubernetes/{config,apiserver,..}} instead of the units. */
     public Binaries environmentFiles() {
-        return with(v -> v.environmentFiles = true);
+        return with(this, v -> v.environmentFiles = true);
     }
 
     /** Runs etcd without TLS, and before Kubernetes 1.20 opens the apiserver's port 8080. <b>Whoever reaches these ports owns the cluster.</b> */
     public Binaries plainHttp() {
-        return with(v -> v.plainHttp = true);
+        return with(this, v -> v.plainHttp = true);
     }
 
     /** Makes new keys of certificates with ECDSA (P-256) instead of RSA. Existing keys stay. */
     public Binaries ecdsa() {
-        return with(v -> v.ecdsa = true);
+        return with(this, v -> v.ecdsa = true);
     }
 
     /** Installs no DNS in the cluster. A DNS that is there stays. */
     public Binaries withoutDns() {
-        return with(v -> v.dns = false);
+        return with(this, v -> v.dns = false);
     }
 
     /** Sets the image of CoreDNS 1.6 or later, a full name with a tag. */
     public Binaries dnsImage(String image) {
-        return with(v -> v.dnsImage = Optional.of(Given.word("dnsImage", image)));
+        return with(this, v -> v.dnsImage = Optional.of(Given.word("dnsImage", image)));
     }
 
     /**
@@ -83,12 +65,13 @@ public final class Binaries extends Setting {
      */
     public Binaries flanneld(String version) {
         return with(
+                this,
                 v -> v.flanneld = Optional.of(Given.word("flanneld", version).replaceFirst("^v", "")));
     }
 
     /** Installs packages from the nodes' own repositories that bring the binaries to {@code /usr/bin}. Needs {@link Programs#present()}. */
     public Binaries packages(String... names) {
-        return with(v -> v.packages = Given.list("packages", names));
+        return with(this, v -> v.packages = Given.list("packages", names));
     }
 
     /**
@@ -98,57 +81,62 @@ public final class Binaries extends Setting {
      *     the certificates that this CA has signed. The files are read now, so call this again after the signing
      */
     public Binaries signedIn(Path folder) {
-        return with(v -> v.signed = Optional.of(SignedFolder.read(Objects.requireNonNull(folder, "signedIn"))));
+        return with(this, v -> v.signed = Optional.of(SignedFolder.read(Objects.requireNonNull(folder, "signedIn"))));
     }
 
     /** Whether the flags are in environment files. */
     public boolean hasEnvironmentFiles() {
-        return values.environmentFiles;
+        return environmentFiles;
     }
 
     /** Whether etcd runs without TLS. */
     public boolean isPlainHttp() {
-        return values.plainHttp;
+        return plainHttp;
     }
 
     /** Whether new keys are made with ECDSA. */
     public boolean isEcdsa() {
-        return values.ecdsa;
+        return ecdsa;
     }
 
     /** Whether kha installs CoreDNS. */
     public boolean hasDns() {
-        return values.dns;
+        return dns;
     }
 
     /** The image of CoreDNS; empty if none was set. */
     public Optional<String> dnsImage() {
-        return values.dnsImage;
+        return dnsImage;
     }
 
     /** The version of flanneld; empty unless flanneld runs as a unit. */
     public Optional<String> flanneld() {
-        return values.flanneld;
+        return flanneld;
     }
 
     /** The packages that bring the binaries. The default is none. */
     public List<String> packages() {
-        return values.packages;
+        return packages;
     }
 
     /** The directory of requests and signed certificates; empty if kha signs. */
     public Optional<Path> signedIn() {
-        return values.signed.map(SignedFolder::path);
+        return signed.map(SignedFolder::path);
     }
 
     /** The certificates that were read from that directory in PEM form, by their paths in the directory. */
     public Map<String, String> signed() {
-        return values.signed.map(SignedFolder::certificates).orElse(Map.of());
+        return signed.map(SignedFolder::certificates).orElse(Map.of());
     }
 
     /** Why a file could not be read; always empty in a {@link Cluster}. */
     public List<String> troubles() {
-        return values.readError().lines().toList();
+        return readError().lines().toList();
+    }
+
+    @Override
+    String readError() {
+        return String.join("\n", signed.map(SignedFolder::troubles).orElse(List.of()));
     }
 
     @Override

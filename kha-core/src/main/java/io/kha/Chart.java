@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.pki.PemText;
 import io.kha.internal.userfiles.GivenValues;
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Shown;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * An add-on that Helm installs: a release of a chart. The {@linkplain Addons#helm(Path) Helm program} runs on a master. Immutable: every
@@ -22,40 +20,19 @@ import java.util.function.Consumer;
 public final class Chart extends Addon {
     private record Source(Optional<Path> path, String repository, String chart, String version) {}
 
-    private final Values fields;
+    private Source source = new Source(Optional.empty(), "", "", "");
+    private GivenValues values = GivenValues.NONE;
+    private Map<String, Secret> secretValues = Map.of();
+    private List<String> publicValues = List.of();
+    private boolean takeOver;
+    private Optional<RegistryLogin> login = Optional.empty();
+    private String ca = "";
+    private boolean plainHttp;
 
-    private static final class Values extends SettingValues<Values> {
-        String name = "";
-        Source source = new Source(Optional.empty(), "", "", "");
-        String namespace = "default";
-        GivenValues values = GivenValues.NONE;
-        Map<String, Secret> secretValues = Map.of();
-        List<String> publicValues = List.of();
-        Duration timeout = Duration.ofMinutes(10);
-        boolean takeOver;
-        Optional<RegistryLogin> login = Optional.empty();
-        String ca = "";
-        boolean plainHttp;
-        String podSecurity = "";
-        boolean waits = true;
-
-        @Override
-        public String readError() {
-            return values.trouble();
-        }
-    }
-
-    private Chart(Values fields) {
-        super(fields);
-        this.fields = fields;
-    }
-
-    private Chart with(Consumer<Values> change) {
-        return new Chart(fields.with(change));
-    }
+    private Chart() {}
 
     private static Chart of(String name, Source source) {
-        return new Chart(new Values()).with(v -> v.source = source).name(name);
+        return with(new Chart(), v -> v.source = source).name(name);
     }
 
     /**
@@ -103,32 +80,32 @@ public final class Chart extends Addon {
             throw new IllegalArgumentException("the chart " + Shown.plain(name())
                     + " is on this machine, so its version cannot be set: replace its files, or name others");
         }
-        return with(v -> v.source = new Source(path(), repository(), chart(), Given.word("version", version)));
+        return with(this, v -> v.source = new Source(path(), repository(), chart(), Given.word("version", version)));
     }
 
     /** Sets the credentials for an https or oci repository. The default for oci is the registry's {@link Images#login}. */
     public Chart login(String user, Secret password) {
-        return with(v -> v.login = Optional.of(new RegistryLogin(user, password)));
+        return with(this, v -> v.login = Optional.of(new RegistryLogin(user, password)));
     }
 
     /** Sets the CAs of the repository's certificate, in PEM form, in the place of those that the masters trust. */
     public Chart ca(String pem) {
-        return with(v -> v.ca = Objects.requireNonNull(pem, "ca").isBlank() ? "" : PemText.of(pem));
+        return with(this, v -> v.ca = Objects.requireNonNull(pem, "ca").isBlank() ? "" : PemText.of(pem));
     }
 
     /** With true, Helm reaches the chart's OCI registry without TLS, and sends it no credentials. The default is false. */
     public Chart plainHttp(boolean plainHttp) {
-        return with(v -> v.plainHttp = plainHttp);
+        return with(this, v -> v.plainHttp = plainHttp);
     }
 
     /** Sets the name of the release. */
     public Chart name(String name) {
-        return with(v -> v.name = Given.word("name", name));
+        return with(this, v -> v.name = Given.word("name", name));
     }
 
     /** Sets the namespace of the release, which is created if it is missing. The default is {@code default}. */
     public Chart namespace(String namespace) {
-        return with(v -> v.namespace = Given.word("namespace", namespace));
+        return with(this, v -> v.namespace = Given.word("namespace", namespace));
     }
 
     /**
@@ -139,27 +116,27 @@ public final class Chart extends Addon {
      * @throws IllegalArgumentException for a value of another type
      */
     public Chart values(Map<String, ?> values) {
-        return with(v -> v.values = GivenValues.of(values));
+        return with(this, v -> v.values = GivenValues.of(values));
     }
 
     /** Lays values over the earlier ones, as Helm does with a further file. A written definition then has the result, and names no file. */
     public Chart mergeValues(Map<String, ?> values) {
-        return with(v -> v.values = fields.values.plus(values));
+        return with(this, v -> v.values = this.values.plus(values));
     }
 
     /** The same with the text of a values file. */
     public Chart values(String yaml) {
-        return with(v -> v.values = GivenValues.of(yaml));
+        return with(this, v -> v.values = GivenValues.of(yaml));
     }
 
     /** The same with a values file, which is read now; if it cannot be read, building the cluster fails with the reason. */
     public Chart values(Path file) {
-        return with(v -> v.values = GivenValues.read(List.of(Objects.requireNonNull(file, "values"))));
+        return with(this, v -> v.values = GivenValues.read(List.of(Objects.requireNonNull(file, "values"))));
     }
 
     /** The same with several files, merged as Helm merges them: mappings key by key, and in all else the later file wins. */
     public Chart values(List<Path> files) {
-        return with(v -> v.values = GivenValues.read(Given.list("values", files)));
+        return with(this, v -> v.values = GivenValues.read(Given.list("values", files)));
     }
 
     /**
@@ -169,8 +146,10 @@ public final class Chart extends Addon {
      *     {@code \.}. The values need each item of a list that it names, at least as an empty string
      */
     public Chart secretValue(String key, Secret value) {
-        return with(v -> v.secretValues =
-                Given.plus(fields.secretValues, Given.word("key", key), Objects.requireNonNull(value, "secretValue")));
+        return with(
+                this,
+                v -> v.secretValues =
+                        Given.plus(secretValues, Given.word("key", key), Objects.requireNonNull(value, "secretValue")));
     }
 
     /**
@@ -182,17 +161,17 @@ public final class Chart extends Addon {
      */
     public Chart publicValues(String... keys) {
         var paths = Given.list("publicValues", keys).stream().map(String::strip).toList();
-        return with(v -> v.publicValues = paths);
+        return with(this, v -> v.publicValues = paths);
     }
 
     /** Sets how long an apply waits for the chart's hooks, and then for its workloads. The default is 10 minutes. */
     public Chart timeout(Duration timeout) {
-        return with(v -> v.timeout = Objects.requireNonNull(timeout, "timeout"));
+        return with(this, v -> v.timeout = Objects.requireNonNull(timeout, "timeout"));
     }
 
     /** Lets kha take over a release of this name that it has not installed. The release then has only the definition's values. */
     public Chart takeOver(boolean takeOver) {
-        return with(v -> v.takeOver = takeOver);
+        return with(this, v -> v.takeOver = takeOver);
     }
 
     /**
@@ -200,72 +179,52 @@ public final class Chart extends Addon {
      * restricted}. Without this setting the namespace gets back the standard that it had. It needs Kubernetes 1.25 or later.
      */
     public Chart podSecurity(String standard) {
-        return with(v -> v.podSecurity = Given.word("podSecurity", standard));
+        return with(this, v -> v.podSecurity = Given.word("podSecurity", standard));
     }
 
     /** With false, an apply does not wait for the add-on's pods, and {@link Kha#verify} only warns of those that are missing. */
     public Chart wait(boolean wait) {
-        return with(v -> v.waits = wait);
-    }
-
-    @Override
-    public String podSecurity() {
-        return fields.podSecurity;
-    }
-
-    @Override
-    public boolean waits() {
-        return fields.waits;
-    }
-
-    @Override
-    public String name() {
-        return fields.name;
+        return with(this, v -> v.waits = wait);
     }
 
     /** The archive or the directory on this machine; empty for a chart from a repository. */
     public Optional<Path> path() {
-        return fields.source.path();
+        return source.path();
     }
 
     /** The URL of the repository; empty for a chart on this machine. */
     public String repository() {
-        return fields.source.repository();
+        return source.repository();
     }
 
     /** The chart's name in the repository; empty for a chart on this machine. */
     public String chart() {
-        return fields.source.chart();
+        return source.chart();
     }
 
     /** The chart's version in the repository; empty for a chart on this machine. */
     public String version() {
-        return fields.source.version();
+        return source.version();
     }
 
     /** The chart's own credentials for its repository. */
     public Optional<RegistryLogin> login() {
-        return fields.login;
+        return login;
     }
 
     /** The CAs of the repository's certificate; empty for those that the masters trust. */
     public String ca() {
-        return fields.ca;
+        return ca;
     }
 
     /** Whether Helm reaches the chart's OCI registry without TLS. */
     public boolean usesPlainHttp() {
-        return fields.plainHttp;
-    }
-
-    @Override
-    public String namespace() {
-        return fields.namespace;
+        return plainHttp;
     }
 
     /** The values without the secret ones. A value can be null. */
     public Map<String, Object> values() {
-        return fields.values.tree();
+        return values.tree();
     }
 
     /** The file that the values were read from, or the first of several; empty if there is none. */
@@ -275,31 +234,31 @@ public final class Chart extends Addon {
 
     /** All files that the values were read from, in their order. */
     public List<String> valuesSources() {
-        return fields.values.sources();
+        return values.sources();
     }
 
     /** The secret values by their keys. */
     public Map<String, Secret> secretValues() {
-        return fields.secretValues;
+        return secretValues;
     }
 
     /** The paths of the values that are declared public. */
     public List<String> publicValues() {
-        return fields.publicValues;
-    }
-
-    /** How long an apply waits for the chart's hooks, and then for its workloads. */
-    public Duration timeout() {
-        return fields.timeout;
+        return publicValues;
     }
 
     /** Whether kha may take over a release that it has not installed. The default is false. */
     public boolean takesOver() {
-        return fields.takeOver;
+        return takeOver;
+    }
+
+    @Override
+    String readError() {
+        return values.trouble();
     }
 
     @Override
     public String toString() {
-        return "chart " + fields.name;
+        return "chart " + name;
     }
 }

@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.LateManifest;
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.net.URI;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -20,39 +18,18 @@ import java.util.function.UnaryOperator;
  */
 @CheckReturnValue
 public final class CloudProvider extends Setting {
-    private final Values values;
+    private Optional<LateManifest> controller = Optional.empty();
+    private Optional<Chart> chart = Optional.empty();
+    private Map<String, String> providerIds = Map.of();
 
-    private static final class Values extends SettingValues<Values> {
-        Optional<LateManifest> controller = Optional.empty();
-        Optional<Chart> chart = Optional.empty();
-        Map<String, String> providerIds = Map.of();
-
-        @Override
-        public String readError() {
-            return controller.map(LateManifest::trouble).orElse("");
-        }
-
-        @Override
-        public ErrorCode readErrorCode() {
-            return controller.map(it -> it.get().code()).orElse(ErrorCode.INVALID_DEFINITION);
-        }
-    }
-
-    private CloudProvider(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private CloudProvider with(Consumer<Values> change) {
-        return new CloudProvider(values.with(change));
-    }
+    private CloudProvider() {}
 
     /**
      * Starts all kubelets with {@code --cloud-provider=external}. Without a {@link #controller(Path) controller} the caller installs one: an
      * apply then does not wait for it or for the cluster's DNS, and {@link Kha#verify} lists the nodes that are not initialized.
      */
     public static CloudProvider external() {
-        return new CloudProvider(new Values());
+        return new CloudProvider();
     }
 
     /**
@@ -74,19 +51,19 @@ public final class CloudProvider extends Setting {
     }
 
     private CloudProvider controller(LateManifest manifest) {
-        return with(v -> {
+        return with(this, v -> {
             v.controller = Optional.of(manifest);
             v.chart = Optional.empty();
         });
     }
 
     CloudProvider withManifest(UnaryOperator<LateManifest> change) {
-        return with(v -> v.controller = values.controller.map(change));
+        return with(this, v -> v.controller = controller.map(change));
     }
 
     /** The same with a chart in place of a manifest. The cluster needs {@link Addons#helm(Path)}. */
     public CloudProvider controller(Chart chart) {
-        return with(v -> {
+        return with(this, v -> {
             v.controller = Optional.empty();
             v.chart = Optional.of(Objects.requireNonNull(chart, "chart"));
         });
@@ -99,37 +76,47 @@ public final class CloudProvider extends Setting {
      * @param id the id in the cloud's form, such as {@code hcloud://4711} or {@code aws:///eu-west-1a/i-0abc}
      */
     public CloudProvider providerId(String host, String id) {
-        var all = Given.plus(values.providerIds, Given.word("host", host), Given.word("providerId", id));
-        return with(v -> v.providerIds = all);
+        var all = Given.plus(providerIds, Given.word("host", host), Given.word("providerId", id));
+        return with(this, v -> v.providerIds = all);
     }
 
     CloudProvider withoutIds(List<String> hosts) {
-        return with(v -> v.providerIds = Given.minus(v.providerIds, hosts));
+        return with(this, v -> v.providerIds = Given.minus(v.providerIds, hosts));
     }
 
     /** The text of the controller's manifest; empty if the controller is a chart, or if the caller installs it. */
     public Optional<String> controller() {
-        return values.controller.map(LateManifest::text);
+        return controller.map(LateManifest::text);
     }
 
     /** The controller's chart; empty if there is none. */
     public Optional<Chart> controllerChart() {
-        return values.chart;
+        return chart;
     }
 
     /** The file or the URL that the controller's manifest was read from; empty if there is none. */
     public String controllerSource() {
-        return values.controller.map(LateManifest::source).orElse("");
+        return controller.map(LateManifest::source).orElse("");
     }
 
     /** The provider ids by the names of their hosts. The default is none. */
     public Map<String, String> providerIds() {
-        return values.providerIds;
+        return providerIds;
     }
 
     /** Why a file could not be read; always empty in a {@link Cluster}. */
     public String trouble() {
-        return values.readError();
+        return readError();
+    }
+
+    @Override
+    String readError() {
+        return controller.map(LateManifest::trouble).orElse("");
+    }
+
+    @Override
+    ErrorCode readErrorCode() {
+        return controller.map(it -> it.get().code()).orElse(ErrorCode.INVALID_DEFINITION);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.kha;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.LateManifest;
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Ip;
@@ -14,7 +13,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -31,65 +29,34 @@ public final class Cni extends Setting {
         NONE
     }
 
-    private final Values values;
+    private Kind kind = Kind.NONE;
+    private String podSubnet = "";
+    private OptionalInt nodePrefix = OptionalInt.empty();
+    private Optional<Integer> mtu = Optional.empty();
+    private Optional<String> image = Optional.empty();
+    private Optional<String> pluginImage = Optional.empty();
+    private String backend = "vxlan";
+    private Optional<LateManifest> manifest = Optional.empty();
+    private Optional<Chart> chart = Optional.empty();
+    private List<Addon> listed = List.of();
+    private String name = "";
+    private Optional<Boolean> enforcePolicies = Optional.empty();
+    private Optional<String> policyImage = Optional.empty();
 
-    private static final class Values extends SettingValues<Values> {
-        Kind kind = Kind.NONE;
-        String podSubnet = "";
-        OptionalInt nodePrefix = OptionalInt.empty();
-        Optional<Integer> mtu = Optional.empty();
-        Optional<String> image = Optional.empty();
-        Optional<String> pluginImage = Optional.empty();
-        String backend = "vxlan";
-        Optional<LateManifest> manifest = Optional.empty();
-        Optional<Chart> chart = Optional.empty();
-        List<Addon> listed = List.of();
-        String name = "";
-        Optional<Boolean> enforcePolicies = Optional.empty();
-        Optional<String> policyImage = Optional.empty();
-
-        int effectivePrefix() {
-            return nodePrefix.orElse(podSubnet.contains(":") ? 64 : 24);
-        }
-
-        @Override
-        protected void normalize() {
-            nodePrefix = OptionalInt.of(effectivePrefix());
-        }
-
-        @Override
-        public String readError() {
-            return manifest.map(LateManifest::trouble).orElse("");
-        }
-
-        @Override
-        public ErrorCode readErrorCode() {
-            return manifest.map(it -> it.get().code()).orElse(ErrorCode.INVALID_DEFINITION);
-        }
-    }
-
-    private Cni(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private Cni with(Consumer<Values> change) {
-        return new Cni(values.with(change));
-    }
+    private Cni() {}
 
     private static Cni of(Kind kind, String podSubnet) {
-        return new Cni(new Values())
-                .with(v -> v.kind = kind)
+        return with(new Cni(), v -> v.kind = kind)
                 .named(kind.name().toLowerCase(Locale.ROOT))
                 .podSubnet(podSubnet);
     }
 
     private Cni named(String name) {
-        return with(v -> v.name = name);
+        return with(this, v -> v.name = name);
     }
 
     private static Cni of(String podSubnet, LateManifest manifest) {
-        return none(podSubnet).named("manifest").with(v -> v.manifest = Optional.of(manifest));
+        return with(none(podSubnet).named("manifest"), v -> v.manifest = Optional.of(manifest));
     }
 
     private static Cni of(String podSubnet, NetworkChart project, String version) {
@@ -169,7 +136,7 @@ public final class Cni extends Setting {
      */
     public static Cni chart(String podSubnet, Chart chart) {
         Objects.requireNonNull(chart, "chart");
-        return none(podSubnet).named("chart").with(v -> v.chart = Optional.of(chart));
+        return with(none(podSubnet).named("chart"), v -> v.chart = Optional.of(chart));
     }
 
     /**
@@ -202,7 +169,7 @@ public final class Cni extends Setting {
      */
     public static Cni install(String podSubnet, Addon... addons) {
         var listed = Given.list("install", addons);
-        return none(podSubnet).named("install").with(v -> v.listed = listed);
+        return with(none(podSubnet).named("install"), v -> v.listed = listed);
     }
 
     /**
@@ -213,39 +180,39 @@ public final class Cni extends Setting {
      *     Downloads#mirror} is for that
      */
     public Cni chart(UnaryOperator<Chart> settings) {
-        var before = values.chart.orElseThrow(() -> new IllegalArgumentException(
-                "the network " + values.name + " has no chart to change: use Cni.cilium, Cni.calico or Cni.chart"));
+        var before = chart.orElseThrow(() -> new IllegalArgumentException(
+                "the network " + name + " has no chart to change: use Cni.cilium, Cni.calico or Cni.chart"));
         var after = changed("chart", before, settings);
         Function<Chart, Object> source = it -> List.of(it.repository(), it.chart(), it.login(), it.ca());
         if (NetworkChart.named(this).isPresent() && !source.apply(before).equals(source.apply(after))) {
-            throw new IllegalArgumentException("the chart of " + values.name
+            throw new IllegalArgumentException("the chart of " + name
                     + " comes from its project or from the mirror of downloads: for another source, use Cni.chart");
         }
         var spelled = NetworkChart.named(this) // Calico's versions begin with a v
                 .map(project -> after.version(project.chart(after.version()).version()));
-        return with(v -> v.chart = Optional.of(spelled.orElse(after)));
+        return with(this, v -> v.chart = Optional.of(spelled.orElse(after)));
     }
 
     Cni withCharts(UnaryOperator<Chart> change) {
-        return values.chart.isPresent()
-                ? chart(change)
-                : with(v -> v.listed = ChartVersions.changed(values.listed, change));
+        return chart.isPresent() ? chart(change) : with(this, v -> v.listed = ChartVersions.changed(listed, change));
     }
 
     Cni withManifest(UnaryOperator<LateManifest> change) {
-        return with(v -> v.manifest = values.manifest.map(change))
-                .with(v -> v.listed = Manifests.changed(values.listed, change));
+        return with(this, v -> {
+            v.manifest = manifest.map(change);
+            v.listed = Manifests.changed(listed, change);
+        });
     }
 
     /** Sets the network of the pods in CIDR form. */
     public Cni podSubnet(String podSubnet) {
         Objects.requireNonNull(podSubnet, "podSubnet");
-        return with(v -> v.podSubnet = Ip.canonicalNetwork(podSubnet).strip());
+        return with(this, v -> v.podSubnet = Ip.canonicalNetwork(podSubnet).strip());
     }
 
     /** Sets the image of flannel, a full name with a tag. Only for {@link #flannel}. */
     public Cni image(String image) {
-        return with(v -> v.image = Optional.of(Given.word("image", image)));
+        return with(this, v -> v.image = Optional.of(Given.word("image", image)));
     }
 
     /**
@@ -254,22 +221,22 @@ public final class Cni extends Setting {
      * they no longer include flannel's.
      */
     public Cni pluginImage(String pluginImage) {
-        return with(v -> v.pluginImage = Optional.of(Given.word("pluginImage", pluginImage)));
+        return with(this, v -> v.pluginImage = Optional.of(Given.word("pluginImage", pluginImage)));
     }
 
     /** Sets flannel's backend: {@code vxlan} (the default) or {@code host-gw}. Only for {@link #flannel}. */
     public Cni backend(String backend) {
-        return with(v -> v.backend = Objects.requireNonNull(backend, "backend"));
+        return with(this, v -> v.backend = Objects.requireNonNull(backend, "backend"));
     }
 
     /** Sets the prefix length of each node's part of the pod network. */
     public Cni nodePrefix(int nodePrefix) {
-        return with(v -> v.nodePrefix = OptionalInt.of(nodePrefix));
+        return with(this, v -> v.nodePrefix = OptionalInt.of(nodePrefix));
     }
 
     /** Sets the MTU of pods, in bytes. Only for {@link #bridge}. Pods that run keep theirs until they are recreated. */
     public Cni mtu(int mtu) {
-        return with(v -> v.mtu = Optional.of(mtu));
+        return with(this, v -> v.mtu = Optional.of(mtu));
     }
 
     /**
@@ -277,93 +244,108 @@ public final class Cni extends Setting {
      * from Kubernetes 1.21 on. A new cluster with flannel has it by default. {@code false} removes it, with its rules.
      */
     public Cni enforcePolicies(boolean enforce) {
-        return with(v -> v.enforcePolicies = Optional.of(enforce));
+        return with(this, v -> v.enforcePolicies = Optional.of(enforce));
     }
 
     /** Whether kha installs a controller that enforces NetworkPolicies; empty if the cluster keeps what it was built with. */
     public Optional<Boolean> enforcePolicies() {
-        return values.enforcePolicies;
+        return enforcePolicies;
     }
 
     /** Sets the image of kube-router for {@link #enforcePolicies(boolean)}, a full name with a tag. */
     public Cni policyImage(String policyImage) {
-        return with(v -> v.policyImage = Optional.of(Given.word("policyImage", policyImage)));
+        return with(this, v -> v.policyImage = Optional.of(Given.word("policyImage", policyImage)));
     }
 
     /** The image of the controller that enforces NetworkPolicies; empty if none was set. */
     public Optional<String> policyImage() {
-        return values.policyImage;
+        return policyImage;
     }
 
     /** The MTU of pods on the bridge; empty for the default, the smallest of the nodes' interfaces. */
     public Optional<Integer> mtu() {
-        return values.mtu;
+        return mtu;
     }
 
     /** How the network was given: the name of the method that has made it, such as {@code flannel}, {@code cilium} or {@code install}. */
     public String name() {
-        return values.name;
+        return name;
     }
 
     /** The network's charts and listed manifests, in their order; empty for flannel, the bridge and one {@link #manifest()}. */
     public List<Addon> addons() {
-        return values.chart
-                .map(chart -> NetworkChart.named(this).isPresent() ? NetworkChart.charts(chart) : List.<Addon>of(chart))
-                .orElse(values.listed);
+        return chart.map(chart ->
+                        NetworkChart.named(this).isPresent() ? NetworkChart.charts(chart) : List.<Addon>of(chart))
+                .orElse(listed);
     }
 
     /** The kind of network. */
     public Kind kind() {
-        return values.kind;
+        return kind;
     }
 
     /** The network of the pods in CIDR form. */
     public String podSubnet() {
-        return values.podSubnet;
+        return podSubnet;
     }
 
     /** The prefix length of each node's part of the pod network. The default is 24, and 64 for IPv6. */
     public int nodePrefix() {
-        return values.effectivePrefix();
+        return nodePrefix.orElse(podSubnet.contains(":") ? 64 : 24);
     }
 
     /** The image of flannel; empty if none was set. */
     public Optional<String> image() {
-        return values.image;
+        return image;
     }
 
     /** The image of flannel's CNI plugin; empty if none was set. */
     public Optional<String> pluginImage() {
-        return values.pluginImage;
+        return pluginImage;
     }
 
     /** flannel's backend. The default is {@code vxlan}. */
     public String backend() {
-        return values.backend;
+        return backend;
     }
 
     /** The text of the manifest as it was given; empty if the network is not a manifest's. */
     public Optional<String> manifest() {
-        return values.manifest.map(LateManifest::text);
+        return manifest.map(LateManifest::text);
     }
 
     /** The chart of the network, without the values that kha adds for Cilium and Calico; empty if the network is not one chart's. */
     public Optional<Chart> chart() {
-        return values.chart;
+        return chart;
     }
 
     /** The file or the URL that the manifest was read from; empty if there is none. */
     public String manifestSource() {
-        return values.manifest.map(LateManifest::source).orElse("");
+        return manifest.map(LateManifest::source).orElse("");
     }
 
     /** Why a file could not be read; always empty in a {@link Cluster}. */
     public String trouble() {
-        return values.readError();
+        return readError();
+    }
+
+    @Override
+    void normalize() {
+        nodePrefix = OptionalInt.of(nodePrefix());
+    }
+
+    @Override
+    String readError() {
+        return manifest.map(LateManifest::trouble).orElse("");
+    }
+
+    @Override
+    ErrorCode readErrorCode() {
+        return manifest.map(it -> it.get().code()).orElse(ErrorCode.INVALID_DEFINITION);
     }
 
     @Override
     public String toString() {
-        return (values.name + " " + values.podSubnet).strip();
+        return (name + " " + podSubnet).strip();
     }
 }

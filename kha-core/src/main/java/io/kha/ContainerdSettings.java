@@ -1,13 +1,11 @@
 package io.kha;
 
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
  * Settings that kha writes into containerd's configuration, and takes out again when a definition drops them. Others belong into a drop-in: a
@@ -15,31 +13,20 @@ import java.util.function.Consumer;
  */
 @CheckReturnValue
 public final class ContainerdSettings extends Setting {
-    private final Values values;
+    private Optional<String> root = Optional.empty();
+    private Map<String, String> runtimes = Map.of();
+    private Optional<String> defaultRuntime = Optional.empty();
 
-    private static final class Values extends SettingValues<Values> {
-        Optional<String> root = Optional.empty();
-        Map<String, String> runtimes = Map.of();
-        Optional<String> defaultRuntime = Optional.empty();
-    }
-
-    private ContainerdSettings(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private ContainerdSettings with(Consumer<Values> change) {
-        return new ContainerdSettings(values.with(change));
-    }
+    private ContainerdSettings() {}
 
     /** Returns settings that change nothing. */
     public static ContainerdSettings asFound() {
-        return new ContainerdSettings(new Values());
+        return new ContainerdSettings();
     }
 
     /** Sets the directory of images and containers, in place of {@code /var/lib/containerd}. It cannot change while the host is a node. */
     public ContainerdSettings root(String folder) {
-        return with(v -> v.root = Optional.of(Given.word("root", folder)));
+        return with(this, v -> v.root = Optional.of(Given.word("root", folder)));
     }
 
     /**
@@ -48,7 +35,9 @@ public final class ContainerdSettings extends Setting {
      * Replaces what an earlier call has set; {@link #mergeRuntimes} keeps it.
      */
     public ContainerdSettings runtimes(Map<String, String> runtimes) {
-        return with(v -> v.runtimes = Collections.unmodifiableMap(new TreeMap<>(Given.strings("runtimes", runtimes))));
+        return with(
+                this,
+                v -> v.runtimes = Collections.unmodifiableMap(new TreeMap<>(Given.strings("runtimes", runtimes))));
     }
 
     /** Sets these runtimes, and keeps the others. */
@@ -58,38 +47,38 @@ public final class ContainerdSettings extends Setting {
 
     /** Sets the runtime of pods without a RuntimeClass: one of {@link #runtimes()}, or {@code runc}. Pods that run keep theirs. */
     public ContainerdSettings defaultRuntime(String name) {
-        return with(v -> v.defaultRuntime = Optional.of(Given.word("defaultRuntime", name)));
+        return with(this, v -> v.defaultRuntime = Optional.of(Given.word("defaultRuntime", name)));
     }
 
     /** These settings with those of a pool on top. */
     ContainerdSettings under(ContainerdSettings pool) {
-        var both = new TreeMap<>(values.runtimes);
+        var both = new TreeMap<>(runtimes);
         both.putAll(pool.runtimes());
-        return with(v -> {
-            v.root = pool.root().or(() -> values.root);
+        return with(this, v -> {
+            v.root = pool.root().or(() -> root);
             v.runtimes = Collections.unmodifiableMap(both);
-            v.defaultRuntime = pool.defaultRuntime().or(() -> values.defaultRuntime);
+            v.defaultRuntime = pool.defaultRuntime().or(() -> defaultRuntime);
         });
     }
 
     /** The directory of images and containers; empty for the host's own. */
     public Optional<String> root() {
-        return values.root;
+        return root;
     }
 
     /** The further runtimes by their names. The default is none. */
     public Map<String, String> runtimes() {
-        return values.runtimes;
+        return runtimes;
     }
 
     /** The runtime of pods without a RuntimeClass; empty for the host's own. */
     public Optional<String> defaultRuntime() {
-        return values.defaultRuntime;
+        return defaultRuntime;
     }
 
     @Override
     public String toString() {
-        return "containerd with " + values.root.orElse("the default data directory") + " and the further runtimes "
-                + values.runtimes.keySet();
+        return "containerd with " + root.orElse("the default data directory") + " and the further runtimes "
+                + runtimes.keySet();
     }
 }

@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.util.Collections;
@@ -9,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
  * Settings of CoreDNS, the cluster's DNS. What is set here wins over changes made in the cluster. What is taken out again goes back to its
@@ -18,35 +16,23 @@ import java.util.function.Consumer;
  */
 @CheckReturnValue
 public final class Dns extends Setting {
-    private static final Dns DEFAULTS = new Dns(new Values());
 
-    private final Values values;
+    private Optional<Integer> replicas = Optional.empty();
+    private Map<String, String> requests = Map.of();
+    private Map<String, String> limits = Map.of();
+    private List<String> upstream = List.of();
+    private Map<String, List<String>> zones = Map.of();
 
-    private static final class Values extends SettingValues<Values> {
-        Optional<Integer> replicas = Optional.empty();
-        Map<String, String> requests = Map.of();
-        Map<String, String> limits = Map.of();
-        List<String> upstream = List.of();
-        Map<String, List<String>> zones = Map.of();
-    }
-
-    private Dns(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private Dns with(Consumer<Values> change) {
-        return new Dns(values.with(change));
-    }
+    private Dns() {}
 
     /** No settings: CoreDNS stays as it is. */
     public static Dns defaults() {
-        return DEFAULTS;
+        return new Dns();
     }
 
     /** Sets the number of pods. The default is 2. */
     public Dns replicas(int pods) {
-        return with(v -> v.replicas = Optional.of(pods));
+        return with(this, v -> v.replicas = Optional.of(pods));
     }
 
     /**
@@ -54,7 +40,7 @@ public final class Dns extends Setting {
      * Replaces what an earlier call has set; {@link #mergeRequests} keeps it.
      */
     public Dns requests(Map<String, String> quantities) {
-        return with(v -> v.requests = sorted(Given.strings("requests", quantities)));
+        return with(this, v -> v.requests = sorted(Given.strings("requests", quantities)));
     }
 
     /** Sets these requests, and keeps the others. */
@@ -67,7 +53,7 @@ public final class Dns extends Setting {
      * Replaces what an earlier call has set; {@link #mergeLimits} keeps it.
      */
     public Dns limits(Map<String, String> quantities) {
-        return with(v -> v.limits = sorted(Given.strings("limits", quantities)));
+        return with(this, v -> v.limits = sorted(Given.strings("limits", quantities)));
     }
 
     /** Sets these limits, and keeps the others. */
@@ -81,16 +67,16 @@ public final class Dns extends Setting {
      * @param servers addresses, with a port unless that is 53: {@code 10.0.0.2}, {@code 10.0.0.2:5353}, {@code [fd00::2]:5353}
      */
     public Dns upstream(String... servers) {
-        return with(v -> v.upstream = Given.names("upstream", List.of(servers)));
+        return with(this, v -> v.upstream = Given.names("upstream", List.of(servers)));
     }
 
     /** Adds a zone, such as {@code corp.example}, whose names are asked of these servers instead of the {@link #upstream(String...) upstream} ones. */
     public Dns zone(String name, String... servers) {
-        var all = new TreeMap<>(values.zones);
+        var all = new TreeMap<>(zones);
         all.put(
                 Given.word("zone", name).toLowerCase(Locale.ROOT).replaceFirst("(?<=[^.])\\.$", ""),
                 Given.names("servers", List.of(servers)));
-        return with(v -> v.zones = sorted(all));
+        return with(this, v -> v.zones = sorted(all));
     }
 
     private static <T> Map<String, T> sorted(Map<String, T> values) {
@@ -99,34 +85,34 @@ public final class Dns extends Setting {
 
     /** The number of pods; empty if it is not set. */
     public Optional<Integer> replicas() {
-        return values.replicas;
+        return replicas;
     }
 
     /** The requests that are set, by the names of their resources. */
     public Map<String, String> requests() {
-        return values.requests;
+        return requests;
     }
 
     /** The limits that are set, by the names of their resources. */
     public Map<String, String> limits() {
-        return values.limits;
+        return limits;
     }
 
     /** The name servers for names outside the cluster; none if they are not set. */
     public List<String> upstream() {
-        return values.upstream;
+        return upstream;
     }
 
     /** The servers of further zones, by the zones' names. */
     public Map<String, List<String>> zones() {
-        return values.zones;
+        return zones;
     }
 
     @Override
     public String toString() {
         return "CoreDNS"
-                + values.replicas.map(pods -> " with " + pods + " pods").orElse("")
-                + (values.upstream.isEmpty() ? "" : ", upstream " + values.upstream)
-                + (values.zones.isEmpty() ? "" : ", zones " + values.zones.keySet());
+                + replicas.map(pods -> " with " + pods + " pods").orElse("")
+                + (upstream.isEmpty() ? "" : ", upstream " + upstream)
+                + (zones.isEmpty() ? "" : ", zones " + zones.keySet());
     }
 }

@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.net.URI;
@@ -9,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * How the machine that runs kha downloads the binaries that a definition names no source for: Kubernetes, etcd, the CNI plugins, crictl,
@@ -18,33 +16,21 @@ import java.util.function.Consumer;
  */
 @CheckReturnValue
 public final class Downloads extends Setting {
-    private static final Downloads DEFAULTS = new Downloads(new Values());
 
-    private final Values values;
+    private Optional<String> mirror = Optional.empty();
+    private Map<String, String> sites = Map.of();
+    private Optional<String> user = Optional.empty();
+    private Optional<Secret> password = Optional.empty();
+    private Optional<HttpProxy> proxy = Optional.empty();
+    private Map<String, String> versions = Map.of();
+    private Map<String, String> digests = Map.of();
+    private Optional<Path> bundle = Optional.empty();
 
-    private static final class Values extends SettingValues<Values> {
-        Optional<String> mirror = Optional.empty();
-        Map<String, String> sites = Map.of();
-        Optional<String> user = Optional.empty();
-        Optional<Secret> password = Optional.empty();
-        Optional<HttpProxy> proxy = Optional.empty();
-        Map<String, String> versions = Map.of();
-        Map<String, String> digests = Map.of();
-        Optional<Path> bundle = Optional.empty();
-    }
-
-    private Downloads(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private Downloads with(Consumer<Values> change) {
-        return new Downloads(values.with(change));
-    }
+    private Downloads() {}
 
     /** Downloads from the projects' own sites, without a proxy. */
     public static Downloads defaults() {
-        return DEFAULTS;
+        return new Downloads();
     }
 
     /** Sets a mirror that has a directory for each site: {@code MIRROR/dl.k8s.io/release/..}, {@code MIRROR/github.com/etcd-io/..}, {@code MIRROR/get.helm.sh/..}. */
@@ -54,7 +40,7 @@ public final class Downloads extends Setting {
 
     /** The same as {@link #mirror(URI)}. */
     public Downloads mirror(String address) {
-        return with(v -> v.mirror = Optional.of(Given.path("mirror", address)));
+        return with(this, v -> v.mirror = Optional.of(Given.path("mirror", address)));
     }
 
     /**
@@ -65,22 +51,22 @@ public final class Downloads extends Setting {
      */
     public Downloads site(String site, String address) {
         var name = Given.word("site", site).toLowerCase(Locale.ROOT);
-        return with(v -> v.sites = Given.plus(v.sites, name, Given.path("address", address)));
+        return with(this, v -> v.sites = Given.plus(v.sites, name, Given.path("address", address)));
     }
 
     /** Sets the user for basic authentication at the mirrors. The projects' own sites never get the credentials. */
     public Downloads user(String user) {
-        return with(v -> v.user = Optional.of(Given.word("user", user)));
+        return with(this, v -> v.user = Optional.of(Given.word("user", user)));
     }
 
     /** Sets the user's password or access token. */
     public Downloads password(Secret password) {
-        return with(v -> v.password = Optional.of(Objects.requireNonNull(password, "password")));
+        return with(this, v -> v.password = Optional.of(Objects.requireNonNull(password, "password")));
     }
 
     /** Sets the proxy of the machine that runs kha, also for manifests from URLs. That of the hosts is {@link OperatingSystem#proxy(HttpProxy)}. */
     public Downloads proxy(HttpProxy proxy) {
-        return with(v -> v.proxy = Optional.of(Objects.requireNonNull(proxy, "proxy")));
+        return with(this, v -> v.proxy = Optional.of(Objects.requireNonNull(proxy, "proxy")));
     }
 
     /**
@@ -92,7 +78,7 @@ public final class Downloads extends Setting {
     public Downloads version(String component, String version) {
         var name = Given.word("component", component).toLowerCase(Locale.ROOT);
         var plain = Given.word("version", version).replaceFirst("^v(?=\\d)", "");
-        return with(v -> v.versions = Given.plus(v.versions, name, plain));
+        return with(this, v -> v.versions = Given.plus(v.versions, name, plain));
     }
 
     /**
@@ -104,7 +90,7 @@ public final class Downloads extends Setting {
     public Downloads digest(String file, String sha256) {
         var name = Given.word("file", file).replaceFirst("^https://", "");
         var plain = Given.word("sha256", sha256).toLowerCase(Locale.ROOT).replaceFirst("^sha256:", "");
-        return with(v -> v.digests = Given.plus(v.digests, name, plain));
+        return with(this, v -> v.digests = Given.plus(v.digests, name, plain));
     }
 
     /**
@@ -112,47 +98,47 @@ public final class Downloads extends Setting {
      * plans and applies, so the same definition can write it.
      */
     public Downloads bundle(Path file) {
-        return with(v -> v.bundle = Optional.of(Objects.requireNonNull(file, "bundle")));
+        return with(this, v -> v.bundle = Optional.of(Objects.requireNonNull(file, "bundle")));
     }
 
     /** The mirror of all sites; empty if none is set. */
     public Optional<String> mirror() {
-        return values.mirror;
+        return mirror;
     }
 
     /** The mirrors of single sites, by site. */
     public Map<String, String> sites() {
-        return values.sites;
+        return sites;
     }
 
     /** The user at the mirrors; empty if they ask for none. */
     public Optional<String> user() {
-        return values.user;
+        return user;
     }
 
     /** The password at the mirrors; empty if they ask for none. */
     public Optional<Secret> password() {
-        return values.password;
+        return password;
     }
 
     /** The proxy of the machine that runs kha; empty if none is set. */
     public Optional<HttpProxy> proxy() {
-        return values.proxy;
+        return proxy;
     }
 
     /** The versions that are set, by component. */
     public Map<String, String> versions() {
-        return values.versions;
+        return versions;
     }
 
     /** The digests that are set, by file. */
     public Map<String, String> digests() {
-        return values.digests;
+        return digests;
     }
 
     /** The bundle that takes the place of all sites; empty if none is set. */
     public Optional<Path> bundle() {
-        return values.bundle;
+        return bundle;
     }
 
     @Override

@@ -24,12 +24,12 @@ public sealed interface Endpoint permits Vip, NodeProxy, ExistingEndpoint {
      * @param change changes the default settings, for example {@code vip -> vip.port(6444)}
      */
     static Vip vip(String address, UnaryOperator<Vip> change) {
-        return change.apply(vip(address));
+        return Setting.changed("vip", vip(address), change);
     }
 
     /** Returns a proxy on every node, which kha manages. It needs no address that moves, so it works in clouds and routed networks. */
     static NodeProxy nodeProxy() {
-        return NodeProxy.DEFAULT;
+        return new NodeProxy();
     }
 
     /**

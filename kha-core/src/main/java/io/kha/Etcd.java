@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.transport.Engine;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -30,33 +28,22 @@ public final class Etcd extends Setting {
         UNIT
     }
 
-    private final Values values;
+    private Optional<ExistingEtcd> existing = Optional.empty();
+    private boolean stacked;
+    private List<Host> members = List.of();
+    private Mode mode = Mode.AUTO;
+    private Optional<String> image = Optional.empty();
+    private Optional<Path> programs = Optional.empty();
+    private String dataDir = "/var/lib/etcd";
+    private int clientPort = 2379;
+    private int peerPort = 2380;
+    private Map<String, String> extraArgs = Map.of();
 
-    private static final class Values extends SettingValues<Values> {
-        Optional<ExistingEtcd> existing = Optional.empty();
-        boolean stacked;
-        List<Host> members = List.of();
-        Mode mode = Mode.AUTO;
-        Optional<String> image = Optional.empty();
-        Optional<Path> programs = Optional.empty();
-        String dataDir = "/var/lib/etcd";
-        int clientPort = 2379;
-        int peerPort = 2380;
-        Map<String, String> extraArgs = Map.of();
-    }
-
-    private Etcd(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private Etcd with(Consumer<Values> change) {
-        return new Etcd(values.with(change));
-    }
+    private Etcd() {}
 
     /** Runs an etcd member on every master. The default. */
     public static Etcd external() {
-        return new Etcd(new Values());
+        return new Etcd();
     }
 
     /**
@@ -64,7 +51,7 @@ public final class Etcd extends Setting {
      * Of the other settings only {@link #dataDir(String)} and {@link #extraArgs(Map)} apply.
      */
     public static Etcd stacked() {
-        return external().with(v -> v.stacked = true);
+        return with(external(), v -> v.stacked = true);
     }
 
     /**
@@ -72,7 +59,7 @@ public final class Etcd extends Setting {
      * settings apply. Its members, backups and certificates stay its owner's work.
      */
     public static Etcd existing(UnaryOperator<ExistingEtcd> settings) {
-        return external().with(v -> v.existing = Optional.of(changed("existing", ExistingEtcd.DEFAULTS, settings)));
+        return with(external(), v -> v.existing = Optional.of(changed("existing", new ExistingEtcd(), settings)));
     }
 
     /** Runs etcd members on the hosts with these addresses, which can be masters, workers or separate hosts. */
@@ -99,17 +86,17 @@ public final class Etcd extends Setting {
 
     /** Sets the hosts that run etcd members. */
     public Etcd members(Collection<Host> members) {
-        return with(v -> v.members = Given.list("members", members));
+        return with(this, v -> v.members = Given.list("members", members));
     }
 
     /** Runs members in Docker containers. */
     public Etcd container() {
-        return with(v -> v.mode = Mode.CONTAINER);
+        return with(this, v -> v.mode = Mode.CONTAINER);
     }
 
     /** Runs members as systemd units. */
     public Etcd unit() {
-        return with(v -> v.mode = Mode.UNIT);
+        return with(this, v -> v.mode = Mode.UNIT);
     }
 
     /**
@@ -117,7 +104,7 @@ public final class Etcd extends Setting {
      * shows the same or the next minor version: etcd cannot start on data of any other version.
      */
     public Etcd image(String image) {
-        return with(v -> v.image = Optional.of(Given.word("image", image)));
+        return with(this, v -> v.image = Optional.of(Given.word("image", image)));
     }
 
     /**
@@ -128,7 +115,7 @@ public final class Etcd extends Setting {
      * <p>Existing members get other binaries one after the other. A plan refuses a version that cannot use their data.
      */
     public Etcd programs(Path folder) {
-        return with(v -> v.programs = Optional.of(Objects.requireNonNull(folder, "folder")));
+        return with(this, v -> v.programs = Optional.of(Objects.requireNonNull(folder, "folder")));
     }
 
     /**
@@ -136,17 +123,17 @@ public final class Etcd extends Setting {
      * {@code /var/lib/etcd}, unless called with {@code --skip-phases=remove-etcd-member}.
      */
     public Etcd dataDir(String dataDir) {
-        return with(v -> v.dataDir = Given.path("dataDir", dataDir));
+        return with(this, v -> v.dataDir = Given.path("dataDir", dataDir));
     }
 
     /** Sets the port for clients. The default is 2379. */
     public Etcd clientPort(int clientPort) {
-        return with(v -> v.clientPort = clientPort);
+        return with(this, v -> v.clientPort = clientPort);
     }
 
     /** Sets the port for other members. The default is 2380. */
     public Etcd peerPort(int peerPort) {
-        return with(v -> v.peerPort = peerPort);
+        return with(this, v -> v.peerPort = peerPort);
     }
 
     /**
@@ -156,7 +143,7 @@ public final class Etcd extends Setting {
      * Replaces what an earlier call has set; {@link #mergeExtraArgs} keeps it.
      */
     public Etcd extraArgs(Map<String, String> extraArgs) {
-        return with(v -> v.extraArgs = Given.strings("extraArgs", extraArgs));
+        return with(this, v -> v.extraArgs = Given.strings("extraArgs", extraArgs));
     }
 
     /** Sets these flags of etcd, and keeps the others. */
@@ -166,41 +153,38 @@ public final class Etcd extends Setting {
 
     /** The hosts that were set as members; empty if etcd runs on the masters. See {@link Cluster#etcdMembers()}. */
     public List<Host> members() {
-        return values.members;
+        return members;
     }
 
     /** Whether kubeadm runs the members, see {@link #stacked()}. */
     public boolean isStacked() {
-        return values.stacked;
+        return stacked;
     }
 
     /** The etcd that kha does not run; empty if kha or kubeadm runs the members. */
     public Optional<ExistingEtcd> existing() {
-        return values.existing;
+        return existing;
     }
 
     /** How members run, unless they are stacked. */
     public Mode mode() {
-        return values.mode;
+        return mode;
     }
 
     /** The directory with etcd's binaries; empty if none was set. */
     public Optional<Path> programs() {
-        return values.programs;
+        return programs;
     }
 
     /** Returns whether members run in containers if this is the cluster's runtime. */
     public boolean containers(ContainerRuntime runtime) {
-        return values.mode == Mode.CONTAINER
-                || (values.mode == Mode.AUTO
-                        && !values.stacked
-                        && values.existing.isEmpty()
-                        && runtime.engine() == Engine.DOCKER);
+        return mode == Mode.CONTAINER
+                || (mode == Mode.AUTO && !stacked && existing.isEmpty() && runtime.engine() == Engine.DOCKER);
     }
 
     /** The image of members in containers; empty if none was set. */
     public Optional<String> image() {
-        return values.image;
+        return image;
     }
 
     /**
@@ -208,32 +192,32 @@ public final class Etcd extends Setting {
      * version. If no image was set, existing members keep their patch release.
      */
     public String image(Version kubernetes) {
-        return values.image.orElse("quay.io/coreos/etcd:" + (kubernetes.atLeast(1, 22) ? "v3.5.36" : "v3.4.37"));
+        return image.orElse("quay.io/coreos/etcd:" + (kubernetes.atLeast(1, 22) ? "v3.5.36" : "v3.4.37"));
     }
 
     /** The directory for the members' data. The default is {@code /var/lib/etcd}. */
     public String dataDir() {
-        return values.dataDir;
+        return dataDir;
     }
 
     /** The port for clients. The default is 2379. */
     public int clientPort() {
-        return values.clientPort;
+        return clientPort;
     }
 
     /** The port for other members. The default is 2380. */
     public int peerPort() {
-        return values.peerPort;
+        return peerPort;
     }
 
     /** Further flags of etcd. The default is none. */
     public Map<String, String> extraArgs() {
-        return values.extraArgs;
+        return extraArgs;
     }
 
     @Override
     public String toString() {
-        return values.existing.map(ExistingEtcd::toString).orElse(values.stacked ? "stacked" : "external")
-                + (values.members.isEmpty() ? "" : " " + values.members);
+        return existing.map(ExistingEtcd::toString).orElse(stacked ? "stacked" : "external")
+                + (members.isEmpty() ? "" : " " + members);
     }
 }

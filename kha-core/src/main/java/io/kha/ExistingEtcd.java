@@ -3,8 +3,6 @@ package io.kha;
 import io.kha.internal.pki.DerText;
 import io.kha.internal.pki.PemText;
 import io.kha.internal.userfiles.GivenFile;
-import io.kha.internal.userfiles.ReadErrors;
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
@@ -12,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * An etcd that kha does not run, and the masters' way to it; see {@link Etcd#existing(java.util.function.UnaryOperator)}. Immutable: every
@@ -22,23 +19,14 @@ import java.util.function.Consumer;
 public final class ExistingEtcd extends Setting {
     private static final String FOLDER = "/etc/kubernetes/pki/existing-etcd/";
 
-    static final ExistingEtcd DEFAULTS = new ExistingEtcd(new Values());
+    private List<String> endpoints = List.of();
+    private Optional<Credentials> credentials = Optional.empty();
+    private String caFile = FOLDER + "ca.crt";
+    private String certFile = FOLDER + "client.crt";
+    private String keyFile = FOLDER + "client.key";
+    private String readError = "";
 
-    private final Values values;
-
-    private static final class Values extends SettingValues<Values> {
-        List<String> endpoints = List.of();
-        Optional<Credentials> credentials = Optional.empty();
-        String caFile = FOLDER + "ca.crt";
-        String certFile = FOLDER + "client.crt";
-        String keyFile = FOLDER + "client.key";
-        String readError = "";
-
-        @Override
-        public String readError() {
-            return readError;
-        }
-    }
+    ExistingEtcd() {}
 
     /**
      * What the API servers need to connect, in PEM form.
@@ -60,19 +48,10 @@ public final class ExistingEtcd extends Setting {
         }
     }
 
-    private ExistingEtcd(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private ExistingEtcd with(Consumer<Values> change) {
-        return new ExistingEtcd(values.with(change));
-    }
-
     /** Sets the members' URLs for clients, such as {@code https://10.0.0.21:2379}. */
     public ExistingEtcd endpoints(String... urls) {
         var given = Given.list("endpoints", urls);
-        return with(v -> v.endpoints = given.stream().map(String::strip).toList());
+        return with(this, v -> v.endpoints = given.stream().map(String::strip).toList());
     }
 
     /**
@@ -82,13 +61,13 @@ public final class ExistingEtcd extends Setting {
     public ExistingEtcd credentials(Path authority, Path certificate, Path key) {
         var ca = GivenFile.read(Objects.requireNonNull(authority, "authority"));
         var client = Authority.of(certificate, key);
-        return credentials(GivenText.of(DerText.pem(ca.bytes())), client.certificate(), client.key())
-                .with(v -> v.readError = ca.trouble().isEmpty() ? ReadErrors.of(client) : ca.trouble());
+        var given = credentials(GivenText.of(DerText.pem(ca.bytes())), client.certificate(), client.key());
+        return with(given, v -> v.readError = ca.trouble().isEmpty() ? client.readError() : ca.trouble());
     }
 
     /** Sets the same as texts in PEM form. */
     public ExistingEtcd credentials(String authority, String certificate, Secret key) {
-        return with(v -> {
+        return with(this, v -> {
             v.credentials = Optional.of(new Credentials(authority, certificate, key));
             v.readError = "";
         });
@@ -96,46 +75,51 @@ public final class ExistingEtcd extends Setting {
 
     /** Sets where the masters have etcd's CA. The default is {@code /etc/kubernetes/pki/existing-etcd/ca.crt}. */
     public ExistingEtcd caFile(String path) {
-        return with(v -> v.caFile = Given.path("caFile", path));
+        return with(this, v -> v.caFile = Given.path("caFile", path));
     }
 
     /** Sets where the masters have the client's certificate. The default is {@code client.crt} in the same directory. */
     public ExistingEtcd certFile(String path) {
-        return with(v -> v.certFile = Given.path("certFile", path));
+        return with(this, v -> v.certFile = Given.path("certFile", path));
     }
 
     /** Sets where the masters have the client's key. The default is {@code client.key} in the same directory. */
     public ExistingEtcd keyFile(String path) {
-        return with(v -> v.keyFile = Given.path("keyFile", path));
+        return with(this, v -> v.keyFile = Given.path("keyFile", path));
     }
 
     /** The members' URLs for clients. */
     public List<String> endpoints() {
-        return values.endpoints;
+        return endpoints;
     }
 
     /** What kha sends to the masters; empty if they have the files already. */
     public Optional<Credentials> credentials() {
-        return values.credentials;
+        return credentials;
     }
 
     /** Where the masters have etcd's CA. */
     public String caFile() {
-        return values.caFile;
+        return caFile;
     }
 
     /** Where the masters have the client's certificate. */
     public String certFile() {
-        return values.certFile;
+        return certFile;
     }
 
     /** Where the masters have the client's key. */
     public String keyFile() {
-        return values.keyFile;
+        return keyFile;
+    }
+
+    @Override
+    String readError() {
+        return readError;
     }
 
     @Override
     public String toString() {
-        return "existing " + values.endpoints;
+        return "existing " + endpoints;
     }
 }

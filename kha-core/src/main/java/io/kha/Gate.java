@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.model.GateJob;
 import io.kha.internal.userfiles.GivenManifest;
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.Shown;
@@ -10,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Something that has to pass {@link Maintenance#beforeDrain(Gate...) before a node is drained} or {@link Maintenance#afterReturn(Gate...)
@@ -36,41 +34,22 @@ public final class Gate extends Setting {
         void check(Host node) throws Exception;
     }
 
-    private final Values values;
+    private Kind kind = Kind.PAUSE;
+    private GivenManifest given = new GivenManifest("", "", "");
+    private transient Optional<Code> code = Optional.empty();
+    private Duration timeout = Duration.ofMinutes(10);
 
-    private static final class Values extends SettingValues<Values> {
-        Kind kind = Kind.PAUSE;
-        GivenManifest given = new GivenManifest("", "", "");
-        Optional<Code> code = Optional.empty();
-        Duration timeout = Duration.ofMinutes(10);
-
-        @Override
-        protected void normalize() {
-            given = new GivenManifest("", given.text(), "");
-            code = Optional.empty();
-        }
-
-        @Override
-        public String readError() {
-            return given.trouble();
-        }
-    }
-
-    private Gate(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private Gate with(Consumer<Values> change) {
-        return new Gate(values.with(change));
-    }
+    private Gate() {}
 
     private static Gate of(Kind kind, String text) {
         return of(kind, new GivenManifest("", Objects.requireNonNull(text, "text"), ""));
     }
 
     private static Gate of(Kind kind, GivenManifest given) {
-        return new Gate(new Values()).with(v -> v.kind = kind).with(v -> v.given = given);
+        return with(new Gate(), v -> {
+            v.kind = kind;
+            v.given = given;
+        });
     }
 
     /** Passes when bash, as root on the node, ends this text with status 0. It gets {@code KHA_NODE}, {@code KHA_ROLE} and {@code KHA_POOL}. */
@@ -90,7 +69,7 @@ public final class Gate extends Setting {
 
     /** Passes when the code returns. Plans and written definitions have only the name, and {@code equals} ignores the code. */
     public static Gate code(String name, Code code) {
-        return of(Kind.CODE, name).with(v -> v.code = Optional.of(Objects.requireNonNull(code, "code")));
+        return with(of(Kind.CODE, name), v -> v.code = Optional.of(Objects.requireNonNull(code, "code")));
     }
 
     /** What a written definition has of a gate in Java. A plan that would have to run it is refused. */
@@ -105,43 +84,53 @@ public final class Gate extends Setting {
 
     /** Sets for how long the gate is tried on each node. The default is ten minutes. A call of {@link Code} is not interrupted. */
     public Gate timeout(Duration time) {
-        return with(v -> v.timeout = Objects.requireNonNull(time, "timeout"));
+        return with(this, v -> v.timeout = Objects.requireNonNull(time, "timeout"));
     }
 
     /** For how long the gate is tried on each node. */
     public Duration timeout() {
-        return values.timeout;
+        return timeout;
     }
 
     /** What the gate does. */
     public Kind kind() {
-        return values.kind;
+        return kind;
     }
 
     /** The command, the Job's manifest or the code's name; empty for a pause. */
     public String text() {
-        return values.given.text();
+        return given.text();
     }
 
     /** The file of the Job's manifest; empty if there is none. */
     public String source() {
-        return values.given.source();
+        return given.source();
     }
 
     /** The code of a gate in Java. */
     public Optional<Code> code() {
-        return values.code;
+        return code;
+    }
+
+    @Override
+    void normalize() {
+        given = new GivenManifest("", given.text(), "");
+    }
+
+    @Override
+    String readError() {
+        return given.trouble();
     }
 
     @Override
     public String toString() {
-        return switch (values.kind) {
+        return switch (kind) {
             case COMMAND ->
                 "the command `"
                         + Shown.visible(SecretRule.masked(text().strip()).replace("\n", "\\n")) + "`";
             case JOB -> "the Job " + GateJob.of(this).title();
             case CODE -> "the code " + Shown.quoted(text());
-            case PAUSE -> "a pause of " + values.timeout.toSeconds() + " s";
+            case PAUSE -> "a pause of " + timeout.toSeconds() + " s";
         };
     }
 }

@@ -1,10 +1,8 @@
 package io.kha;
 
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Makes a cluster pass the automated checks of the CIS Kubernetes benchmark. Immutable: every setter returns a new value. Values are
@@ -12,23 +10,11 @@ import java.util.function.Consumer;
  */
 @CheckReturnValue
 public final class Hardening extends Setting {
-    private static final Hardening CIS = new Hardening(new Values());
 
-    private final Values values;
+    private String podSecurity = "baseline";
+    private List<String> exempt = List.of();
 
-    private static final class Values extends SettingValues<Values> {
-        String podSecurity = "baseline";
-        List<String> exempt = List.of();
-    }
-
-    private Hardening(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private Hardening with(Consumer<Values> change) {
-        return new Hardening(values.with(change));
-    }
+    private Hardening() {}
 
     /**
      * Sets the benchmark's flags and file modes, keeps an audit log, enforces a pod security standard, gives kubelets serving certificates,
@@ -36,7 +22,7 @@ public final class Hardening extends Setting {
      * the {@linkplain Cluster#warnings() warnings} if it fails a check.
      */
     public static Hardening cis() {
-        return CIS;
+        return new Hardening();
     }
 
     /**
@@ -45,7 +31,7 @@ public final class Hardening extends Setting {
      * @param level {@code baseline}, which is the default, {@code restricted} or {@code privileged}
      */
     public Hardening podSecurity(String level) {
-        return with(v -> v.podSecurity = Given.word("podSecurity", level));
+        return with(this, v -> v.podSecurity = Given.word("podSecurity", level));
     }
 
     /**
@@ -53,17 +39,17 @@ public final class Hardening extends Setting {
      * namespaces of the pod network and of the cloud controller manager.
      */
     public Hardening exempt(String... namespaces) {
-        return with(v -> v.exempt = Given.list("exempt", namespaces));
+        return with(this, v -> v.exempt = Given.list("exempt", namespaces));
     }
 
     /** The pod security standard. The default is {@code baseline}. */
     public String podSecurity() {
-        return values.podSecurity;
+        return podSecurity;
     }
 
     /** The further exempt namespaces, in the order given. The default is none. */
     public List<String> exempt() {
-        return values.exempt;
+        return exempt;
     }
 
     @Override

@@ -1,13 +1,11 @@
 package io.kha;
 
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The HTTP proxy through which hosts fetch packages and images. Immutable: every setter returns a new value. Values are checked when a
@@ -15,37 +13,26 @@ import java.util.function.Consumer;
  */
 @CheckReturnValue
 public final class HttpProxy extends Setting {
-    private final Values values;
+    private String url = "";
+    private Optional<String> user = Optional.empty();
+    private Optional<Secret> password = Optional.empty();
+    private List<String> noProxy = List.of();
 
-    private static final class Values extends SettingValues<Values> {
-        String url = "";
-        Optional<String> user = Optional.empty();
-        Optional<Secret> password = Optional.empty();
-        List<String> noProxy = List.of();
-    }
-
-    private HttpProxy(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private HttpProxy with(Consumer<Values> change) {
-        return new HttpProxy(values.with(change));
-    }
+    private HttpProxy() {}
 
     /** Returns a proxy for both http and https, such as {@code http://proxy.example.org:3128}. */
     public static HttpProxy at(String url) {
-        return new HttpProxy(new Values()).with(v -> v.url = Given.path("url", url));
+        return with(new HttpProxy(), v -> v.url = Given.path("url", url));
     }
 
     /** Sets the user for basic authentication. */
     public HttpProxy user(String user) {
-        return with(v -> v.user = Optional.of(Given.word("user", user)));
+        return with(this, v -> v.user = Optional.of(Given.word("user", user)));
     }
 
     /** Sets the user's password, as it is typed: kha does the escaping. */
     public HttpProxy password(Secret password) {
-        return with(v -> v.password = Optional.of(Objects.requireNonNull(password, "password")));
+        return with(this, v -> v.password = Optional.of(Objects.requireNonNull(password, "password")));
     }
 
     /**
@@ -54,33 +41,33 @@ public final class HttpProxy extends Setting {
      */
     public HttpProxy noProxy(String... names) {
         Objects.requireNonNull(names, "noProxy");
-        return with(v -> v.noProxy = Given.names("noProxy", Arrays.asList(names)));
+        return with(this, v -> v.noProxy = Given.names("noProxy", Arrays.asList(names)));
     }
 
     /** The address of the proxy. */
     public String url() {
-        return values.url;
+        return url;
     }
 
     /** The user; empty if the proxy asks for none. */
     public Optional<String> user() {
-        return values.user;
+        return user;
     }
 
     /** The password; empty if the proxy asks for none. */
     public Optional<Secret> password() {
-        return values.password;
+        return password;
     }
 
     /** What hosts reach without the proxy, besides the cluster itself. */
     public List<String> noProxy() {
-        return values.noProxy;
+        return noProxy;
     }
 
     @Override
     public String toString() {
         // a URL that was not checked yet may have a password
-        return "proxy " + values.url.substring(values.url.lastIndexOf('@') + 1)
-                + values.user.map(" as "::concat).orElse("");
+        return "proxy " + url.substring(url.lastIndexOf('@') + 1)
+                + user.map(" as "::concat).orElse("");
     }
 }

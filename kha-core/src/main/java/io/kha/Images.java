@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.nio.file.Path;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
  * The source of the container images. Hosts pull images, unless {@link #archives} contain them. Immutable: every setter returns a new
@@ -20,27 +18,16 @@ import java.util.function.Consumer;
  */
 @CheckReturnValue
 public final class Images extends Setting {
-    private final Values values;
+    private Optional<String> repository = Optional.empty();
+    private List<Path> archives = List.of();
+    private Map<String, List<String>> mirrors = Map.of();
+    private Map<String, RegistryLogin> logins = Map.of();
 
-    private static final class Values extends SettingValues<Values> {
-        Optional<String> repository = Optional.empty();
-        List<Path> archives = List.of();
-        Map<String, List<String>> mirrors = Map.of();
-        Map<String, RegistryLogin> logins = Map.of();
-    }
-
-    private Images(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private Images with(Consumer<Values> change) {
-        return new Images(values.with(change));
-    }
+    private Images() {}
 
     /** Pulls all images, Kubernetes' own from kubeadm's default repository. The default. */
     public static Images pulled() {
-        return new Images(new Values());
+        return new Images();
     }
 
     /**
@@ -50,7 +37,7 @@ public final class Images extends Setting {
      * Cni#pluginImage}, {@link Etcd#image(String)}, {@link Nginx#image(String)}.
      */
     public Images repository(String repository) {
-        return with(v -> v.repository = Optional.of(Given.path("repository", repository)));
+        return with(this, v -> v.repository = Optional.of(Given.path("repository", repository)));
     }
 
     /**
@@ -59,7 +46,7 @@ public final class Images extends Setting {
      * cluster names for etcd and nginx.
      */
     public Images archives(Path... archives) {
-        return with(v -> v.archives = Given.list("archives", archives));
+        return with(this, v -> v.archives = Given.list("archives", archives));
     }
 
     /**
@@ -73,14 +60,14 @@ public final class Images extends Setting {
     public Images mirror(String registry, String... addresses) {
         Objects.requireNonNull(addresses, "mirrors");
         var name = Given.word("registry", registry).toLowerCase(Locale.ROOT);
-        var all = new TreeMap<>(values.mirrors);
+        var all = new TreeMap<>(mirrors);
         all.put(
                 name,
                 Given.list("mirrors." + name, Arrays.asList(addresses)).stream()
                         .map(address -> Given.path("mirrors." + name, address))
                         .toList());
         all.values().removeIf(List::isEmpty);
-        return with(v -> v.mirrors = Collections.unmodifiableMap(all));
+        return with(this, v -> v.mirrors = Collections.unmodifiableMap(all));
     }
 
     /**
@@ -91,34 +78,34 @@ public final class Images extends Setting {
      */
     public Images login(String registry, String user, Secret password) {
         var name = Given.word("registry", registry).toLowerCase(Locale.ROOT);
-        return with(v -> v.logins = Given.plus(values.logins, name, new RegistryLogin(user, password)));
+        return with(this, v -> v.logins = Given.plus(logins, name, new RegistryLogin(user, password)));
     }
 
     /** The credentials by registry. The default is none. */
     public Map<String, RegistryLogin> logins() {
-        return values.logins;
+        return logins;
     }
 
     /** The repository of Kubernetes' own images; empty for kubeadm's default. */
     public Optional<String> repository() {
-        return values.repository;
+        return repository;
     }
 
     /** The image archives and directories, as given. */
     public List<Path> archives() {
-        return values.archives;
+        return archives;
     }
 
     /** The addresses of the mirrors by registry. The default is none. */
     public Map<String, List<String>> mirrors() {
-        return values.mirrors;
+        return mirrors;
     }
 
     @Override
     public String toString() {
-        return values.repository.orElse("pulled")
-                + (values.archives.isEmpty() ? "" : " " + values.archives)
-                + (values.mirrors.isEmpty() ? "" : " mirrors " + values.mirrors)
-                + (values.logins.isEmpty() ? "" : " logins " + values.logins.keySet());
+        return repository.orElse("pulled")
+                + (archives.isEmpty() ? "" : " " + archives)
+                + (mirrors.isEmpty() ? "" : " mirrors " + mirrors)
+                + (logins.isEmpty() ? "" : " logins " + logins.keySet());
     }
 }

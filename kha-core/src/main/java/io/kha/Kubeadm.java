@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
@@ -15,7 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -45,48 +43,37 @@ public final class Kubeadm extends Setting {
         }
     }
 
-    private final Values values;
+    private List<String> ignorePreflight = List.of();
+    private List<String> certSans = List.of();
+    private int bindPort = 6443;
+    private Optional<Duration> timeout = Optional.empty();
+    private String certificatesDir = "";
+    private Map<Component, Map<String, String>> extraArgs = Map.of();
+    private Map<Component, List<Volume>> extraVolumes = Map.of();
+    private Map<String, Object> kubelet = Map.of();
+    private Map<String, Object> kubeProxy = Map.of();
+    private List<String> kubectlUsers = List.of();
+    private String auditPolicy = "";
+    private Optional<Boolean> encryptSecrets = Optional.empty();
+    private List<Secret> encryptionKeys = List.of();
+    private Map<Component, Map<String, ConfigFile>> files = Map.of();
+    private Map<String, String> patches = Map.of();
+    private Optional<Oidc> oidc = Optional.empty();
+    private boolean apiserverProxy;
+    private String authenticationConfig = "";
+    private String admissionConfig = "";
+    private String schedulerConfig = "";
 
-    private static final class Values extends SettingValues<Values> {
-        List<String> ignorePreflight = List.of();
-        List<String> certSans = List.of();
-        int bindPort = 6443;
-        Optional<Duration> timeout = Optional.empty();
-        String certificatesDir = "";
-        Map<Component, Map<String, String>> extraArgs = Map.of();
-        Map<Component, List<Volume>> extraVolumes = Map.of();
-        Map<String, Object> kubelet = Map.of();
-        Map<String, Object> kubeProxy = Map.of();
-        List<String> kubectlUsers = List.of();
-        String auditPolicy = "";
-        Optional<Boolean> encryptSecrets = Optional.empty();
-        List<Secret> encryptionKeys = List.of();
-        Map<Component, Map<String, ConfigFile>> files = Map.of();
-        Map<String, String> patches = Map.of();
-        Optional<Oidc> oidc = Optional.empty();
-        boolean apiserverProxy;
-        String authenticationConfig = "";
-        String admissionConfig = "";
-        String schedulerConfig = "";
-    }
-
-    private Kubeadm(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private Kubeadm with(Consumer<Values> change) {
-        return new Kubeadm(values.with(change));
-    }
+    private Kubeadm() {}
 
     /** Returns kha's default settings. */
     public static Kubeadm defaults() {
-        return new Kubeadm(new Values());
+        return new Kubeadm();
     }
 
     /** Ignores the errors of these preflight checks of kubeadm, for example {@code Swap}. */
     public Kubeadm ignorePreflight(String... checks) {
-        return with(v -> v.ignorePreflight = Given.list("ignorePreflight", checks));
+        return with(this, v -> v.ignorePreflight = Given.list("ignorePreflight", checks));
     }
 
     /**
@@ -95,7 +82,7 @@ public final class Kubeadm extends Setting {
      */
     public Kubeadm certSans(String... sans) {
         Objects.requireNonNull(sans, "certSans");
-        return with(v -> v.certSans = Given.names("certSans", Arrays.asList(sans)));
+        return with(this, v -> v.certSans = Given.names("certSans", Arrays.asList(sans)));
     }
 
     /**
@@ -104,17 +91,17 @@ public final class Kubeadm extends Setting {
      * for upgrades 1.31.
      */
     public Kubeadm timeout(Duration timeout) {
-        return with(v -> v.timeout = Optional.of(Objects.requireNonNull(timeout, "timeout")));
+        return with(this, v -> v.timeout = Optional.of(Objects.requireNonNull(timeout, "timeout")));
     }
 
     /** How long kubeadm waits for each thing. The default is empty: kubeadm's own limits, such as 4 minutes for the control plane. */
     public Optional<Duration> timeout() {
-        return values.timeout;
+        return timeout;
     }
 
     /** Sets the port on which the apiserver listens on every master. */
     public Kubeadm bindPort(int port) {
-        return with(v -> v.bindPort = port);
+        return with(this, v -> v.bindPort = port);
     }
 
     /**
@@ -123,12 +110,12 @@ public final class Kubeadm extends Setting {
      */
     public Kubeadm certificatesDir(String folder) {
         var path = Given.path("certificatesDir", folder);
-        return with(v -> v.certificatesDir = path.equals(PkiFiles.USUAL) ? "" : path);
+        return with(this, v -> v.certificatesDir = path.equals(PkiFiles.USUAL) ? "" : path);
     }
 
     /** kubeadm's directory for certificates; empty for {@code /etc/kubernetes/pki}. */
     public Optional<String> certificatesDir() {
-        return Optional.of(values.certificatesDir).filter(path -> !path.isEmpty());
+        return Optional.of(certificatesDir).filter(path -> !path.isEmpty());
     }
 
     /**
@@ -139,10 +126,10 @@ public final class Kubeadm extends Setting {
     public Kubeadm extraArgs(Component component, Map<String, String> args) {
         Objects.requireNonNull(component, "component");
         var all = new EnumMap<Component, Map<String, String>>(Component.class);
-        all.putAll(values.extraArgs);
+        all.putAll(extraArgs);
         all.put(component, Collections.unmodifiableMap(new TreeMap<>(Given.strings("extraArgs", args))));
         all.values().removeIf(Map::isEmpty);
-        return with(v -> v.extraArgs = Collections.unmodifiableMap(all));
+        return with(this, v -> v.extraArgs = Collections.unmodifiableMap(all));
     }
 
     /** Sets these flags of a component, and keeps its others. */
@@ -155,7 +142,7 @@ public final class Kubeadm extends Setting {
      * Replaces what an earlier call has set; {@link #mergeKubelet} keeps it.
      */
     public Kubeadm kubelet(Map<String, ?> fields) {
-        return with(v -> v.kubelet = Given.tree("kubelet", fields));
+        return with(this, v -> v.kubelet = Given.tree("kubelet", fields));
     }
 
     /** Sets these fields of the KubeletConfiguration, and keeps the others. Maps are merged, and lists replaced. */
@@ -168,7 +155,7 @@ public final class Kubeadm extends Setting {
      * Replaces what an earlier call has set; {@link #mergeKubeProxy} keeps it.
      */
     public Kubeadm kubeProxy(Map<String, ?> fields) {
-        return with(v -> v.kubeProxy = Given.tree("kubeProxy", fields));
+        return with(this, v -> v.kubeProxy = Given.tree("kubeProxy", fields));
     }
 
     /** Sets these fields of the KubeProxyConfiguration, and keeps the others. Maps are merged, and lists replaced. */
@@ -182,16 +169,16 @@ public final class Kubeadm extends Setting {
      * A kubeconfig of another cluster is not overwritten. A user that the definition no longer names keeps the file.
      */
     public Kubeadm kubectlUsers(String... users) {
-        return with(v -> v.kubectlUsers = Given.list("kubectlUsers", users));
+        return with(this, v -> v.kubectlUsers = Given.list("kubectlUsers", users));
     }
 
     /** Mounts further files or directories of the master into a control plane component, for flags that name them. Replaces the component's earlier volumes. */
     public Kubeadm extraVolumes(Component component, List<Volume> volumes) {
         var all = new EnumMap<Component, List<Volume>>(Component.class);
-        all.putAll(values.extraVolumes);
+        all.putAll(extraVolumes);
         all.put(Objects.requireNonNull(component, "component"), List.copyOf(volumes));
         all.values().removeIf(List::isEmpty);
-        return with(v -> v.extraVolumes = Collections.unmodifiableMap(all));
+        return with(this, v -> v.extraVolumes = Collections.unmodifiableMap(all));
     }
 
     /**
@@ -200,7 +187,7 @@ public final class Kubeadm extends Setting {
      * @param policy a {@code Policy} of {@code audit.k8s.io} as YAML or JSON; empty for no audit log
      */
     public Kubeadm auditPolicy(String policy) {
-        return with(v -> v.auditPolicy = document("auditPolicy", policy));
+        return with(this, v -> v.auditPolicy = document("auditPolicy", policy));
     }
 
     private static String document(String name, String given) {
@@ -219,7 +206,7 @@ public final class Kubeadm extends Setting {
     public Kubeadm file(Component component, String name, ConfigFile file) {
         var before = files(Objects.requireNonNull(component, "component"));
         var own = Given.plus(before, Objects.requireNonNull(name, "name"), Objects.requireNonNull(file, "file"));
-        return with(v -> v.files = Given.plus(v.files, component, own));
+        return with(this, v -> v.files = Given.plus(v.files, component, own));
     }
 
     /** Returns the path by which flags and files name a {@link #file} of a component, such as {@code /etc/kubernetes/files/apiserver/NAME}. */
@@ -229,7 +216,7 @@ public final class Kubeadm extends Setting {
 
     /** Lets people log in with the tokens of an OpenID Connect issuer. RBAC decides what they may do. */
     public Kubeadm oidc(Oidc issuer) {
-        return with(v -> v.oidc = Optional.of(Objects.requireNonNull(issuer, "oidc")));
+        return with(this, v -> v.oidc = Optional.of(Objects.requireNonNull(issuer, "oidc")));
     }
 
     /**
@@ -238,7 +225,7 @@ public final class Kubeadm extends Setting {
      * @param configuration an {@code AuthenticationConfiguration} as YAML or JSON; empty for none
      */
     public Kubeadm authenticationConfig(String configuration) {
-        return with(v -> v.authenticationConfig = document("authenticationConfig", configuration));
+        return with(this, v -> v.authenticationConfig = document("authenticationConfig", configuration));
     }
 
     /**
@@ -247,7 +234,7 @@ public final class Kubeadm extends Setting {
      * @param configuration an {@code AdmissionConfiguration} as YAML or JSON; empty for none
      */
     public Kubeadm admissionConfig(String configuration) {
-        return with(v -> v.admissionConfig = document("admissionConfig", configuration));
+        return with(this, v -> v.admissionConfig = document("admissionConfig", configuration));
     }
 
     /**
@@ -256,7 +243,7 @@ public final class Kubeadm extends Setting {
      * @param configuration a {@code KubeSchedulerConfiguration} as YAML or JSON; empty for none
      */
     public Kubeadm schedulerConfig(String configuration) {
-        return with(v -> v.schedulerConfig = document("schedulerConfig", configuration));
+        return with(this, v -> v.schedulerConfig = document("schedulerConfig", configuration));
     }
 
     /**
@@ -267,7 +254,7 @@ public final class Kubeadm extends Setting {
     public Kubeadm patches(Map<String, String> patches) {
         var all = new TreeMap<>(Given.strings("patches", patches));
         all.replaceAll((_, text) -> document("patches", text));
-        return with(v -> v.patches = Collections.unmodifiableMap(all));
+        return with(this, v -> v.patches = Collections.unmodifiableMap(all));
     }
 
     /** Sets these patches, and keeps the others. */
@@ -280,7 +267,7 @@ public final class Kubeadm extends Setting {
      * restarts the apiservers in turn, and stores every Secret again.
      */
     public Kubeadm encryptSecrets(boolean encrypt) {
-        return with(v -> v.encryptSecrets = Optional.of(encrypt));
+        return with(this, v -> v.encryptSecrets = Optional.of(encrypt));
     }
 
     /**
@@ -292,42 +279,42 @@ public final class Kubeadm extends Setting {
         var plain = Stream.of(keys)
                 .map(key -> Secret.of(GivenText.of(key.reveal()).strip()))
                 .toList();
-        return with(v -> v.encryptionKeys = plain);
+        return with(this, v -> v.encryptionKeys = plain);
     }
 
     /** Further files and directories that a control plane component sees. The default is none. */
     public List<Volume> extraVolumes(Component component) {
-        return values.extraVolumes.getOrDefault(component, List.of());
+        return extraVolumes.getOrDefault(component, List.of());
     }
 
     /** The audit policy. The default is an empty text: no audit log. */
     public String auditPolicy() {
-        return values.auditPolicy;
+        return auditPolicy;
     }
 
     /** The files of a control plane component, by their names. The default is none. */
     public Map<String, ConfigFile> files(Component component) {
-        return values.files.getOrDefault(component, Map.of());
+        return files.getOrDefault(component, Map.of());
     }
 
     /** The issuer whose tokens log people in. The default is none. */
     public Optional<Oidc> oidc() {
-        return values.oidc;
+        return oidc;
     }
 
     /** The apiservers' AuthenticationConfiguration. The default is an empty text: none. */
     public String authenticationConfig() {
-        return values.authenticationConfig;
+        return authenticationConfig;
     }
 
     /** The apiservers' AdmissionConfiguration. The default is an empty text: none. */
     public String admissionConfig() {
-        return values.admissionConfig;
+        return admissionConfig;
     }
 
     /** The KubeSchedulerConfiguration. The default is an empty text: none. */
     public String schedulerConfig() {
-        return values.schedulerConfig;
+        return schedulerConfig;
     }
 
     /**
@@ -335,62 +322,62 @@ public final class Kubeadm extends Setting {
      * exceptions. Needs Kubernetes 1.22, and with kubeadm a proxy without a password.
      */
     public Kubeadm apiserverProxy(boolean used) {
-        return with(v -> v.apiserverProxy = used);
+        return with(this, v -> v.apiserverProxy = used);
     }
 
     /** Whether apiservers use the hosts' proxy. The default is false. */
     public boolean hasApiserverProxy() {
-        return values.apiserverProxy;
+        return apiserverProxy;
     }
 
     /** kubeadm's patches, by their names. The default is none. */
     public Map<String, String> patches() {
-        return values.patches;
+        return patches;
     }
 
     /** Whether Secrets are encrypted with kha's key; empty if the cluster keeps what it was built with. */
     public Optional<Boolean> encryptSecrets() {
-        return values.encryptSecrets;
+        return encryptSecrets;
     }
 
     /** The keys for Secrets in etcd. The default is none: Secrets are stored as they are. */
     public List<Secret> encryptionKeys() {
-        return values.encryptionKeys;
+        return encryptionKeys;
     }
 
     /** The preflight checks of kubeadm whose errors are ignored. The default is none. */
     public List<String> ignorePreflight() {
-        return values.ignorePreflight;
+        return ignorePreflight;
     }
 
     /** Further addresses and DNS names in the apiservers' certificates. The default is none. */
     public List<String> certSans() {
-        return values.certSans;
+        return certSans;
     }
 
     /** The port on which the apiserver listens on every master. The default is 6443. */
     public int bindPort() {
-        return values.bindPort;
+        return bindPort;
     }
 
     /** Further flags of a component. The default is none. */
     public Map<String, String> extraArgs(Component component) {
-        return values.extraArgs.getOrDefault(component, Map.of());
+        return extraArgs.getOrDefault(component, Map.of());
     }
 
     /** Fields of the KubeletConfiguration that override kha's own. */
     public Map<String, Object> kubelet() {
-        return values.kubelet;
+        return kubelet;
     }
 
     /** Fields of the KubeProxyConfiguration that override kha's own. */
     public Map<String, Object> kubeProxy() {
-        return values.kubeProxy;
+        return kubeProxy;
     }
 
     /** The users of the masters that have an administrator's kubeconfig. The default is none. */
     public List<String> kubectlUsers() {
-        return values.kubectlUsers;
+        return kubectlUsers;
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.time.Duration;
@@ -8,7 +7,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * How kha takes the nodes of a running cluster out of service, for upgrades and updates, and how often etcd is saved. Immutable: every setter
@@ -16,35 +14,23 @@ import java.util.function.Consumer;
  */
 @CheckReturnValue
 public final class Maintenance extends Setting {
-    private static final Maintenance DEFAULTS = new Maintenance(new Values());
 
-    private final Values values;
+    private String maxUnavailable = "1";
+    private Duration drainTimeout = Duration.ofMinutes(10);
+    private Optional<String> hostUpdate = Optional.empty();
+    private Optional<SnapshotTimer> snapshots = Optional.empty();
+    private boolean noSnapshots;
+    private boolean holdWorkers;
+    private List<String> upgradeThrough = List.of();
+    private List<String> acceptPdbs = List.of();
+    private List<Gate> beforeDrain = List.of();
+    private List<Gate> afterReturn = List.of();
 
-    private static final class Values extends SettingValues<Values> {
-        String maxUnavailable = "1";
-        Duration drainTimeout = Duration.ofMinutes(10);
-        Optional<String> hostUpdate = Optional.empty();
-        Optional<SnapshotTimer> snapshots = Optional.empty();
-        boolean noSnapshots;
-        boolean holdWorkers;
-        List<String> upgradeThrough = List.of();
-        List<String> acceptPdbs = List.of();
-        List<Gate> beforeDrain = List.of();
-        List<Gate> afterReturn = List.of();
-    }
-
-    private Maintenance(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private Maintenance with(Consumer<Values> change) {
-        return new Maintenance(values.with(change));
-    }
+    private Maintenance() {}
 
     /** One worker at a time, ten minutes for each drain, no update of the hosts, and a snapshot of etcd every 12 hours. */
     public static Maintenance defaults() {
-        return DEFAULTS;
+        return new Maintenance();
     }
 
     /** Sets how many workers of a pool may be out of service at once; those in no pool count as one. Pools take turns. Masters, etcd members and the
@@ -55,13 +41,15 @@ public final class Maintenance extends Setting {
 
     /** Sets the same as a share of these workers, such as {@code "25%"}. The share is rounded down, to one worker at least. */
     public Maintenance maxUnavailable(String share) {
-        return with(v -> v.maxUnavailable =
-                Objects.requireNonNull(share, "maxUnavailable").strip());
+        return with(
+                this,
+                v -> v.maxUnavailable =
+                        Objects.requireNonNull(share, "maxUnavailable").strip());
     }
 
     /** Sets how long a drain may take. Then the apply fails and names the pods; kha never deletes a pod against its PodDisruptionBudget. */
     public Maintenance drainTimeout(Duration time) {
-        return with(v -> v.drainTimeout = Objects.requireNonNull(time, "drainTimeout"));
+        return with(this, v -> v.drainTimeout = Objects.requireNonNull(time, "drainTimeout"));
     }
 
     /**
@@ -70,13 +58,15 @@ public final class Maintenance extends Setting {
      * @param name a name of your choice, such as {@code 2026-12}. Hosts remember the name, so another name asks for the next update
      */
     public Maintenance hostUpdate(String name) {
-        return with(v -> v.hostUpdate =
-                Optional.of(Objects.requireNonNull(name, "hostUpdate").strip()));
+        return with(
+                this,
+                v -> v.hostUpdate =
+                        Optional.of(Objects.requireNonNull(name, "hostUpdate").strip()));
     }
 
     /** Sets the timer by which every etcd member takes snapshots. By default each takes one every 12 hours, and keeps five. */
     public Maintenance snapshots(SnapshotTimer timer) {
-        return with(v -> {
+        return with(this, v -> {
             v.snapshots = Optional.of(Objects.requireNonNull(timer, "snapshots"));
             v.noSnapshots = false;
         });
@@ -84,7 +74,7 @@ public final class Maintenance extends Setting {
 
     /** Turns scheduled snapshots off. The plan deletes those that the members have, and lists that as a loss. */
     public Maintenance noSnapshots() {
-        return with(v -> {
+        return with(this, v -> {
             v.snapshots = Optional.empty();
             v.noSnapshots = true;
         });
@@ -95,22 +85,22 @@ public final class Maintenance extends Setting {
      * A plan is refused if it would leave a worker too far behind. New workers join with the cluster's version.
      */
     public Maintenance holdWorkers(boolean hold) {
-        return with(v -> v.holdWorkers = hold);
+        return with(this, v -> v.holdWorkers = hold);
     }
 
     /** Whether workers keep their version. The default is false. */
     public boolean holdWorkers() {
-        return values.holdWorkers;
+        return holdWorkers;
     }
 
     /** Sets the releases of an upgrade's {@linkplain Kha#stages stages}, such as {@code 1.35.6}. The default is the newest that kha knows of each minor version. */
     public Maintenance upgradeThrough(Collection<String> versions) {
-        return with(v -> v.upgradeThrough = Given.list("upgradeThrough", versions));
+        return with(this, v -> v.upgradeThrough = Given.list("upgradeThrough", versions));
     }
 
     /** The releases that are set for the stages of an upgrade. */
     public List<String> upgradeThrough() {
-        return values.upgradeThrough;
+        return upgradeThrough;
     }
 
     /**
@@ -118,12 +108,12 @@ public final class Maintenance extends Setting {
      * block a drain. The drain still respects them.
      */
     public Maintenance acceptPdbs(Collection<String> names) {
-        return with(v -> v.acceptPdbs = Given.list("acceptPdbs", names));
+        return with(this, v -> v.acceptPdbs = Given.list("acceptPdbs", names));
     }
 
     /** The PodDisruptionBudgets for which no plan is refused. */
     public List<String> acceptPdbs() {
-        return values.acceptPdbs;
+        return acceptPdbs;
     }
 
     /** Sets the gates that have to pass, in this order, before each node is drained. */
@@ -133,7 +123,7 @@ public final class Maintenance extends Setting {
 
     /** The same for a list, which may be empty. */
     public Maintenance beforeDrain(List<Gate> gates) {
-        return with(v -> v.beforeDrain = Given.list("beforeDrain", gates));
+        return with(this, v -> v.beforeDrain = Given.list("beforeDrain", gates));
     }
 
     /** Sets the gates that have to pass, in this order, when a drained node is Ready and uncordoned. Until then it counts as unavailable. */
@@ -143,42 +133,42 @@ public final class Maintenance extends Setting {
 
     /** The same for a list, which may be empty. */
     public Maintenance afterReturn(List<Gate> gates) {
-        return with(v -> v.afterReturn = Given.list("afterReturn", gates));
+        return with(this, v -> v.afterReturn = Given.list("afterReturn", gates));
     }
 
     /** The gates before each drain. */
     public List<Gate> beforeDrain() {
-        return values.beforeDrain;
+        return beforeDrain;
     }
 
     /** The gates after each node's return. */
     public List<Gate> afterReturn() {
-        return values.afterReturn;
+        return afterReturn;
     }
 
     /** How many workers may be out of service at once: a number, or a share such as {@code 25%}. */
     public String maxUnavailable() {
-        return values.maxUnavailable;
+        return maxUnavailable;
     }
 
     /** How long a drain may take. */
     public Duration drainTimeout() {
-        return values.drainTimeout;
+        return drainTimeout;
     }
 
     /** The name of the update that all hosts are to have. */
     public Optional<String> hostUpdate() {
-        return values.hostUpdate;
+        return hostUpdate;
     }
 
     /** The timer that is set for snapshots of etcd; empty for the default timer, and if they are {@linkplain #isSnapshotsOff off}. */
     public Optional<SnapshotTimer> snapshots() {
-        return values.snapshots;
+        return snapshots;
     }
 
     /** Whether scheduled snapshots are turned off. */
     public boolean isSnapshotsOff() {
-        return values.noSnapshots;
+        return noSnapshots;
     }
 
     @Override

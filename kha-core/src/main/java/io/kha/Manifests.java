@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.LateManifest;
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.net.URI;
@@ -10,44 +9,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** An add-on that consists of Kubernetes objects in YAML or JSON. Immutable. Values are checked when a {@link Cluster} is built. */
 @CheckReturnValue
 public final class Manifests extends Addon {
-    private final Values values;
-
-    private static final class Values extends SettingValues<Values> {
-        String name = "";
-        LateManifest given = LateManifest.of(new GivenManifest("", "", ""));
-        Duration timeout = Duration.ofMinutes(10);
-        String namespace = "default";
-        String podSecurity = "";
-        boolean waits = true;
-
-        @Override
-        public String readError() {
-            return given.trouble();
-        }
-
-        @Override
-        public ErrorCode readErrorCode() {
-            return given.get().code();
-        }
-    }
-
-    private Manifests(Values values) {
-        super(values);
-        this.values = values;
-    }
+    private LateManifest given;
 
     private Manifests(String name, LateManifest given) {
-        this(new Values().with(v -> v.name = Given.word("name", name)).with(v -> v.given = given));
-    }
-
-    private Manifests with(Consumer<Values> change) {
-        return new Manifests(values.with(change));
+        this.name = Given.word("name", name);
+        this.given = given;
     }
 
     /**
@@ -76,24 +47,23 @@ public final class Manifests extends Addon {
     /** The add-ons with a change of each one's manifest. */
     static List<Addon> changed(List<Addon> addons, UnaryOperator<LateManifest> change) {
         return addons.stream()
-                .map(addon ->
-                        addon instanceof Manifests it ? it.with(v -> v.given = change.apply(it.values.given)) : addon)
+                .map(addon -> addon instanceof Manifests it ? with(it, v -> v.given = change.apply(it.given)) : addon)
                 .toList();
     }
 
     /** Sets the name. */
     public Manifests name(String name) {
-        return with(v -> v.name = Given.word("name", name));
+        return with(this, v -> v.name = Given.word("name", name));
     }
 
     /** Sets how long an apply waits for each workload, Job or APIService. The default is ten minutes. */
     public Manifests timeout(Duration time) {
-        return with(v -> v.timeout = Objects.requireNonNull(time, "timeout"));
+        return with(this, v -> v.timeout = Objects.requireNonNull(time, "timeout"));
     }
 
     /** Sets the namespace of the objects that name none, which is created if it is missing. The default is {@code default}. */
     public Manifests namespace(String namespace) {
-        return with(v -> v.namespace = Given.word("namespace", namespace));
+        return with(this, v -> v.namespace = Given.word("namespace", namespace));
     }
 
     /**
@@ -101,56 +71,41 @@ public final class Manifests extends Addon {
      * restricted}. Without this setting the namespace gets back the standard that it had. It needs Kubernetes 1.25 or later.
      */
     public Manifests podSecurity(String standard) {
-        return with(v -> v.podSecurity = Given.word("podSecurity", standard));
+        return with(this, v -> v.podSecurity = Given.word("podSecurity", standard));
     }
 
     /** With false, an apply does not wait for the add-on's pods, and {@link Kha#verify} only warns of those that are missing. */
     public Manifests wait(boolean wait) {
-        return with(v -> v.waits = wait);
-    }
-
-    @Override
-    public String podSecurity() {
-        return values.podSecurity;
-    }
-
-    @Override
-    public boolean waits() {
-        return values.waits;
-    }
-
-    @Override
-    public String namespace() {
-        return values.namespace;
-    }
-
-    /** How long an apply waits for each workload, Job or APIService. */
-    public Duration timeout() {
-        return values.timeout;
-    }
-
-    @Override
-    public String name() {
-        return values.name;
+        return with(this, v -> v.waits = wait);
     }
 
     /** The objects as YAML documents. */
     public String text() {
-        return values.given.text();
+        return given.text();
     }
 
     /** The file, the directory or the URL that the objects were read from; empty for a given text. */
     public String source() {
-        return values.given.source();
+        return given.source();
     }
 
     /** Why a file could not be read; always empty in a {@link Cluster}. */
     public String trouble() {
-        return values.readError();
+        return readError();
+    }
+
+    @Override
+    String readError() {
+        return given.trouble();
+    }
+
+    @Override
+    ErrorCode readErrorCode() {
+        return given.get().code();
     }
 
     @Override
     public String toString() {
-        return "manifests " + values.name;
+        return "manifests " + name;
     }
 }

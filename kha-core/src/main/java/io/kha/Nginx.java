@@ -1,10 +1,8 @@
 package io.kha;
 
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.transport.Engine;
-import java.util.function.Consumer;
 
 /**
  * The load balancer behind a {@link Vip} or a {@link NodeProxy}: a separate nginx ({@code kha-nginx}), which does not touch any other nginx on the host. Immutable:
@@ -25,52 +23,39 @@ public final class Nginx extends Setting {
     /** The default image of the container. */
     public static final String IMAGE = "nginx:1.28";
 
-    static final Nginx DEFAULT = new Nginx(new Values());
+    private Mode mode = Mode.AUTO;
+    private String image = IMAGE;
 
-    private final Values values;
-
-    private static final class Values extends SettingValues<Values> {
-        Mode mode = Mode.AUTO;
-        String image = IMAGE;
-    }
-
-    private Nginx(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private Nginx with(Consumer<Values> change) {
-        return new Nginx(values.with(change));
-    }
+    Nginx() {}
 
     /** Runs the load balancer in a Docker container. */
     public Nginx container() {
-        return with(v -> v.mode = Mode.CONTAINER);
+        return with(this, v -> v.mode = Mode.CONTAINER);
     }
 
     /** Runs the load balancer as the distribution's package. */
     public Nginx packaged() {
-        return with(v -> v.mode = Mode.PACKAGE);
+        return with(this, v -> v.mode = Mode.PACKAGE);
     }
 
     /** Sets the image of the container, a full name with a tag. Only for a load balancer in a container. */
     public Nginx image(String image) {
-        return with(v -> v.image = Given.word("image", image));
+        return with(this, v -> v.image = Given.word("image", image));
     }
 
     /** How the load balancer runs. */
     public Mode mode() {
-        return values.mode;
+        return mode;
     }
 
     /** Returns whether the load balancer runs in a container if this is the cluster's runtime. */
     public boolean containers(ContainerRuntime runtime) {
-        return values.mode == Mode.CONTAINER || (values.mode == Mode.AUTO && runtime.engine() == Engine.DOCKER);
+        return mode == Mode.CONTAINER || (mode == Mode.AUTO && runtime.engine() == Engine.DOCKER);
     }
 
     /** The image of the container. The default is {@link #IMAGE}. */
     public String image() {
-        return values.image;
+        return image;
     }
 
     @Override

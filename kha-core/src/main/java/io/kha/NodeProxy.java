@@ -1,7 +1,6 @@
 package io.kha;
 
 import io.kha.internal.util.CheckReturnValue;
-import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /**
@@ -10,25 +9,21 @@ import java.util.function.UnaryOperator;
  * checked when a {@link Cluster} is built.
  */
 @CheckReturnValue
-public final class NodeProxy implements Endpoint {
-    static final NodeProxy DEFAULT = new NodeProxy(8443, Nginx.DEFAULT);
+public final class NodeProxy extends Setting implements Endpoint {
 
-    private final int port;
-    private final Nginx nginx;
+    private int port = 8443;
+    private Nginx nginx = new Nginx();
 
-    private NodeProxy(int port, Nginx nginx) {
-        this.port = port;
-        this.nginx = nginx;
-    }
+    NodeProxy() {}
 
     /** Sets the port at which the proxy listens on every node. The default is 8443. */
     public NodeProxy port(int port) {
-        return new NodeProxy(port, nginx);
+        return with(this, v -> v.port = port);
     }
 
     /** Changes the settings of nginx. */
     public NodeProxy nginx(UnaryOperator<Nginx> change) {
-        return new NodeProxy(port, Objects.requireNonNull(change.apply(nginx), "nginx"));
+        return with(this, v -> v.nginx = changed("nginx", nginx, change));
     }
 
     /** Always 127.0.0.1. */
@@ -46,16 +41,6 @@ public final class NodeProxy implements Endpoint {
     /** The settings of the proxy's nginx. */
     public Nginx loadBalancer() {
         return nginx;
-    }
-
-    @Override
-    public boolean equals(Object o) {
-        return o instanceof NodeProxy other && port == other.port && nginx.equals(other.nginx);
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(port, nginx);
     }
 
     @Override

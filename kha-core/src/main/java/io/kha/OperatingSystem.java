@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.definition.Sources;
 import io.kha.internal.userfiles.GivenFile;
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -26,52 +24,30 @@ import java.util.stream.Stream;
  */
 @CheckReturnValue
 public final class OperatingSystem extends Setting {
-    private static final OperatingSystem AS_FOUND = new OperatingSystem(new Values());
 
-    private final Values values;
+    private Map<String, String> repositories = Map.of();
+    private transient List<Sources.Origin> origins = List.of(); // of repositories
+    private String readError = "";
+    private boolean updated;
+    private boolean selinuxPermissive;
+    private boolean firewallOff;
+    private Optional<HttpProxy> proxy = Optional.empty();
+    private Map<String, ConfigFile> files = Map.of();
+    private List<String> packages = List.of();
+    private List<String> debianPackages = List.of();
+    private List<String> rhelPackages = List.of();
+    private List<String> services = List.of();
+    private List<String> modules = List.of();
+    private Map<String, String> sysctl = Map.of();
+    private Map<String, String> hosts = Map.of();
+    private List<String> ports = List.of();
+    private ContainerdSettings containerd = ContainerdSettings.asFound();
 
-    private static final class Values extends SettingValues<Values> {
-        Map<String, String> repositories = Map.of();
-        List<Sources.Origin> origins = List.of(); // of repositories; no part of the value
-        String readError = "";
-        boolean updated;
-        boolean selinuxPermissive;
-        boolean firewallOff;
-        Optional<HttpProxy> proxy = Optional.empty();
-        Map<String, ConfigFile> files = Map.of();
-        List<String> packages = List.of();
-        List<String> debianPackages = List.of();
-        List<String> rhelPackages = List.of();
-        List<String> services = List.of();
-        List<String> modules = List.of();
-        Map<String, String> sysctl = Map.of();
-        Map<String, String> hosts = Map.of();
-        List<String> ports = List.of();
-        ContainerdSettings containerd = ContainerdSettings.asFound();
-
-        @Override
-        protected void normalize() {
-            origins = List.of();
-        }
-
-        @Override
-        public String readError() {
-            return readError;
-        }
-    }
-
-    private OperatingSystem(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private OperatingSystem with(Consumer<Values> change) {
-        return new OperatingSystem(values.with(change));
-    }
+    private OperatingSystem() {}
 
     /** Leaves SELinux, the firewall, the package repositories and the installed packages as they are. The default. */
     public static OperatingSystem asFound() {
-        return AS_FOUND;
+        return new OperatingSystem();
     }
 
     /**
@@ -84,18 +60,17 @@ public final class OperatingSystem extends Setting {
     public OperatingSystem repository(Path file) {
         var given = GivenFile.read(Objects.requireNonNull(file, "file")).asText(file);
         var name = file.getFileName() == null ? "" : file.getFileName().toString();
-        var added = repository(
-                name, GivenText.of(given.bytes()), values.readError.isEmpty() ? given.trouble() : values.readError);
+        var added = repository(name, GivenText.of(given.bytes()), readError.isEmpty() ? given.trouble() : readError);
         var origin = new Sources.Origin(
                 "system.repositories." + name.strip(),
                 Objects.requireNonNull(added.repositories().get(name.strip())),
                 Map.of("file", file.toAbsolutePath().toString()));
-        return added.with(v -> v.origins = Lists.with(v.origins, origin));
+        return with(added, v -> v.origins = Lists.with(v.origins, origin));
     }
 
     /** The files that repositories were read from. */
     List<Sources.Origin> origins() {
-        return values.origins;
+        return origins;
     }
 
     /**
@@ -108,13 +83,13 @@ public final class OperatingSystem extends Setting {
         return repository(
                 Objects.requireNonNull(name, "name"),
                 LineEndings.toLf(GivenText.unmarked(Objects.requireNonNull(text, "text"))),
-                values.readError);
+                readError);
     }
 
     private OperatingSystem repository(String name, String text, String readError) {
-        var all = new LinkedHashMap<>(values.repositories);
+        var all = new LinkedHashMap<>(repositories);
         all.put(name.strip(), text.isEmpty() || text.endsWith("\n") ? text : text + "\n");
-        return with(v -> {
+        return with(this, v -> {
             v.repositories = Collections.unmodifiableMap(all);
             v.readError = readError;
         });
@@ -122,22 +97,22 @@ public final class OperatingSystem extends Setting {
 
     /** Updates all packages of a host once, before the host becomes part of the cluster. */
     public OperatingSystem update() {
-        return with(v -> v.updated = true);
+        return with(this, v -> v.updated = true);
     }
 
     /** Makes SELinux permissive: violations are logged, not refused. By default SELinux stays as it is. */
     public OperatingSystem selinuxPermissive() {
-        return with(v -> v.selinuxPermissive = true);
+        return with(this, v -> v.selinuxPermissive = true);
     }
 
     /** Switches firewalld and ufw off. By default a running firewalld lets in what the cluster needs. */
     public OperatingSystem firewallOff() {
-        return with(v -> v.firewallOff = true);
+        return with(this, v -> v.firewallOff = true);
     }
 
     /** Sets the proxy for the packages that kha installs and for the container runtime. A change restarts the runtimes, host by host. */
     public OperatingSystem proxy(HttpProxy proxy) {
-        return with(v -> v.proxy = Optional.of(Objects.requireNonNull(proxy, "proxy")));
+        return with(this, v -> v.proxy = Optional.of(Objects.requireNonNull(proxy, "proxy")));
     }
 
     /**
@@ -148,33 +123,35 @@ public final class OperatingSystem extends Setting {
      * @param path the absolute path on the hosts
      */
     public OperatingSystem file(String path, ConfigFile file) {
-        return with(v -> v.files =
-                Given.plus(values.files, Objects.requireNonNull(path, "path"), Objects.requireNonNull(file, "file")));
+        return with(
+                this,
+                v -> v.files =
+                        Given.plus(files, Objects.requireNonNull(path, "path"), Objects.requireNonNull(file, "file")));
     }
 
     /** Sets packages that have the same name in the families of Debian and of RHEL. kha installs those that are missing, and never removes one. */
     public OperatingSystem packages(String... names) {
-        return with(v -> v.packages = Given.list("packages", names));
+        return with(this, v -> v.packages = Given.list("packages", names));
     }
 
     /** Sets further packages for hosts of the Debian family, such as {@code nfs-common}. */
     public OperatingSystem debianPackages(String... names) {
-        return with(v -> v.debianPackages = Given.list("debianPackages", names));
+        return with(this, v -> v.debianPackages = Given.list("debianPackages", names));
     }
 
     /** Sets further packages for hosts of the RHEL family, such as {@code nfs-utils}. */
     public OperatingSystem rhelPackages(String... names) {
-        return with(v -> v.rhelPackages = Given.list("rhelPackages", names));
+        return with(this, v -> v.rhelPackages = Given.list("rhelPackages", names));
     }
 
     /** Sets units of systemd that run, now and after each boot, such as {@code iscsid}. One that the definition drops is left running. */
     public OperatingSystem services(String... units) {
-        return with(v -> v.services = Given.list("services", units));
+        return with(this, v -> v.services = Given.list("services", units));
     }
 
     /** Sets kernel modules that are loaded, now and at each boot. One that the definition drops stays loaded until the next boot. */
     public OperatingSystem modules(String... names) {
-        return with(v -> v.modules = Given.list("modules", names));
+        return with(this, v -> v.modules = Given.list("modules", names));
     }
 
     /**
@@ -182,7 +159,8 @@ public final class OperatingSystem extends Setting {
      * Replaces what an earlier call has set; {@link #mergeSysctl} keeps it.
      */
     public OperatingSystem sysctl(Map<String, String> settings) {
-        return with(v -> v.sysctl = Collections.unmodifiableMap(new TreeMap<>(Given.strings("sysctl", settings))));
+        return with(
+                this, v -> v.sysctl = Collections.unmodifiableMap(new TreeMap<>(Given.strings("sysctl", settings))));
     }
 
     /** Sets these kernel settings, and keeps the others. */
@@ -195,7 +173,7 @@ public final class OperatingSystem extends Setting {
      * when the definition drops it.
      */
     public OperatingSystem ports(String... ports) {
-        return with(v -> v.ports = Given.list("ports", ports));
+        return with(this, v -> v.ports = Given.list("ports", ports));
     }
 
     /**
@@ -204,7 +182,7 @@ public final class OperatingSystem extends Setting {
      * set; {@link #mergeHosts} keeps it.
      */
     public OperatingSystem hosts(Map<String, String> addresses) {
-        return with(v -> v.hosts = Collections.unmodifiableMap(new TreeMap<>(Given.strings("hosts", addresses))));
+        return with(this, v -> v.hosts = Collections.unmodifiableMap(new TreeMap<>(Given.strings("hosts", addresses))));
     }
 
     /** Sets these names for {@code /etc/hosts}, and keeps the others. */
@@ -214,29 +192,29 @@ public final class OperatingSystem extends Setting {
 
     /** The addresses in {@code /etc/hosts} beside those of the cluster's hosts, by their names. The default is none. */
     public Map<String, String> hosts() {
-        return values.hosts;
+        return hosts;
     }
 
     /** Sets containerd's directory and further runtimes. A pool's runtimes are added to the cluster's. */
     public OperatingSystem containerd(ContainerdSettings settings) {
-        return with(v -> v.containerd = Objects.requireNonNull(settings, "containerd"));
+        return with(this, v -> v.containerd = Objects.requireNonNull(settings, "containerd"));
     }
 
     /** Changes the same: {@code .containerd(c -> c.root("/data/containerd"))}. */
     public OperatingSystem containerd(UnaryOperator<ContainerdSettings> change) {
-        return containerd(changed("containerd", values.containerd, change));
+        return containerd(changed("containerd", containerd, change));
     }
 
     /** containerd's directory and further runtimes. */
     public ContainerdSettings containerd() {
-        return values.containerd;
+        return containerd;
     }
 
     /** These settings with those of a pool on top. */
     OperatingSystem under(OperatingSystem pool) {
-        var sysctl = new TreeMap<>(values.sysctl);
+        var sysctl = new TreeMap<>(this.sysctl);
         sysctl.putAll(pool.sysctl());
-        return with(v -> {
+        return with(this, v -> {
             v.packages = both(packages(), pool.packages());
             v.debianPackages = both(debianPackages(), pool.debianPackages());
             v.rhelPackages = both(rhelPackages(), pool.rhelPackages());
@@ -254,74 +232,79 @@ public final class OperatingSystem extends Setting {
 
     /** The packages for hosts of both families. The default is none. */
     public List<String> packages() {
-        return values.packages;
+        return packages;
     }
 
     /** The further packages for hosts of the Debian family. The default is none. */
     public List<String> debianPackages() {
-        return values.debianPackages;
+        return debianPackages;
     }
 
     /** The further packages for hosts of the RHEL family. The default is none. */
     public List<String> rhelPackages() {
-        return values.rhelPackages;
+        return rhelPackages;
     }
 
     /** The units of systemd that kha keeps running. The default is none. */
     public List<String> services() {
-        return values.services;
+        return services;
     }
 
     /** The kernel modules beside those that Kubernetes needs. The default is none. */
     public List<String> modules() {
-        return values.modules;
+        return modules;
     }
 
     /** The kernel settings beside those that Kubernetes needs, by their names. The default is none. */
     public Map<String, String> sysctl() {
-        return values.sysctl;
+        return sysctl;
     }
 
     /** The open ports beside those that the cluster needs. The default is none. */
     public List<String> ports() {
-        return values.ports;
+        return ports;
     }
 
     /** The files that all hosts get, by their paths. The default is none. */
     public Map<String, ConfigFile> files() {
-        return values.files;
+        return files;
     }
 
     /** The proxy; empty if kha sets none. */
     public Optional<HttpProxy> proxy() {
-        return values.proxy;
+        return proxy;
     }
 
     /** The texts of the files with package repositories, by the names of the files. */
     public Map<String, String> repositories() {
-        return values.repositories;
+        return repositories;
     }
 
     /** Whether all packages of a host are updated before the host becomes part of the cluster. */
     public boolean updated() {
-        return values.updated;
+        return updated;
     }
 
     /** Whether SELinux is made permissive. */
     public boolean isSelinuxPermissive() {
-        return values.selinuxPermissive;
+        return selinuxPermissive;
     }
 
     /** Whether firewalld and ufw are switched off. */
     public boolean isFirewallOff() {
-        return values.firewallOff;
+        return firewallOff;
+    }
+
+    @Override
+    String readError() {
+        return readError;
     }
 
     @Override
     public String toString() {
-        return "operating system " + values.repositories.keySet() + (values.updated ? ", updated" : "")
-                + (values.selinuxPermissive ? ", SELinux permissive" : "")
-                + (values.firewallOff ? ", firewall off" : "")
-                + values.proxy.map(p -> ", " + p).orElse("");
+        return "operating system " + repositories.keySet() + (updated ? ", updated" : "")
+                + (selinuxPermissive ? ", SELinux permissive" : "")
+                + (firewallOff ? ", firewall off" : "")
+                + proxy.map(p -> ", " + p).orElse("");
     }
 }

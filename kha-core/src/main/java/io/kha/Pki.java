@@ -1,12 +1,10 @@
 package io.kha;
 
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The certificate authorities (CAs) of the cluster, and how long certificates are valid. kha creates each CA that is not given, once, and
@@ -14,30 +12,19 @@ import java.util.function.Consumer;
  */
 @CheckReturnValue
 public final class Pki extends Setting {
-    private final Values values;
+    private Optional<Authority> clusterCa = Optional.empty();
+    private Optional<Authority> etcdCa = Optional.empty();
+    private Optional<Authority> frontProxyCa = Optional.empty();
+    private Optional<Duration> leafValidity = Optional.empty();
+    private Duration caValidity = Duration.ofDays(3650);
+    private Duration renewBefore = Duration.ofDays(30);
+    private boolean kubeletServing;
 
-    private static final class Values extends SettingValues<Values> {
-        Optional<Authority> clusterCa = Optional.empty();
-        Optional<Authority> etcdCa = Optional.empty();
-        Optional<Authority> frontProxyCa = Optional.empty();
-        Optional<Duration> leafValidity = Optional.empty();
-        Duration caValidity = Duration.ofDays(3650);
-        Duration renewBefore = Duration.ofDays(30);
-        boolean kubeletServing;
-    }
-
-    private Pki(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private Pki with(Consumer<Values> change) {
-        return new Pki(values.with(change));
-    }
+    private Pki() {}
 
     /** Lets kha create all CAs. The default. */
     public static Pki generated() {
-        return new Pki(new Values());
+        return new Pki();
     }
 
     /**
@@ -45,12 +32,12 @@ public final class Pki extends Setting {
      * the reason.
      */
     public Pki clusterCa(Path certificate, Path key) {
-        return with(v -> v.clusterCa = Optional.of(Authority.of(certificate, key)));
+        return with(this, v -> v.clusterCa = Optional.of(Authority.of(certificate, key)));
     }
 
     /** Sets the cluster's CA, in PEM form. */
     public Pki clusterCa(String certificate, Secret key) {
-        return with(v -> v.clusterCa = Optional.of(Authority.of(certificate, key)));
+        return with(this, v -> v.clusterCa = Optional.of(Authority.of(certificate, key)));
     }
 
     /**
@@ -58,12 +45,12 @@ public final class Pki extends Setting {
      * reason.
      */
     public Pki etcdCa(Path certificate, Path key) {
-        return with(v -> v.etcdCa = Optional.of(Authority.of(certificate, key)));
+        return with(this, v -> v.etcdCa = Optional.of(Authority.of(certificate, key)));
     }
 
     /** Sets etcd's CA, in PEM form. */
     public Pki etcdCa(String certificate, Secret key) {
-        return with(v -> v.etcdCa = Optional.of(Authority.of(certificate, key)));
+        return with(this, v -> v.etcdCa = Optional.of(Authority.of(certificate, key)));
     }
 
     /**
@@ -71,12 +58,12 @@ public final class Pki extends Setting {
      * with the reason.
      */
     public Pki frontProxyCa(Path certificate, Path key) {
-        return with(v -> v.frontProxyCa = Optional.of(Authority.of(certificate, key)));
+        return with(this, v -> v.frontProxyCa = Optional.of(Authority.of(certificate, key)));
     }
 
     /** Sets the front proxy's CA, in PEM form. */
     public Pki frontProxyCa(String certificate, Secret key) {
-        return with(v -> v.frontProxyCa = Optional.of(Authority.of(certificate, key)));
+        return with(this, v -> v.frontProxyCa = Optional.of(Authority.of(certificate, key)));
     }
 
     /**
@@ -84,17 +71,17 @@ public final class Pki extends Setting {
      * for a year.
      */
     public Pki leafValidity(Duration validity) {
-        return with(v -> v.leafValidity = Optional.of(Objects.requireNonNull(validity, "leafValidity")));
+        return with(this, v -> v.leafValidity = Optional.of(Objects.requireNonNull(validity, "leafValidity")));
     }
 
     /** Sets how long the CAs that kha creates are valid. The default is 3650 days. */
     public Pki caValidity(Duration validity) {
-        return with(v -> v.caValidity = Objects.requireNonNull(validity, "caValidity"));
+        return with(this, v -> v.caValidity = Objects.requireNonNull(validity, "caValidity"));
     }
 
     /** Sets how long before its expiry a certificate is renewed. The default is 30 days. */
     public Pki renewBefore(Duration before) {
-        return with(v -> v.renewBefore = Objects.requireNonNull(before, "renewBefore"));
+        return with(this, v -> v.renewBefore = Objects.requireNonNull(before, "renewBefore"));
     }
 
     /**
@@ -102,53 +89,51 @@ public final class Pki extends Setting {
      * false: a kubelet of kubeadm signs its own. Kubelets from {@link Binaries} always have such a certificate.
      */
     public Pki kubeletServingCertificates(boolean signed) {
-        return with(v -> v.kubeletServing = signed);
+        return with(this, v -> v.kubeletServing = signed);
     }
 
     /** The cluster's CA; empty if none was given. */
     public Optional<Authority> clusterCa() {
-        return values.clusterCa;
+        return clusterCa;
     }
 
     /** etcd's CA; empty if none was given. */
     public Optional<Authority> etcdCa() {
-        return values.etcdCa;
+        return etcdCa;
     }
 
     /** The front proxy's CA; empty if none was given. */
     public Optional<Authority> frontProxyCa() {
-        return values.frontProxyCa;
+        return frontProxyCa;
     }
 
     /** How long the certificates of components are valid. The default is {@link #caValidity}. */
     public Duration leafValidity() {
-        return values.leafValidity.orElse(values.caValidity);
+        return leafValidity.orElse(caValidity);
     }
 
     /** Whether {@link #leafValidity} was set. */
     public boolean hasLeafValidity() {
-        return values.leafValidity.isPresent();
+        return leafValidity.isPresent();
     }
 
     /** How long the CAs that kha creates are valid. The default is 3650 days. */
     public Duration caValidity() {
-        return values.caValidity;
+        return caValidity;
     }
 
     /** How long before its expiry a certificate is renewed. The default is 30 days. */
     public Duration renewBefore() {
-        return values.renewBefore;
+        return renewBefore;
     }
 
     /** Whether serving certificates for kubelets were asked for here. The default is false. */
     public boolean hasKubeletServingCertificates() {
-        return values.kubeletServing;
+        return kubeletServing;
     }
 
     @Override
     public String toString() {
-        return values.clusterCa.isPresent() || values.etcdCa.isPresent() || values.frontProxyCa.isPresent()
-                ? "given"
-                : "generated";
+        return clusterCa.isPresent() || etcdCa.isPresent() || frontProxyCa.isPresent() ? "given" : "generated";
     }
 }

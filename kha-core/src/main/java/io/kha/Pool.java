@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.util.Collection;
@@ -10,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -21,33 +19,22 @@ import java.util.function.UnaryOperator;
 public final class Pool extends Setting {
     private static final String MASTERS = "masters";
 
-    private final Values values;
+    private String name = "";
+    private List<Host> hosts = List.of();
+    private Map<String, String> labels = Map.of();
+    private List<Taint> taints = List.of();
+    private Map<String, Object> kubelet = Map.of();
+    private Map<String, String> kubeletArgs = Map.of();
+    private Optional<String> maxUnavailable = Optional.empty();
+    private Optional<Boolean> holdVersion = Optional.empty();
+    private OperatingSystem system = OperatingSystem.asFound();
+    private SshLogin ssh = SshLogin.defaults();
 
-    private static final class Values extends SettingValues<Values> {
-        String name = "";
-        List<Host> hosts = List.of();
-        Map<String, String> labels = Map.of();
-        List<Taint> taints = List.of();
-        Map<String, Object> kubelet = Map.of();
-        Map<String, String> kubeletArgs = Map.of();
-        Optional<String> maxUnavailable = Optional.empty();
-        Optional<Boolean> holdVersion = Optional.empty();
-        OperatingSystem system = OperatingSystem.asFound();
-        SshLogin ssh = SshLogin.defaults();
-    }
-
-    private Pool(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private Pool with(Consumer<Values> change) {
-        return new Pool(values.with(change));
-    }
+    private Pool() {}
 
     /** Returns a pool without hosts and settings. The name is an RFC 1123 label. */
     public static Pool named(String name) {
-        return new Pool(new Values()).with(v -> v.name = Given.word("name", name));
+        return with(new Pool(), v -> v.name = Given.word("name", name));
     }
 
     /** Returns the pool named {@code masters}. It takes no hosts: it has every master that is in no other pool. */
@@ -65,7 +52,7 @@ public final class Pool extends Setting {
 
     /** Sets the hosts. Those that are not among the cluster's masters or workers are further workers. */
     public Pool hosts(Collection<Host> hosts) {
-        return with(v -> v.hosts = Given.list("hosts", hosts));
+        return with(this, v -> v.hosts = Given.list("hosts", hosts));
     }
 
     /**
@@ -73,7 +60,7 @@ public final class Pool extends Setting {
      * Replaces what an earlier call has set; {@link #mergeLabels} keeps it.
      */
     public Pool labels(Map<String, String> labels) {
-        return with(v -> v.labels = Collections.unmodifiableMap(new TreeMap<>(Given.strings("labels", labels))));
+        return with(this, v -> v.labels = Collections.unmodifiableMap(new TreeMap<>(Given.strings("labels", labels))));
     }
 
     /** Sets these labels, and keeps the others. */
@@ -89,7 +76,7 @@ public final class Pool extends Setting {
 
     /** Sets the taints of the nodes. An apply removes those that an earlier definition had, and keeps what others have set. */
     public Pool taints(Collection<Taint> taints) {
-        return with(v -> v.taints = Given.list("taints", taints));
+        return with(this, v -> v.taints = Given.list("taints", taints));
     }
 
     /**
@@ -97,7 +84,7 @@ public final class Pool extends Setting {
      * Replaces what an earlier call has set; {@link #mergeKubelet} keeps it.
      */
     public Pool kubelet(Map<String, ?> fields) {
-        return with(v -> v.kubelet = Given.tree("kubelet", fields));
+        return with(this, v -> v.kubelet = Given.tree("kubelet", fields));
     }
 
     /** Sets these fields of the KubeletConfiguration, and keeps the others. Maps are merged, and lists replaced. */
@@ -111,6 +98,7 @@ public final class Pool extends Setting {
      */
     public Pool kubeletArgs(Map<String, String> args) {
         return with(
+                this,
                 v -> v.kubeletArgs = Collections.unmodifiableMap(new TreeMap<>(Given.strings("kubeletArgs", args))));
     }
 
@@ -126,7 +114,7 @@ public final class Pool extends Setting {
 
     /** Sets the same as a share of the pool's workers, such as {@code "25%"}. The share is rounded down, to one worker at least. */
     public Pool maxUnavailable(String share) {
-        return with(v -> v.maxUnavailable = Optional.of(Given.word("maxUnavailable", share)));
+        return with(this, v -> v.maxUnavailable = Optional.of(Given.word("maxUnavailable", share)));
     }
 
     /**
@@ -134,81 +122,81 @@ public final class Pool extends Setting {
      * cluster's. Repositories, files, the proxy, the update, SELinux and whether the firewall is off can be set only for the whole cluster.
      */
     public Pool system(OperatingSystem system) {
-        return with(v -> v.system = Objects.requireNonNull(system, "system"));
+        return with(this, v -> v.system = Objects.requireNonNull(system, "system"));
     }
 
     /** Changes the same: {@code .system(s -> s.modules("dm_crypt"))}. */
     public Pool system(UnaryOperator<OperatingSystem> change) {
-        return system(changed("system", values.system, change));
+        return system(changed("system", system, change));
     }
 
     /** What the pool's hosts get beyond {@link Cluster#system()}. */
     public OperatingSystem system() {
-        return values.system;
+        return system;
     }
 
     /** Sets whether the pool's workers keep their version of Kubernetes in upgrades. The default is {@link Maintenance#holdWorkers()}. */
     public Pool holdVersion(boolean hold) {
-        return with(v -> v.holdVersion = Optional.of(hold));
+        return with(this, v -> v.holdVersion = Optional.of(hold));
     }
 
     /** Whether the pool's workers keep their version; empty for the cluster's setting. */
     public Optional<Boolean> holdVersion() {
-        return values.holdVersion;
+        return holdVersion;
     }
 
     /** Changes the SSH settings of the pool's hosts: {@code .ssh(s -> s.user("ubuntu"))}. What it does not set is as in {@link Cluster#ssh()}. */
     public Pool ssh(UnaryOperator<SshLogin> change) {
-        return with(v -> v.ssh = changed("ssh", v.ssh, change));
+        return with(this, v -> v.ssh = changed("ssh", v.ssh, change));
     }
 
     /** How the SSH settings of the pool's hosts differ from {@link Cluster#ssh()}. */
     public SshLogin ssh() {
-        return values.ssh;
+        return ssh;
     }
 
     /** The name of the pool. */
     public String name() {
-        return values.name;
+        return name;
     }
 
     /** Whether this is the pool of {@link #masters()}. */
     public boolean isMasters() {
-        return values.name.equals(MASTERS);
+        return name.equals(MASTERS);
     }
 
     /** The hosts as they were given. {@link Cluster#node(Host)} tells the pool of each of a cluster's hosts. */
     public List<Host> hosts() {
-        return values.hosts;
+        return hosts;
     }
 
     /** The labels of the nodes. The default is none. */
     public Map<String, String> labels() {
-        return values.labels;
+        return labels;
     }
 
     /** The taints of the nodes. The default is none. */
     public List<Taint> taints() {
-        return values.taints;
+        return taints;
     }
 
     /** Fields of the KubeletConfiguration that override the cluster's. */
     public Map<String, Object> kubelet() {
-        return values.kubelet;
+        return kubelet;
     }
 
     /** Flags of the kubelet that override the cluster's. */
     public Map<String, String> kubeletArgs() {
-        return values.kubeletArgs;
+        return kubeletArgs;
     }
 
     /** How many of the pool's workers may be out of service at once; empty for the cluster's setting. */
     public Optional<String> maxUnavailable() {
-        return values.maxUnavailable;
+        return maxUnavailable;
     }
 
     @Override
     public String toString() {
-        return "pool " + values.name;
+        return "pool " + name;
     }
 }

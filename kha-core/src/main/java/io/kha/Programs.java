@@ -66,7 +66,7 @@ public sealed interface Programs permits Programs.Folder, Programs.Archive, AptP
      * <p>Without any setting, this value is the default of a cluster, and means that kha downloads the binaries.
      */
     static AptPrograms apt() {
-        return AptPrograms.DEFAULT;
+        return new AptPrograms();
     }
 
     /**

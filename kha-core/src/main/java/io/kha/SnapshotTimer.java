@@ -1,11 +1,9 @@
 package io.kha;
 
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Snapshots that every member of etcd takes by a timer, for {@link Maintenance#snapshots(SnapshotTimer)}. {@link Kha#snapshots} lists them.
@@ -14,22 +12,11 @@ import java.util.function.Consumer;
  */
 @CheckReturnValue
 public final class SnapshotTimer extends Setting {
-    private final Values values;
+    private Duration every = Duration.ZERO;
+    private int keep = 5;
+    private Optional<String> folder = Optional.empty();
 
-    private static final class Values extends SettingValues<Values> {
-        Duration every = Duration.ZERO;
-        int keep = 5;
-        Optional<String> folder = Optional.empty();
-    }
-
-    private SnapshotTimer(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private SnapshotTimer with(Consumer<Values> change) {
-        return new SnapshotTimer(values.with(change));
-    }
+    private SnapshotTimer() {}
 
     /**
      * A timer that keeps five snapshots on each member. The members take theirs at different times.
@@ -37,36 +24,36 @@ public final class SnapshotTimer extends Setting {
      * @param interval whole minutes that divide an hour, or whole hours that divide a day
      */
     public static SnapshotTimer every(Duration interval) {
-        return new SnapshotTimer(new Values()).with(v -> v.every = Objects.requireNonNull(interval, "every"));
+        return with(new SnapshotTimer(), v -> v.every = Objects.requireNonNull(interval, "every"));
     }
 
     /** Sets how many snapshots each member keeps. */
     public SnapshotTimer keep(int snapshots) {
-        return with(v -> v.keep = snapshots);
+        return with(this, v -> v.keep = snapshots);
     }
 
     /** Sets where the snapshots are kept. Each member makes a directory of its own in this one, and touches nothing else there. */
     public SnapshotTimer folder(String path) {
-        return with(v -> v.folder = Optional.of(Objects.requireNonNull(path, "folder")));
+        return with(this, v -> v.folder = Optional.of(Objects.requireNonNull(path, "folder")));
     }
 
     /** The time between two snapshots of a member. */
     public Duration every() {
-        return values.every;
+        return every;
     }
 
     /** How many snapshots each member keeps. */
     public int keep() {
-        return values.keep;
+        return keep;
     }
 
     /** The directory on the members; empty for kha's own, {@code /var/lib/kha/backups/timer}. */
     public Optional<String> folder() {
-        return values.folder;
+        return folder;
     }
 
     @Override
     public String toString() {
-        return "a snapshot every " + values.every.toMinutes() + " min, " + values.keep + " kept";
+        return "a snapshot every " + every.toMinutes() + " min, " + keep + " kept";
     }
 }

@@ -1,7 +1,6 @@
 package io.kha;
 
 import io.kha.internal.definition.Environment;
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.nio.file.Path;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -24,44 +22,33 @@ import java.util.function.UnaryOperator;
  */
 @CheckReturnValue
 public final class SshLogin extends Setting {
-    private final Values values;
+    private Optional<String> user = Optional.empty();
+    private Optional<Path> key = Optional.empty();
+    private Optional<Integer> port = Optional.empty();
+    private Optional<String> jump = Optional.empty();
+    private Optional<Path> knownHosts = Optional.empty();
+    private Optional<String> address = Optional.empty();
+    private Optional<Path> config = Optional.empty();
+    private Optional<Path> inventory = Optional.empty();
+    private Map<String, SshLogin> hosts = Map.of();
 
-    private static final class Values extends SettingValues<Values> {
-        Optional<String> user = Optional.empty();
-        Optional<Path> key = Optional.empty();
-        Optional<Integer> port = Optional.empty();
-        Optional<String> jump = Optional.empty();
-        Optional<Path> knownHosts = Optional.empty();
-        Optional<String> address = Optional.empty();
-        Optional<Path> config = Optional.empty();
-        Optional<Path> inventory = Optional.empty();
-        Map<String, SshLogin> hosts = Map.of();
-    }
-
-    private SshLogin(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private SshLogin with(Consumer<Values> change) {
-        return new SshLogin(values.with(change));
-    }
+    private SshLogin() {}
 
     /** Returns empty SSH settings. */
     public static SshLogin defaults() {
-        return new SshLogin(new Values());
+        return new SshLogin();
     }
 
     /** Returns the effective SSH settings of a host: each setting is the host's own, or else its pool's, or else the cluster's. */
     public static SshLogin of(Cluster cluster, Host host) {
         var common = cluster.ssh()
                 .overriddenBy(cluster.node(host).pool().map(Pool::ssh).orElse(defaults()));
-        return common.with(v -> v.port = v.port.filter(_ -> host.port() == 22))
+        return with(common, v -> v.port = v.port.filter(_ -> host.port() == 22))
                 .overriddenBy(cluster.ssh().hosts().getOrDefault(host.name(), defaults()));
     }
 
     private SshLogin overriddenBy(SshLogin first) {
-        return with(v -> {
+        return with(this, v -> {
             v.user = first.user().or(this::user);
             v.key = first.key().or(this::key);
             v.port = first.port().or(this::port);
@@ -74,106 +61,106 @@ public final class SshLogin extends Setting {
 
     /** Sets the user on the hosts. One other than root becomes root by sudo. */
     public SshLogin user(String user) {
-        return with(v -> v.user = Optional.of(Given.word("user", user)));
+        return with(this, v -> v.user = Optional.of(Given.word("user", user)));
     }
 
     /** The user, if set. */
     public Optional<String> user() {
-        return values.user;
+        return user;
     }
 
     /** Sets the file of a private key. */
     public SshLogin key(Path key) {
-        return with(v -> v.key = Optional.of(absolute("key", key)));
+        return with(this, v -> v.key = Optional.of(absolute("key", key)));
     }
 
     /** The private key's file, if set. */
     public Optional<Path> key() {
-        return values.key;
+        return key;
     }
 
     /** Sets the port to connect to. A host's own {@link Host#port()} overrides the port of its pool or cluster. */
     public SshLogin port(int port) {
-        return with(v -> v.port = Optional.of(port));
+        return with(this, v -> v.port = Optional.of(port));
     }
 
     /** The port, if set. */
     public Optional<Integer> port() {
-        return values.port;
+        return port;
     }
 
     /** Sets the jump hosts as {@code ssh -J} takes them, such as {@code ops@203.0.113.5:2222}, or {@code none}. */
     public SshLogin jump(String jump) {
-        return with(v -> v.jump = Optional.of(Given.word("jump", jump)));
+        return with(this, v -> v.jump = Optional.of(Given.word("jump", jump)));
     }
 
     /** The jump hosts, if set. */
     public Optional<String> jump() {
-        return values.jump;
+        return jump;
     }
 
     /** Sets the file with the hosts' keys, in place of OpenSSH's files. */
     public SshLogin knownHosts(Path knownHosts) {
-        return with(v -> v.knownHosts = Optional.of(absolute("knownHosts", knownHosts)));
+        return with(this, v -> v.knownHosts = Optional.of(absolute("knownHosts", knownHosts)));
     }
 
     /** The file with the hosts' keys, if set. */
     public Optional<Path> knownHosts() {
-        return values.knownHosts;
+        return knownHosts;
     }
 
     /** Sets the address or DNS name to connect to, if it is not the one in the cluster. Only for a host. */
     public SshLogin address(String address) {
-        return with(v -> v.address = Optional.of(Given.word("address", address)));
+        return with(this, v -> v.address = Optional.of(Given.word("address", address)));
     }
 
     /** The address to connect to, if set. */
     public Optional<String> address() {
-        return values.address;
+        return address;
     }
 
     /** Sets a configuration of OpenSSH that gives what is set nowhere else. Only for the whole cluster. */
     public SshLogin config(Path config) {
-        return with(v -> v.config = Optional.of(absolute("config", config)));
+        return with(this, v -> v.config = Optional.of(absolute("config", config)));
     }
 
     /** The configuration of OpenSSH, if set. */
     public Optional<Path> config() {
-        return values.config;
+        return config;
     }
 
     /** Sets an inventory of Ansible that gives the users, keys, ports and addresses that are not set here. Only for the whole cluster. */
     public SshLogin inventory(Path inventory) {
-        return with(v -> v.inventory = Optional.of(absolute("inventory", inventory)));
+        return with(this, v -> v.inventory = Optional.of(absolute("inventory", inventory)));
     }
 
     /** The inventory, if set. */
     public Optional<Path> inventory() {
-        return values.inventory;
+        return inventory;
     }
 
     /** Changes the SSH settings of one host, also a leaving one, given by its name or address. Only for the whole cluster. */
     public SshLogin forHost(String host, UnaryOperator<SshLogin> change) {
         var word = Given.word("host", host);
-        var login = changed("forHost", values.hosts.getOrDefault(word, defaults()), change);
-        return with(v -> v.hosts = Given.plus(v.hosts, word, login));
+        var login = changed("forHost", hosts.getOrDefault(word, defaults()), change);
+        return with(this, v -> v.hosts = Given.plus(v.hosts, word, login));
     }
 
     /** Sets the SSH settings of these hosts, and keeps those of others. Only for the whole cluster. */
     public SshLogin hosts(Map<String, SshLogin> hosts) {
-        var all = new TreeMap<>(values.hosts);
+        var all = new TreeMap<>(this.hosts);
         all.putAll(Map.copyOf(hosts));
-        return with(v -> v.hosts = Collections.unmodifiableMap(all));
+        return with(this, v -> v.hosts = Collections.unmodifiableMap(all));
     }
 
     /** Removes the SSH settings that {@link #forHost} has given to these hosts. */
     public SshLogin withoutHosts(Collection<String> hosts) {
-        return with(v -> v.hosts = Given.minus(v.hosts, hosts));
+        return with(this, v -> v.hosts = Given.minus(v.hosts, hosts));
     }
 
     /** The SSH settings of single hosts. A {@link Cluster} has them by the hosts' names. */
     public Map<String, SshLogin> hosts() {
-        return values.hosts;
+        return hosts;
     }
 
     /** Whether nothing is set. */

@@ -1,13 +1,11 @@
 package io.kha;
 
 import inet.ipaddr.IPAddress;
-import io.kha.internal.userfiles.SettingValues;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Ip;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -17,35 +15,17 @@ import java.util.function.UnaryOperator;
  */
 @CheckReturnValue
 public final class Vip extends Setting implements Endpoint {
-    private final Values values;
+    private String notation = "";
+    private String interfaceName = "";
+    private int port = 8443;
+    private int healthPort = 8442;
+    private OptionalInt routerId = OptionalInt.empty();
+    private Nginx nginx = new Nginx();
 
-    private static final class Values extends SettingValues<Values> {
-        String notation = "";
-        String interfaceName = "";
-        int port = 8443;
-        int healthPort = 8442;
-        OptionalInt routerId = OptionalInt.empty();
-        Nginx nginx = Nginx.DEFAULT;
-
-        @Override
-        protected void normalize() {
-            var vip = new Vip(this);
-            routerId = OptionalInt.of(vip.routerId());
-            notation = vip.address() + "/" + vip.prefix();
-        }
-    }
-
-    private Vip(Values values) {
-        super(values);
-        this.values = values;
-    }
-
-    private Vip with(Consumer<Values> change) {
-        return new Vip(values.with(change));
-    }
+    private Vip() {}
 
     static Vip at(String notation) {
-        return new Vip(new Values()).with(v -> v.notation = Given.word("address", notation));
+        return with(new Vip(), v -> v.notation = Given.word("address", notation));
     }
 
     /**
@@ -54,17 +34,17 @@ public final class Vip extends Setting implements Endpoint {
      * different one.
      */
     public Vip on(String interfaceName) {
-        return with(v -> v.interfaceName = Given.word("interfaceName", interfaceName));
+        return with(this, v -> v.interfaceName = Given.word("interfaceName", interfaceName));
     }
 
     /** Sets the port of the API at this address. The default is 8443. */
     public Vip port(int port) {
-        return with(v -> v.port = port);
+        return with(this, v -> v.port = port);
     }
 
     /** Sets the port at which keepalived asks the load balancer whether it works. The default is 8442. */
     public Vip healthPort(int healthPort) {
-        return with(v -> v.healthPort = healthPort);
+        return with(this, v -> v.healthPort = healthPort);
     }
 
     /**
@@ -74,7 +54,7 @@ public final class Vip extends Setting implements Endpoint {
      * them would hold the address.
      */
     public Vip routerId(int routerId) {
-        return with(v -> v.routerId = OptionalInt.of(routerId));
+        return with(this, v -> v.routerId = OptionalInt.of(routerId));
     }
 
     /** Returns this value. keepalived always moves the address; other ways do not exist yet. */
@@ -89,48 +69,48 @@ public final class Vip extends Setting implements Endpoint {
 
     /** Changes the settings of nginx. */
     public Vip nginx(UnaryOperator<Nginx> change) {
-        return with(v -> v.nginx = changed("nginx", v.nginx, change));
+        return with(this, v -> v.nginx = changed("nginx", v.nginx, change));
     }
 
     /** The address as given, with its prefix length if it has one. */
     public String notation() {
-        return values.notation;
+        return notation;
     }
 
     /** The address, without a prefix length. */
     @Override
     public String address() {
-        int slash = values.notation.indexOf('/');
-        return Ip.canonical(slash < 0 ? values.notation : values.notation.substring(0, slash));
+        int slash = notation.indexOf('/');
+        return Ip.canonical(slash < 0 ? notation : notation.substring(0, slash));
     }
 
     /** The prefix length of the address on the network interface. The default is 32, and 128 for IPv6. */
     public int prefix() {
-        return Ip.interfaceAddress(values.notation)
+        return Ip.interfaceAddress(notation)
                 .map(IPAddress::getNetworkPrefixLength)
-                .orElse(values.notation.contains(":") ? 128 : 32);
+                .orElse(notation.contains(":") ? 128 : 32);
     }
 
     /** The port of the API. The default is 8443. */
     @Override
     public int port() {
-        return values.port;
+        return port;
     }
 
     /** The port at which keepalived asks the load balancer whether it works. The default is 8442. */
     public int healthPort() {
-        return values.healthPort;
+        return healthPort;
     }
 
     /** The masters' network interface for the address; empty if none was set. */
     public String interfaceName() {
-        return values.interfaceName;
+        return interfaceName;
     }
 
     /** The VRRP virtual router id. The default is the last byte of the address, or 255 if that byte is 0. */
     public int routerId() {
-        if (values.routerId.isPresent()) {
-            return values.routerId.getAsInt();
+        if (routerId.isPresent()) {
+            return routerId.getAsInt();
         }
         int last = Ip.address(address())
                 .map(a -> a.getBytes()[a.getByteCount() - 1] & 0xff)
@@ -140,12 +120,19 @@ public final class Vip extends Setting implements Endpoint {
 
     /** The settings of the load balancer behind the address. */
     public Nginx loadBalancer() {
-        return values.nginx;
+        return nginx;
     }
 
     @Override
     public Optional<Vip> vip() {
         return Optional.of(this);
+    }
+
+    @Override
+    void normalize() {
+
+        routerId = OptionalInt.of(routerId());
+        notation = address() + "/" + prefix();
     }
 
     @Override

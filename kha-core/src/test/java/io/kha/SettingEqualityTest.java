@@ -4,13 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.kha.internal.userfiles.SettingValues;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** Settings are compared by all their fields, apart from the few that they normalize. */
 class SettingEqualityTest {
-    private static final class Values extends SettingValues<Values> {
+    private static final class Values extends Setting {
         String text = "";
         int number;
     }
@@ -24,8 +23,8 @@ class SettingEqualityTest {
     void everyFieldCounts() {
         var values = new Values();
         same(new Values(), values);
-        assertNotEquals(values, values.with(v -> v.text += "a"));
-        assertNotEquals(values, values.with(v -> v.number++));
+        assertNotEquals(values, Setting.with(values, v -> v.text += "a"));
+        assertNotEquals(values, Setting.with(values, v -> v.number++));
     }
 
     @Test

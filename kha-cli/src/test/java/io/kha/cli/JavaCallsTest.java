@@ -46,8 +46,8 @@ class JavaCallsTest {
             "ContentCodec Map.of(",
             "ControllerRoll Kha.verify",
             "CopyCodec ConfigFile.file(",
-            "Copyable s.first(", // about a function in a program
-            "Copyable .second(",
+            "Setting s.first(", // about a function in a program
+            "Setting .second(",
             "Decision Decision.satisfied(",
             "Event Ssh.withoutHandover(", // names the option too
             "Get System.getenv(", // the command always passes its environment

@@ -2,6 +2,7 @@ package io.kha.internal.checks;
 
 import io.kha.Downloads;
 import io.kha.Secret;
+import io.kha.Setting;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Artifact;
 import io.kha.internal.releases.Artifacts;
@@ -65,7 +66,7 @@ final class DownloadCheck implements Check {
     }
 
     private static boolean lacksManifest(Draft draft) {
-        var settings = new ArrayList<Object>(draft.addons().all());
+        var settings = new ArrayList<Setting>(draft.addons().all());
         Optional.ofNullable(draft.cloudProvider()).ifPresent(settings::add);
         Optional.ofNullable(draft.network()).ifPresent(network -> {
             settings.add(network);
