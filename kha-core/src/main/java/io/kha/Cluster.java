@@ -262,9 +262,14 @@ public final class Cluster implements JsonDocument {
         return Optional.ofNullable(draft.hardening());
     }
 
-    /** How the hosts are reached. {@link SshLogin#of} tells it for one host. */
+    /** How the hosts are reached. {@link #ssh(Host)} tells it for one host. */
     public SshLogin ssh() {
         return draft.ssh();
+    }
+
+    /** Returns the effective SSH settings of a host: each setting is the host's own, or else its pool's, or else the cluster's. */
+    public SshLogin ssh(Host host) {
+        return ssh().of(host, node(host).pool().map(Pool::ssh).orElse(SshLogin.defaults()));
     }
 
     /** Doubtful settings, each with its remedy. */

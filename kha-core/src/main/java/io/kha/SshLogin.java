@@ -39,12 +39,10 @@ public final class SshLogin extends Setting {
         return new SshLogin();
     }
 
-    /** Returns the effective SSH settings of a host: each setting is the host's own, or else its pool's, or else the cluster's. */
-    public static SshLogin of(Cluster cluster, Host host) {
-        var common = cluster.ssh()
-                .overriddenBy(cluster.node(host).pool().map(Pool::ssh).orElse(defaults()));
-        return with(common, v -> v.port = v.port.filter(_ -> host.port() == 22))
-                .overriddenBy(cluster.ssh().hosts().getOrDefault(host.name(), defaults()));
+    /** Returns the effective settings of a host, if these are the cluster's. */
+    SshLogin of(Host host, SshLogin pool) {
+        return with(overriddenBy(pool), v -> v.port = v.port.filter(_ -> host.port() == 22))
+                .overriddenBy(hosts().getOrDefault(host.name(), defaults()));
     }
 
     private SshLogin overriddenBy(SshLogin first) {

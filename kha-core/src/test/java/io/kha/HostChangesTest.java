@@ -84,7 +84,7 @@ class HostChangesTest {
         var retired = CLUSTER.with(c -> c.retire(name));
         assertEquals(List.of(host), retired.leaving());
         assertEquals(CLUSTER.hosts().stream().filter(it -> !it.equals(host)).toList(), retired.hosts());
-        assertEquals(SshLogin.of(CLUSTER, host), SshLogin.of(retired, host));
+        assertEquals(CLUSTER.ssh(host), retired.ssh(host));
         assertEquals(retired, retired.with(c -> c.retire(name)));
         assertEquals(retired, retired.with(c -> c.leaving(name)));
         assertEquals(retired, CLUSTER.with(c -> c.retire(host.address())));

@@ -239,7 +239,7 @@ class InventoryTest {
         var cluster = inventory.convert(DEFAULTS).cluster();
         assertEquals(cluster.ssh(), Definition.parse(Definition.toYaml(cluster)).ssh());
         for (var host : cluster.hosts()) {
-            var login = SshLogin.of(cluster, host);
+            var login = cluster.ssh(host);
             assertEquals(inventory.user(host), login.user());
             assertEquals(inventory.loginAddress(host), login.address());
             assertEquals(inventory.keyFile(host).isPresent(), login.key().isPresent());

@@ -30,10 +30,10 @@ class SshLoginTest {
                 leaving: [{address: "10.0.0.[31:32]", ssh: {port: 25}}]
                 """));
         var top = SshLogin.defaults().user("ops").key(Path.of("~/id")).knownHosts(folder.resolve("known"));
-        assertEquals(top.port(23), SshLogin.of(cluster, cluster.masters().getFirst()));
-        assertEquals(top.port(23).user("own").jump("gate"), SshLogin.of(cluster, cluster.host("w1")));
-        assertEquals(top.user("gpu").jump("gate"), SshLogin.of(cluster, cluster.host("w2")));
-        assertEquals(top.port(25), SshLogin.of(cluster, cluster.leaving().get(1)));
+        assertEquals(top.port(23), cluster.ssh(cluster.masters().getFirst()));
+        assertEquals(top.port(23).user("own").jump("gate"), cluster.ssh(cluster.host("w1")));
+        assertEquals(top.user("gpu").jump("gate"), cluster.ssh(cluster.host("w2")));
+        assertEquals(top.port(25), cluster.ssh(cluster.leaving().get(1)));
         assertEquals(cluster, Definition.parse(Definition.toYaml(cluster)));
         assertEquals(cluster, Definition.parse(Definition.toJson(cluster)));
         var printed = DefinitionFiles.of(folder.resolve("cluster.yaml")).toYaml();
@@ -42,8 +42,7 @@ class SshLoginTest {
         var named = cluster.with(c -> c.ssh(s -> s.forHost("w2.example.org", h -> h.address("203.0.113.2"))));
         var resolved = Resolution.with(named, Resolution.lookUp(named, _ -> List.of("10.0.0.22")));
         assertEquals(
-                Optional.of("203.0.113.2"),
-                SshLogin.of(resolved, resolved.host("w2")).address());
+                Optional.of("203.0.113.2"), resolved.ssh(resolved.host("w2")).address());
         assertThrows(
                 InvalidClusterException.class, () -> cluster.with(c -> c.ssh(s -> s.forHost("w9", h -> h.port(1)))));
     }

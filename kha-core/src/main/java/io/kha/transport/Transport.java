@@ -2,7 +2,6 @@ package io.kha.transport;
 
 import io.kha.Cluster;
 import io.kha.Host;
-import io.kha.SshLogin;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.KeyPair;
@@ -29,10 +28,10 @@ public interface Transport extends AutoCloseable {
     /**
      * Connects to a host of a cluster, which tells the host's pool and {@linkplain Cluster#dnsName DNS name}. kha calls this method, so a
      * transport that wraps another one has to pass it on. The default is {@link #connect(Host)}, but it refuses a real host for
-     * which the definition has a {@linkplain SshLogin#of login}, since that would be lost.
+     * which the definition has a {@linkplain Cluster#ssh(Host) login}, since that would be lost.
      */
     default Connection connect(Host host, Cluster cluster) throws TransportException, InterruptedException {
-        if (!SshLogin.of(cluster, host).isEmpty() && needsDownloads()) {
+        if (!cluster.ssh(host).isEmpty() && needsDownloads()) {
             throw new TransportException(
                     TransportException.Kind.REFUSED,
                     host.name(),

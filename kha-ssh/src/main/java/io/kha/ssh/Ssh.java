@@ -413,7 +413,7 @@ public final class Ssh implements Transport {
         var given = settings.loginOf(host, dnsName)
                 .or(() -> cluster.node(host).pool().map(Pool::name).map(settings.pools::get))
                 .orElse(this);
-        var defined = SshLogin.of(cluster, host);
+        var defined = cluster.ssh(host);
         return defined.isEmpty()
                 ? given.configured(host, dnsName)
                 : given.configured.in(cluster).of(given.settings, defined, host, dnsName);
