@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.operations.KubeconfigFile;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Consumer;

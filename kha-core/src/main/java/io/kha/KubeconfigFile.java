@@ -1,9 +1,5 @@
-package io.kha.internal.operations;
+package io.kha;
 
-import io.kha.Diagnostic;
-import io.kha.ErrorCode;
-import io.kha.KhaException;
-import io.kha.Secret;
 import io.kha.internal.definition.Environment;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
@@ -33,7 +29,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Puts a kubeconfig into a file of this machine, which is new or has others. No message has a part of either. */
-public final class KubeconfigFile {
+final class KubeconfigFile {
     private static final List<String> LISTS = List.of("clusters", "users", "contexts");
     private static final String ADMINISTRATOR = "kubernetes-admin";
     private static final int LARGEST = 16 << 20;
@@ -41,7 +37,7 @@ public final class KubeconfigFile {
     private KubeconfigFile() {}
 
     /** Returns the name of the context. The warnings come after the file is written. */
-    public static String merge(Secret kubeconfig, Path typed, Consumer<Diagnostic> warnings) {
+    static String merge(Secret kubeconfig, Path typed, Consumer<Diagnostic> warnings) {
         var told = new ArrayList<Diagnostic>();
         var context =
                 write(kubeconfig, typed, (what, remedy) -> told.add(Diagnostic.warning("kubeconfig", what, remedy)));
