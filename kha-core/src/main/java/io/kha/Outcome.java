@@ -70,7 +70,7 @@ public sealed interface Outcome extends JsonDocument {
 
         @Override
         public String toString() {
-            return failure().message() + "\n  " + ResultLayout.counts(this);
+            return failure().message() + "\n  " + OutcomeText.counts(this);
         }
     }
 
@@ -94,7 +94,7 @@ public sealed interface Outcome extends JsonDocument {
 
         @Override
         public String toString() {
-            return ResultLayout.counts(this) + ": " + reason.what() + "\n  what to do: " + reason.remedy();
+            return OutcomeText.counts(this) + ": " + reason.what() + "\n  what to do: " + reason.remedy();
         }
     }
 
@@ -118,7 +118,7 @@ public sealed interface Outcome extends JsonDocument {
 
         @Override
         public String toString() {
-            return ResultLayout.counts(this);
+            return OutcomeText.counts(this);
         }
     }
 

@@ -2,9 +2,7 @@ package io.kha;
 
 import io.kha.internal.document.ProblemLayout;
 import io.kha.internal.document.Unhealthy;
-import io.kha.internal.step.Failures;
 import io.kha.internal.util.Diagnostics;
-import io.kha.internal.util.Shown;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.TransportException;
 import java.util.ArrayList;
@@ -51,51 +49,11 @@ final class ResultLayout {
         return switch (outcome) {
             case Outcome.Applied applied -> applied.toString();
             case Outcome.Failed failed -> failed(failed);
-            case Outcome.Cancelled cancelled -> counts(cancelled) + "\n";
+            case Outcome.Cancelled cancelled -> OutcomeText.counts(cancelled) + "\n";
             case Outcome.Postponed it ->
-                counts(it) + "\n"
+                OutcomeText.counts(it) + "\n"
                         + ProblemLayout.all(List.of(it.reason().as(Diagnostic.Severity.WARNING, "")), List.of());
         };
-    }
-
-    /** How much an apply has done, and what remains. */
-    static String counts(Outcome.Stopped outcome) {
-        var changes = Plan.counted(outcome.changes(), "change");
-        return switch (outcome) {
-            case Outcome.Failed it when isRefusal(it) -> "the plan was refused: nothing was changed or destroyed";
-            case Outcome.Failed it ->
-                changes
-                        + (it.changes() == 1 ? " was" : " were")
-                        + (it.changedHosts().isEmpty() ? " made, " : " completed, ")
-                        + remaining(it);
-            case Outcome.Postponed it
-            when it.remaining().isEmpty() -> "stopped after " + changes + ", the rest is postponed";
-            case Outcome.Postponed it -> "stopped after " + changes + ", " + remaining(it);
-            case Outcome.Cancelled it -> "cancelled after " + changes + ", " + remaining(it);
-        };
-    }
-
-    /** Only a refusal gives a saved plan back as it is. */
-    private static boolean isRefusal(Outcome.Failed it) {
-        return it.changes() == 0
-                && (it.remaining().saved() || it.failure().step().equals(Failures.PLAN));
-    }
-
-    private static String remaining(Outcome.Stopped outcome) {
-        int steps = outcome.remaining().changes();
-        var hosts = outcome.changedHosts();
-        var names = hosts.size() > NAMED_HOSTS
-                ? String.join(", ", hosts.subList(0, NAMED_HOSTS)) + " and " + (hosts.size() - NAMED_HOSTS) + " more"
-                : String.join(", ", hosts);
-        var open = outcome.unverifiedSteps().stream()
-                .findFirst()
-                .map(step -> " (" + outcome.unverified() + " may be partly applied"
-                        + (outcome.unverified() == 1 ? ": \"" : ", such as \"") + step.title() + "\" on " + step.host()
-                        + ")");
-        return steps
-                + (steps == 1 ? " remains" : " remain")
-                + Shown.visible(open.orElse(""))
-                + (hosts.isEmpty() ? "" : "; changes were sent to " + names);
     }
 
     /** The start of a long output comes before the block, where it may scroll away without taking the headline along. */
@@ -127,8 +85,8 @@ final class ResultLayout {
         var label = ProblemLayout.label(Diagnostic.Severity.ERROR, outcome.code());
         return (early == 0 ? "" : "Earlier output of the failure below:\n" + quoted(output.subList(0, early)) + "\n")
                 + ProblemLayout.block(label, it.host() + step, what, it.remedies())
-                + (isRefusal(outcome) ? "" : "the apply failed: ")
-                + counts(outcome);
+                + (OutcomeText.isRefusal(outcome) ? "" : "the apply failed: ")
+                + OutcomeText.counts(outcome);
     }
 
     private static String quoted(List<String> output) {
