@@ -186,7 +186,7 @@ class DefinitionTest {
         assertEquals(one, saved(folder, ONE.replace("\n", "\r\n"), StandardCharsets.UTF_8));
         assertEquals(one, saved(folder, "\ufeff" + ONE, StandardCharsets.UTF_8));
         assertEquals(one, saved(folder, "\ufeff" + ONE, StandardCharsets.UTF_16LE));
-        assertEquals(one, saved(folder, ONE, StandardCharsets.UTF_16BE));
+        assertEquals(one, saved(folder, "\ufeff" + ONE, StandardCharsets.UTF_16BE));
         assertEquals(one, saved(folder, "---\n" + ONE + "...\n---\n", StandardCharsets.UTF_8));
         assertEquals(one, saved(folder, ONE.replace(": ", ":\u00a0 "), StandardCharsets.UTF_8));
         assertEquals(

@@ -118,10 +118,12 @@ class GivenFilesTest {
                     .mapToObj("é€😀x"::repeat)
                     .toList();
             var text = "a" + String.join("\n", lines);
-            for (var charset : List.of(UTF_8, UTF_16, UTF_16LE, UTF_16BE)) {
-                assertEquals(Optional.empty(), GivenText.trouble(text.getBytes(charset)));
-                assertEquals(text, GivenText.of(text.getBytes(charset)));
+            assertEquals(text, GivenText.of(text.getBytes(UTF_8)));
+            for (var charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
+                assertEquals(Optional.empty(), GivenText.trouble(("\ufeff" + text).getBytes(charset)));
+                assertEquals(text, GivenText.of(("\ufeff" + text).getBytes(charset)));
             }
+            assertEquals(Optional.of("line 1 is not UTF-8"), GivenText.trouble(text.getBytes(UTF_16LE)));
             var bytes = (text + "\n?").getBytes(UTF_8);
             bytes[bytes.length - 1] = (byte) (0x80 + random.nextInt(0x80));
             assertEquals(Optional.of("line " + (lines.size() + 1) + " is not UTF-8"), GivenText.trouble(bytes));

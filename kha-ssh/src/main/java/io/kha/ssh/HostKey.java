@@ -1,9 +1,9 @@
 package io.kha.ssh;
 
 import com.hierynomus.sshj.userauth.certificate.Certificate;
+import io.kha.internal.shell.Sha256;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.util.Arrays;
 import java.util.Base64;
@@ -48,7 +48,7 @@ record HostKey(String type, String encoded) {
         if (bytes.length < 4) {
             return "";
         }
-        int length = (bytes[0] & 0xff) << 24 | (bytes[1] & 0xff) << 16 | (bytes[2] & 0xff) << 8 | bytes[3] & 0xff;
+        int length = ByteBuffer.wrap(bytes).getInt();
         if (length <= 0 || length > bytes.length - 4) {
             return "";
         }
@@ -81,12 +81,10 @@ record HostKey(String type, String encoded) {
 
     /** The fingerprint as {@code ssh-keygen -l} prints it. */
     String fingerprint() {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytes());
-            return "SHA256:" + Base64.getEncoder().withoutPadding().encodeToString(digest);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return "SHA256:"
+                + Base64.getEncoder()
+                        .withoutPadding()
+                        .encodeToString(Sha256.start().digest(bytes()));
     }
 
     @Override

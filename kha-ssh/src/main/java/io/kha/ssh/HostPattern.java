@@ -10,7 +10,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Which hosts a line of known_hosts is about. Immutable. */
-sealed interface HostPattern {
+interface HostPattern {
 
     /** How long a pattern may be. */
     int LONGEST = 1000;
@@ -39,7 +39,7 @@ sealed interface HostPattern {
         if (salt.length != 20 || hash.length != 20) {
             throw new IllegalArgumentException("salt and hash of a hashed host have 20 bytes each");
         }
-        return new Hashed(salt, hash);
+        return names -> Arrays.stream(names).anyMatch(name -> MessageDigest.isEqual(hash, hashed(name, salt)));
     }
 
     /** Patterns with wildcards; one with an exclamation mark that matches rules the host out, whatever else does. */
@@ -61,26 +61,14 @@ sealed interface HostPattern {
         }
     }
 
-    /** A name, hashed with a salt. */
-    final class Hashed implements HostPattern {
-        private final byte[] salt;
-        private final byte[] hash;
+    private static byte[] hashed(String name, byte[] salt) {
+        try {
 
-        Hashed(byte[] salt, byte[] hash) {
-            this.salt = salt;
-            this.hash = hash;
-        }
-
-        @Override
-        public boolean matches(String... names) {
-            try {
-                Mac mac = Mac.getInstance("HmacSHA1");
-                mac.init(new SecretKeySpec(salt, "HmacSHA1"));
-                return Arrays.stream(names)
-                        .anyMatch(n -> MessageDigest.isEqual(hash, mac.doFinal(n.getBytes(StandardCharsets.UTF_8))));
-            } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("every Java platform has HmacSHA1", e);
-            }
+            Mac mac = Mac.getInstance("HmacSHA1");
+            mac.init(new SecretKeySpec(salt, "HmacSHA1"));
+            return mac.doFinal(name.getBytes(StandardCharsets.UTF_8));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java platform has HmacSHA1", e);
         }
     }
 

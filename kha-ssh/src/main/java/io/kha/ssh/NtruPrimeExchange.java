@@ -1,5 +1,7 @@
 package io.kha.ssh;
 
+import static org.bouncycastle.util.Arrays.concatenate;
+
 import com.hierynomus.sshj.userauth.certificate.Certificate;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -49,7 +51,7 @@ final class NtruPrimeExchange extends KeyExchangeBase {
         var pair = generator.generateKeyPair();
         mine = new X25519PrivateKeyParameters(random);
         extractor = new SNTRUPrimeKEMExtractor((SNTRUPrimePrivateKeyParameters) pair.getPrivate());
-        offer = joined(
+        offer = concatenate(
                 ((SNTRUPrimePublicKeyParameters) pair.getPublic()).getEncoded(),
                 mine.generatePublicKey().getEncoded());
     }
@@ -114,7 +116,7 @@ final class NtruPrimeExchange extends KeyExchangeBase {
         }
         byte[] theirs = new byte[X25519];
         mine.generateSecret(new X25519PublicKeyParameters(answer, length), theirs, 0);
-        byte[] both = joined(extractor.extractSecret(Arrays.copyOf(answer, length)), theirs);
+        byte[] both = concatenate(extractor.extractSecret(Arrays.copyOf(answer, length)), theirs);
         digest.update(both, 0, both.length);
         return digest.digest();
     }
@@ -135,12 +137,6 @@ final class NtruPrimeExchange extends KeyExchangeBase {
                         DisconnectReason.KEY_EXCHANGE_FAILED, "KeyExchange certificate check failed: " + flaw);
             }
         }
-    }
-
-    private static byte[] joined(byte[] one, byte[] other) {
-        byte[] both = Arrays.copyOf(one, one.length + other.length);
-        System.arraycopy(other, 0, both, one.length, other.length);
-        return both;
     }
 
     /** Writes the secret as a string. As a number, it would have leading zeros cut or added. */

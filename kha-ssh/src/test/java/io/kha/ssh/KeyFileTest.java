@@ -87,7 +87,7 @@ class KeyFileTest {
             case 0 -> ("\u00ef\u00bb\u00bf" + text).getBytes(StandardCharsets.ISO_8859_1);
             case 1 -> ("\ufeff" + text).getBytes(StandardCharsets.UTF_16LE);
             case 2 -> ("\ufeff" + text).getBytes(StandardCharsets.UTF_16BE);
-            case 3 -> (text.length() % 2 == 0 ? text : text + " ").getBytes(StandardCharsets.UTF_16LE);
+            case 3 -> ("\ufeff" + text + " ").getBytes(StandardCharsets.UTF_16LE);
             default -> text.getBytes(StandardCharsets.ISO_8859_1);
         };
     }

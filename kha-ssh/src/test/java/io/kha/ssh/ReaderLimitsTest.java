@@ -33,7 +33,7 @@ class ReaderLimitsTest {
                     .toList();
             var charset = List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)
                     .get(i % 3);
-            var text = (random.nextBoolean() ? "\ufeff" : "") + String.join("\n", lines);
+            var text = (random.nextBoolean() || i % 3 > 0 ? "\ufeff" : "") + String.join("\n", lines);
             var read = new ArrayList<String>();
             SavedText.lines(
                     Files.writeString(folder.resolve("text"), text, charset),

@@ -9,12 +9,11 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Installed;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.TakenOver;
+import io.kha.internal.util.Base64Text;
 import io.kha.internal.util.Corefile;
 import io.kha.internal.util.Lists;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -64,7 +63,7 @@ public final class FoundAddons {
     public static boolean isTakenOver(JsonNode live, Seen api) {
         var recorded = record(api, "manifests").map(map -> asText(map.at("/metadata/creationTimestamp")));
         return Lists.stream(Documents.object(api, COPIES).path("data"))
-                .map(copy -> new String(Base64.getDecoder().decode(asText(copy)), StandardCharsets.UTF_8))
+                .map(copy -> Base64Text.decode(asText(copy)))
                 .map(Documents::first)
                 .filter(copy -> LiveObjects.uid(copy).equals(LiveObjects.uid(live)))
                 .findFirst()

@@ -143,9 +143,7 @@ public record FoundCluster(
     }
 
     List<String> etcdEndpoints() {
-        return Lists.stream(externalEtcd().path("endpoints"))
-                .map(JsonTrees::asText)
-                .toList();
+        return JsonTrees.texts(externalEtcd().path("endpoints"));
     }
 
     /** The static pods that kubeadm has made on every master. */

@@ -4,6 +4,7 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Wording;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -104,7 +105,6 @@ public record InventoryContent(String where, Map<String, List<InventoryHost>> gr
     }
 
     static String shown(Collection<String> names) {
-        return names.stream().limit(MOST_SHOWN).map(Shown::plain).collect(Collectors.joining(", "))
-                + (names.size() > MOST_SHOWN ? " and " + (names.size() - MOST_SHOWN) + " more" : "");
+        return Lists.first(MOST_SHOWN, names.stream().map(Shown::plain).toList());
     }
 }

@@ -3,6 +3,7 @@ package io.kha.internal.download;
 import io.kha.HttpProxy;
 import io.kha.Secret;
 import io.kha.internal.download.Failed.Reason;
+import io.kha.internal.util.Base64Text;
 import io.kha.internal.util.Libraries;
 import io.kha.internal.util.RetryAfter;
 import io.kha.internal.util.Shown;
@@ -11,9 +12,7 @@ import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -134,8 +133,7 @@ final class Get implements AutoCloseable {
 
     /** RFC 7617. */
     static String basic(String user, Secret password) {
-        return Base64.getEncoder()
-                .encodeToString((user + ":" + password.revealText()).getBytes(StandardCharsets.UTF_8));
+        return Base64Text.encode(user + ":" + password.revealText());
     }
 
     private boolean isElsewhere() {

@@ -45,9 +45,7 @@ final class Skopeo {
 
     private byte[] inspect(String path, String option) throws IOException, InterruptedException {
         try (var work = TemporaryFolder.make()) {
-            var words = new ArrayList<>(List.of("inspect", option));
-            words.addAll(access("--", work.folder()));
-            words.add(source(path));
+            var words = Lists.concat(List.of("inspect", option), access("--", work.folder()), List.of(source(path)));
             run(words, work.folder(), work.folder(), _ -> {});
             return Files.readAllBytes(work.folder().resolve("out"));
         }

@@ -4,6 +4,7 @@ import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.util.Diagnostics;
+import io.kha.internal.util.Lists;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -49,15 +50,12 @@ final class UnansweredReads {
     private static Diagnostic problem(Set<Host> hosts, List<UnknownRead> reads) {
         var told = reads.stream().filter(u -> !u.words().isEmpty()).findFirst(); // one cause is enough to begin with
         return Diagnostic.error(
-                some(hosts.stream().map(Host::name).toList()),
+                Lists.first(NAMED, hosts.stream().map(Host::name).toList()),
                 "cannot read "
-                        + some(reads.stream().map(u -> ReadName.of(u.read())).toList())
+                        + Lists.first(
+                                NAMED,
+                                reads.stream().map(u -> ReadName.of(u.read())).toList())
                         + told.map(u -> ": " + u.words()).orElse(""),
                 FailureRemedies.of(told.orElse(reads.getFirst())) + ", then plan again");
-    }
-
-    private static String some(List<String> all) {
-        var named = String.join(", ", all.subList(0, Math.min(NAMED, all.size())));
-        return named + (all.size() > NAMED ? " and " + (all.size() - NAMED) + " more" : "");
     }
 }

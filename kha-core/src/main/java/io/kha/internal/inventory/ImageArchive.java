@@ -120,8 +120,7 @@ record ImageArchive(List<String> names, Map<String, String> machines) {
                 }
             }
             var machine = entries.getOrDefault(plain(asText(image.path("Config"))), "");
-            var tags = new ArrayList<String>();
-            image.path("RepoTags").forEach(tag -> tags.add(asText(tag)));
+            var tags = JsonTrees.texts(image.path("RepoTags"));
             for (var name : tags.isEmpty() && manifest.size() == 1 ? pinned(index) : tags) {
                 names.add(name);
                 machines.merge(name, machine, (one, other) -> one.equals(other) ? one : "");

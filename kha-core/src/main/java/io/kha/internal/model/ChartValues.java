@@ -6,9 +6,8 @@ import static io.kha.internal.util.JsonTrees.asText;
 import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Endpoint;
+import io.kha.internal.util.Base64Text;
 import io.kha.internal.util.SecretRule;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -209,7 +208,7 @@ public final class ChartValues {
                 BASE64.matcher(text)
                         .results()
                         .filter(it -> it.group().length() % 4 != 1)
-                        .map(it -> new String(Base64.getDecoder().decode(it.group()), StandardCharsets.UTF_8))
+                        .map(it -> Base64Text.decode(it.group()))
                         .filter(plain -> plain.indexOf('\ufffd') < 0));
     }
 

@@ -106,11 +106,7 @@ public final class NetworkValues {
                     && hasPool(values)
                     && effective(values, "ipv" + family + ".enabled").asBoolean(false)) {
                 var list = effective(values, path); // the chart takes a text too
-                pools.put(
-                        path,
-                        list.isArray()
-                                ? Lists.stream(list).map(JsonTrees::asText).toList()
-                                : List.of(asText(list)));
+                pools.put(path, list.isArray() ? JsonTrees.texts(list) : List.of(asText(list)));
             }
         }
         return pools;

@@ -47,7 +47,7 @@ public record ProbeObjects(Connection api, String run) {
                 """.formatted(selector)));
         var spec = get(SERVICES + "/" + run).path("spec");
         return spec.has("clusterIPs")
-                ? Lists.stream(spec.path("clusterIPs")).map(JsonTrees::asText).toList()
+                ? JsonTrees.texts(spec.path("clusterIPs"))
                 : List.of(asText(spec.path("clusterIP")));
     }
 

@@ -3,9 +3,8 @@ package io.kha.internal.operations;
 import io.kha.Cluster;
 import io.kha.Secret;
 import io.kha.internal.engine.Redactor;
+import io.kha.internal.util.Base64Text;
 import io.kha.internal.util.SecretRule;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -38,7 +37,7 @@ final class SecretFilter {
         redactor.learn(Secret.of(secret));
         if (secret.length() % 4 == 0
                 && BASE64.matcher(secret).matches()) { // a registry's login is USER:PASSWORD in base64
-            var login = new String(Base64.getDecoder().decode(secret), StandardCharsets.UTF_8);
+            var login = Base64Text.decode(secret);
             redactor.learn(Secret.of(login.substring(login.indexOf(':') + 1)));
         }
     }

@@ -1,25 +1,15 @@
 package io.kha.internal.pki;
 
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import org.bouncycastle.cert.X509CertificateHolder;
 
 /** Reads and writes certificates in PEM form. */
 final class Certificates {
     private Certificates() {}
-
-    static String write(X509CertificateHolder certificate) {
-        try {
-            return Pem.write("CERTIFICATE", certificate.getEncoded());
-        } catch (IOException e) {
-            throw new IllegalStateException("the certificate cannot be encoded", e);
-        }
-    }
 
     static String write(X509Certificate certificate) {
         try {

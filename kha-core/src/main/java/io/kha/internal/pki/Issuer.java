@@ -11,7 +11,9 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Date;
+import java.util.List;
 import java.util.Locale;
 import org.bouncycastle.asn1.DERUTF8String;
 import org.bouncycastle.asn1.x500.X500Name;
@@ -90,7 +92,8 @@ public final class Issuer {
 
     private String certificate(CertificateAuthority authority, LeafRequest request, PublicKey key, Instant now) {
         var ca = Certificates.first(authority.certificate());
-        var end = earlier(now.plus(request.validity()), ca.getNotAfter().toInstant());
+        var end = Collections.min(
+                List.of(now.plus(request.validity()), ca.getNotAfter().toInstant()));
         if (!end.isAfter(now)) {
             throw ErrorCode.CERTIFICATE_PROBLEM.exception("the CA \""
                     + ca.getSubjectX500Principal().getName() + "\" expired at "
@@ -157,8 +160,8 @@ public final class Issuer {
     /** Signs with Bouncy Castle: the JDK's signer keeps the exponent of every RSA key in a static cache. */
     private String sign(X509v3CertificateBuilder builder, PrivateKey key) {
         try {
-            return Certificates.write(builder.build(
-                    signer(key.getAlgorithm().equals("RSA")).build(PrivateKeyFactory.createKey(key.getEncoded()))));
+            var signer = signer(key.getAlgorithm().equals("RSA")).build(PrivateKeyFactory.createKey(key.getEncoded()));
+            return Pem.write("CERTIFICATE", builder.build(signer).getEncoded());
         } catch (OperatorCreationException | IOException e) {
             throw new IllegalStateException("the key cannot sign: " + key.getAlgorithm(), e);
         }
@@ -171,9 +174,5 @@ public final class Issuer {
                 ? new BcRSAContentSignerBuilder(
                         algorithm, digest) // the signature does not depend on the random numbers of RSA blinding
                 : new BcECContentSignerBuilder(algorithm, digest).setSecureRandom(random);
-    }
-
-    private static Instant earlier(Instant a, Instant b) {
-        return a.isBefore(b) ? a : b;
     }
 }

@@ -4,8 +4,7 @@ import io.kha.Cluster;
 import io.kha.Secret;
 import io.kha.internal.pki.Leaf;
 import io.kha.internal.releases.Release;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import io.kha.internal.util.Base64Text;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -33,8 +32,8 @@ public final class Kubeconfig {
      */
     public static Secret withClient(String cluster, String server, String ca, String user, Leaf client) {
         var shown = new Tree()
-                .set("client-certificate-data", base64(client.certificate()))
-                .set("client-key-data", base64(client.key().revealText()));
+                .set("client-certificate-data", Base64Text.encode(client.certificate()))
+                .set("client-key-data", Base64Text.encode(client.key().revealText()));
         return Secret.of(Yaml.write(document(cluster, server, ca, user, shown)));
     }
 
@@ -42,9 +41,10 @@ public final class Kubeconfig {
     public static Secret withClient(Secret kubeconfig, Leaf client) {
         return Secret.of(kubeconfig
                 .revealText()
-                .replaceFirst("(client-certificate-data: )\\S+", "$1" + base64(client.certificate()))
+                .replaceFirst("(client-certificate-data: )\\S+", "$1" + Base64Text.encode(client.certificate()))
                 .replaceFirst(
-                        "(client-key-data: )\\S+", "$1" + base64(client.key().revealText())));
+                        "(client-key-data: )\\S+",
+                        "$1" + Base64Text.encode(client.key().revealText())));
     }
 
     /** The kubeconfig of a kubelet that has its certificate and key in a file. */
@@ -59,9 +59,7 @@ public final class Kubeconfig {
     /** The CA certificate in a kubeconfig, in PEM form; empty if there is none. */
     public static Optional<String> authority(Secret kubeconfig) {
         var data = AUTHORITY.matcher(kubeconfig.revealText());
-        return data.find()
-                ? Optional.of(new String(Base64.getDecoder().decode(data.group(1)), StandardCharsets.UTF_8))
-                : Optional.empty();
+        return data.find() ? Optional.of(Base64Text.decode(data.group(1))) : Optional.empty();
     }
 
     /** The administrator's kubeconfig for clients elsewhere. kubeadm before 1.12 writes one for the apiserver of its own host alone. */
@@ -86,7 +84,7 @@ public final class Kubeconfig {
                                 .set(
                                         "cluster",
                                         new Tree()
-                                                .set("certificate-authority-data", base64(ca))
+                                                .set("certificate-authority-data", Base64Text.encode(ca))
                                                 .set("server", server))
                                 .fields()))
                 .set(
@@ -101,9 +99,5 @@ public final class Kubeconfig {
                                         new Tree().set("cluster", cluster).set("user", user))
                                 .fields()))
                 .set("current-context", context);
-    }
-
-    private static String base64(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 }

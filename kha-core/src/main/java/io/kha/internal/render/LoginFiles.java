@@ -2,9 +2,8 @@ package io.kha.internal.render;
 
 import io.kha.RegistryLogin;
 import io.kha.Secret;
-import java.nio.charset.StandardCharsets;
+import io.kha.internal.util.Base64Text;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -78,7 +77,7 @@ public final class LoginFiles {
     private static Map<String, RegistryLogin> read(String text, String hub) {
         var logins = new TreeMap<String, RegistryLogin>();
         WRITTEN.matcher(text).results().forEach(found -> {
-            var login = new String(Base64.getDecoder().decode(found.group(2)), StandardCharsets.UTF_8).split(":", 2);
+            var login = Base64Text.decode(found.group(2)).split(":", 2);
             logins.put(
                     found.group(1).equals(hub) ? DOCKER_HUB : found.group(1),
                     new RegistryLogin(login[0], Secret.of(login.length > 1 ? login[1] : "")));
@@ -92,7 +91,6 @@ public final class LoginFiles {
     }
 
     private static String encoded(RegistryLogin login) {
-        return Base64.getEncoder()
-                .encodeToString((login.user() + ":" + login.password().revealText()).getBytes(StandardCharsets.UTF_8));
+        return Base64Text.encode(login.user() + ":" + login.password().revealText());
     }
 }

@@ -144,11 +144,7 @@ final class OpScript {
     }
 
     private void call(int operations, Duration timeout, List<String> words) {
-        var all = new ArrayList<String>();
-        all.add(Integer.toString(index));
-        all.add(Names.seconds(timeout));
-        all.addAll(words);
-        script.call("op", all);
+        script.call("op", words(Integer.toString(index), Names.seconds(timeout), words));
         index += operations;
     }
 

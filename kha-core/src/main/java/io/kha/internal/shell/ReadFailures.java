@@ -3,6 +3,7 @@ package io.kha.internal.shell;
 import io.kha.transport.Engine;
 import io.kha.transport.Read;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Finds out why a read has no answer, from the errors of the program that was asked. */
 record ReadFailures(Transcript transcript) {
@@ -57,11 +58,6 @@ record ReadFailures(Transcript transcript) {
     }
 
     private static String first(String... all) {
-        for (String one : all) {
-            if (!one.isEmpty()) {
-                return one;
-            }
-        }
-        return "";
+        return Stream.of(all).filter(one -> !one.isEmpty()).findFirst().orElse("");
     }
 }

@@ -1,8 +1,6 @@
 package io.kha.internal.shell;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import io.kha.internal.util.Resources;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,17 +75,10 @@ final class Script {
     }
 
     private static String read(String file) {
-        try (InputStream in = Script.class.getResourceAsStream(file + ".sh")) {
-            if (in == null) {
-                throw new IllegalStateException("not in the jar: " + file + ".sh");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .map(String::strip)
-                    .filter(l -> !l.isEmpty() && !l.startsWith("#"))
-                    .collect(Collectors.joining("\n", "", "\n"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.text(Script.class, file + ".sh")
+                .lines()
+                .map(String::strip)
+                .filter(l -> !l.isEmpty() && !l.startsWith("#"))
+                .collect(Collectors.joining("\n", "", "\n"));
     }
 }

@@ -16,9 +16,10 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
-/** Text files as editors and shells save them: UTF-8 or UTF-16, with or without a byte-order mark. */
+/** Decodes text files as editors and shells save them: UTF-8, or UTF-16 with a byte-order mark. */
 public final class GivenText {
     private static final char MARK = '\ufeff';
+    private static final byte[] UTF_8_MARK = String.valueOf(MARK).getBytes(StandardCharsets.UTF_8);
 
     /** What to do about {@link #trouble}. */
     public static final String REMEDY = "save the file as UTF-8";
@@ -29,8 +30,7 @@ public final class GivenText {
 
     /** Names the first line that {@link #of} would garble, such as one with an umlaut in Windows-1252. */
     public static Optional<String> trouble(byte[] bytes) {
-        var charset = charset(bytes);
-        var decoder = charset.newDecoder();
+        var decoder = charset(bytes, StandardCharsets.UTF_8).newDecoder();
         var in = ByteBuffer.wrap(bytes);
         var out = CharBuffer.allocate(8192);
         int line = 1;
@@ -61,7 +61,7 @@ public final class GivenText {
     /** The same with the line endings of the file, for secrets and for what is compared with a copy on a host. */
     public static String verbatim(byte[] bytes) {
         // In pieces, because new String needs four times a file's size if one character is outside Latin-1.
-        var decoder = charset(bytes).newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
+        var decoder = charset(bytes, StandardCharsets.UTF_8).newDecoder().onMalformedInput(CodingErrorAction.REPLACE);
         var in = ByteBuffer.wrap(bytes);
         var out = CharBuffer.allocate(Math.min(bytes.length + 1, 8192));
         var text = new StringJoiner("");
@@ -75,13 +75,12 @@ public final class GivenText {
 
     /** Reads a stream without its byte-order mark. {@code narrow} is the charset of a text that is not UTF-16. */
     public static Reader reader(InputStream bytes, Charset narrow) throws IOException {
-        var in = new PushbackInputStream(bytes, 4);
-        var head = in.readNBytes(4);
-        var charset = charset(head);
-        var mark = String.valueOf(MARK).getBytes(charset);
-        int skipped = Arrays.equals(Arrays.copyOf(head, mark.length), mark) ? mark.length : 0;
-        in.unread(head, skipped, head.length - skipped);
-        return new InputStreamReader(in, charset.equals(StandardCharsets.UTF_8) ? narrow : charset);
+        var in = new PushbackInputStream(bytes, UTF_8_MARK.length);
+        var head = in.readNBytes(UTF_8_MARK.length);
+        if (!Arrays.equals(head, UTF_8_MARK)) {
+            in.unread(head);
+        }
+        return new InputStreamReader(in, charset(head, narrow));
     }
 
     /** Removes a leading byte-order mark. */
@@ -89,15 +88,9 @@ public final class GivenText {
         return text.indexOf(MARK) == 0 ? text.substring(1) : text;
     }
 
-    /** Detects the charset by the byte-order mark, or by the zero bytes that UTF-16 has in plain characters. */
-    private static Charset charset(byte[] bytes) {
-        if (bytes.length < 2 || bytes.length % 2 != 0) {
-            return StandardCharsets.UTF_8;
-        }
-        int first = (bytes[0] & 0xff) << 8 | bytes[1] & 0xff;
-        if (first == 0xfeff || first > 0 && first < 0x80) {
-            return StandardCharsets.UTF_16BE;
-        }
-        return first == 0xfffe || bytes[0] > 0 && bytes[1] == 0 ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
+    /** UTF-16 after its byte-order mark, which the JDK's decoder reads and drops. */
+    private static Charset charset(byte[] bytes, Charset otherwise) {
+        int first = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
+        return first == MARK || first == Character.reverseBytes(MARK) ? StandardCharsets.UTF_16 : otherwise;
     }
 }

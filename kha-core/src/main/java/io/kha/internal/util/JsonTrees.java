@@ -115,6 +115,11 @@ public final class JsonTrees {
         return node.isMissingNode() || node.isNull() ? unset : node.asString("");
     }
 
+    /** Returns the items of a list as text; none for a missing node. */
+    public static List<String> texts(JsonNode list) {
+        return list.valueStream().map(JsonTrees::asText).toList();
+    }
+
     /** Returns the texts of all fields of this name, at any depth. */
     public static List<String> findTexts(JsonNode node, String name) {
         return node.findValues(name).stream().map(JsonTrees::asText).toList();

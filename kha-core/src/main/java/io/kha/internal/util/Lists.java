@@ -25,16 +25,21 @@ public final class Lists {
         return Collections.unmodifiableList(all);
     }
 
-    /** The elements of a JSON list, for example. Jackson has a method for that only from 2.19 on, and kha works with 2.15. */
+    /** The elements of a JSON list, for example. */
     public static <T> Stream<T> stream(Iterable<T> elements) {
         return StreamSupport.stream(elements.spliterator(), false);
     }
 
     /** The first three for a sentence, and the number of the others. */
     public static String few(List<String> all) {
-        return all.size() <= 4
+        return first(all.size() <= 4 ? 4 : 3, all);
+    }
+
+    /** At most so many items for a sentence, and the number of the others. */
+    public static String first(int most, List<String> all) {
+        return all.size() <= most
                 ? String.join(", ", all)
-                : String.join(", ", all.subList(0, 3)) + " and " + (all.size() - 3) + " more";
+                : String.join(", ", all.subList(0, most)) + " and " + (all.size() - most) + " more";
     }
 
     /** The elements of a collection, then some more. */

@@ -50,8 +50,10 @@ class PemTextTest {
         var pem = pem(new Random(1));
         for (Charset charset :
                 new Charset[] {StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE}) {
-            assertEquals(pem, GivenText.of(pem.getBytes(charset)), charset.name());
-            assertEquals(pem, PemText.of(Secret.of(pem.getBytes(charset))).revealText(), charset.name());
+            assertEquals(
+                    pem,
+                    PemText.of(Secret.of(("\ufeff" + pem).getBytes(charset))).revealText(),
+                    charset.name());
             assertEquals(pem, GivenText.of(("\ufeff" + pem).getBytes(charset)), charset.name());
         }
     }

@@ -5,6 +5,7 @@ import io.kha.Diagnostic.Severity;
 import io.kha.Host;
 import io.kha.internal.model.NeededTraffic;
 import io.kha.internal.model.NeededTraffic.Need;
+import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -143,7 +144,6 @@ public final class LinkFaults {
 
     /** The names of the first hosts, and how many more there are. */
     public static String names(List<Host> hosts) {
-        return String.join(", ", hosts.stream().limit(NAMED).map(Host::name).toList())
-                + (hosts.size() > NAMED ? " and " + (hosts.size() - NAMED) + " more" : "");
+        return Lists.first(NAMED, hosts.stream().map(Host::name).toList());
     }
 }

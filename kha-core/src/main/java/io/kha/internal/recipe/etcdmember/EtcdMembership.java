@@ -17,7 +17,6 @@ import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.transport.CommandAnswer;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -229,9 +228,7 @@ public record EtcdMembership(
     }
 
     private static List<String> urls(JsonNode member) {
-        var urls = new ArrayList<String>();
-        member.path("peerURLs").forEach(url -> urls.add(asText(url)));
-        return urls;
+        return JsonTrees.texts(member.path("peerURLs"));
     }
 
     private static String called(JsonNode member, Cluster cluster) {

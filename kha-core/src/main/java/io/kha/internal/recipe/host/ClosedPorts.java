@@ -5,12 +5,12 @@ import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.NeededTraffic;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
-import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.HashMap;
@@ -88,14 +88,12 @@ public final class ClosedPorts {
     /** The addresses and ports that give a host no answer. */
     private static List<String[]> closed(Fleet fleet, Host from) {
         var read = read(from, fleet.cluster());
-        try {
-            return read.stream()
-                    .flatMap(r -> fleet.seen(from).get(r).out().lines())
-                    .map(line -> line.split(" "))
-                    .filter(words -> words.length == 2)
-                    .toList();
-        } catch (UnknownRead _) {
-            return List.of(); // without an answer there is nothing to warn of
-        }
+        return Known.orElse(
+                () -> read.stream()
+                        .flatMap(r -> fleet.seen(from).get(r).out().lines())
+                        .map(line -> line.split(" "))
+                        .filter(words -> words.length == 2)
+                        .toList(),
+                List.of());
     }
 }

@@ -4,6 +4,7 @@ import static io.kha.internal.util.JsonTrees.JSON;
 
 import io.kha.Secret;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Base64Text;
 import io.kha.internal.util.Shown;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -14,11 +15,9 @@ import io.kha.step.Step;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -110,8 +109,7 @@ public record JoinToken(String key, Secret secret, Instant end) implements Step 
                         "usage-bootstrap-authentication", "true",
                         "usage-bootstrap-signing", "true",
                         "auth-extra-groups", "system:bootstrappers:kubeadm:default-node-token")
-                .forEach((key, value) ->
-                        data.put(key, Base64.getEncoder().encodeToString(value.getBytes(StandardCharsets.UTF_8))));
+                .forEach((key, value) -> data.put(key, Base64Text.encode(value)));
         return JSON.valueToTree(Map.of(
                         "apiVersion", "v1",
                         "kind", "Secret",

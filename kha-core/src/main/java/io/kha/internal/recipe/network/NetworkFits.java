@@ -25,7 +25,6 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /**
  * Holds the cluster's network against the nodes': MTU, name servers, addresses, routes, ports and host names. Most of that is told by the
@@ -144,7 +143,6 @@ public final class NetworkFits extends NamedStep implements Reviewer {
 
     /** Hosts for a message, which stays short in a large cluster. */
     static String names(List<Host> hosts) {
-        return hosts.stream().limit(3).map(Host::name).collect(Collectors.joining(", "))
-                + (hosts.size() > 3 ? " and " + (hosts.size() - 3) + " more" : "");
+        return Lists.first(3, hosts.stream().map(Host::name).toList());
     }
 }

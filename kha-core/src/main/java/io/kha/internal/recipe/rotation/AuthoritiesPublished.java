@@ -7,6 +7,7 @@ import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Base64Text;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -16,10 +17,8 @@ import io.kha.step.UnknownRead;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -63,7 +62,7 @@ record AuthoritiesPublished(Rotation stage, String title) implements Step {
         var ops = new ArrayList<>(List.of(extensions(entries)));
         var authorities = data.get(CLIENTS);
         if (authorities != null) {
-            var encoded = Base64.getEncoder().encodeToString(authorities.getBytes(StandardCharsets.UTF_8));
+            var encoded = Base64Text.encode(authorities);
             ApiLists.object(fleet, CLUSTER_INFO)
                     .map(map -> asText(map.at("/data/kubeconfig")))
                     .filter(kubeconfig -> !kubeconfig.isEmpty())

@@ -6,6 +6,7 @@ import io.kha.Dns;
 import io.kha.internal.adoption.AddonEdits;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
+import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.Remedies;
@@ -16,7 +17,6 @@ import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
-import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
@@ -75,13 +75,11 @@ public final class AddonsSpared extends FixedReadsStep implements MaintenanceSte
 
     /** Uses what the step has read, and reads nothing itself. */
     public static List<Diagnostic> warnings(Fleet fleet) {
-        try {
-            return addons(fleet).stream()
-                    .flatMap(addon -> warning(addon, fleet.cluster()))
-                    .toList();
-        } catch (UnknownRead _) {
-            return List.of(); // a recipe without the step
-        }
+        return Known.orElse(
+                () -> addons(fleet).stream()
+                        .flatMap(addon -> warning(addon, fleet.cluster()))
+                        .toList(),
+                List.of());
     }
 
     private static Stream<Diagnostic> warning(Addon addon, Cluster cluster) {

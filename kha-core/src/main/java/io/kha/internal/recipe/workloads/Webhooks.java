@@ -16,7 +16,6 @@ import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
 import io.kha.step.Step;
-import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,13 +37,7 @@ public final class Webhooks {
 
     /** Has a plan read what {@link #warnings} needs, which cannot ask for anything itself. */
     public static void read(Fleet fleet, Set<String> drained) {
-        try {
-            find(fleet, drained);
-        } catch (UnknownRead u) {
-            if (u.why() == UnknownRead.Why.UNASKED) {
-                throw u;
-            }
-        }
+        Known.asked(() -> find(fleet, drained));
     }
 
     /** The warnings for a plan that drains nodes. */

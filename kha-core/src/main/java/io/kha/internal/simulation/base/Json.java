@@ -1,15 +1,12 @@
 package io.kha.internal.simulation.base;
 
 import static io.kha.internal.util.JsonTrees.JSON;
-import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Resources;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlTrees;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -86,15 +83,5 @@ public final class Json {
         return JSON.writer()
                 .with(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
                 .writeValueAsString(JSON.treeToValue(document, Object.class));
-    }
-
-    public static List<String> texts(JsonNode list) {
-        var texts = new ArrayList<String>();
-        list.forEach(t -> texts.add(asText(t)));
-        return texts;
-    }
-
-    public static String base64(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 }

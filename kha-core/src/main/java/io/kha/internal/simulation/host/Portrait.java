@@ -4,13 +4,10 @@ import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Resources;
 import io.kha.testing.SimulatedHost;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
@@ -21,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  * @param parts the parts that it is like, then its own
  */
 public record Portrait(List<JsonNode> parts) {
-    private static final JsonNode ALL = read();
+    private static final JsonNode ALL = Json.read(Resources.text(Portrait.class, "portraits.yaml"));
 
     public static List<String> names() {
         return ALL.path("portraits").properties().stream()
@@ -94,13 +91,5 @@ public record Portrait(List<JsonNode> parts) {
 
     private static Stream<String> words(JsonNode text) {
         return UnitFile.words(asText(text)).stream();
-    }
-
-    private static JsonNode read() {
-        try (var in = Objects.requireNonNull(Portrait.class.getResourceAsStream("portraits.yaml"))) {
-            return Json.read(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -13,6 +13,8 @@ import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.host.StaticPods;
 import io.kha.internal.simulation.host.Trust;
+import io.kha.internal.util.Base64Text;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
 import io.kha.testing.Program;
@@ -104,7 +106,7 @@ public record KubeadmCertificates(SimulatedHost host, Duration validity) {
 
     /** Creates the apiserver's certificate anew, with the names of a ClusterConfiguration. */
     public void issueServing(JsonNode cluster) {
-        write("apiserver", serving(Json.texts(cluster.at("/apiServer/certSANs"))));
+        write("apiserver", serving(JsonTrees.texts(cluster.at("/apiServer/certSANs"))));
     }
 
     /** Creates the missing certificates and keys of a control plane. */
@@ -173,7 +175,7 @@ public record KubeadmCertificates(SimulatedHost host, Duration validity) {
         for (var user : new TreeMap<>(USERS).entrySet()) {
             if (List.of("all", user.getKey()).contains(name)) {
                 var text = host.text(FOLDER + user.getKey());
-                var data = Json.base64(client(user.getValue()).certificate());
+                var data = Base64Text.encode(client(user.getValue()).certificate());
                 if (!text.isEmpty()) {
                     write(
                             FOLDER + user.getKey(),

@@ -11,6 +11,8 @@ import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.Controllers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.util.Base64Text;
+import io.kha.internal.util.JsonTrees;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
@@ -83,7 +85,7 @@ public final class KubeadmInit implements Program {
             var path = asText(etcd.path(file));
             checks.check("ExternalEtcdClientCertificates", host.file(path).isFile(), path + " doesn't exist");
         }
-        for (var url : Json.texts(etcd.path("endpoints"))) {
+        for (var url : JsonTrees.texts(etcd.path("endpoints"))) {
             checks.check(
                     "ExternalEtcdVersion",
                     EtcdClusters.in(host.fleet()).at(url, host).isPresent(),
@@ -138,7 +140,7 @@ public final class KubeadmInit implements Program {
                 "server",
                 "https://" + endpoint,
                 "authority",
-                Json.base64(host.text(Trust.PKI + "ca.crt")),
+                Base64Text.encode(host.text(Trust.PKI + "ca.crt")),
                 "dns",
                 "10.96.0.10");
         return Json.template("cluster.yaml", values);

@@ -12,11 +12,10 @@ import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.internal.simulation.objects.Selectors;
+import io.kha.internal.util.Base64Text;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
@@ -106,7 +105,7 @@ public final class KubeadmJoin implements Program {
     private static String discovered(SimulatedHost host, ObjectNode join) {
         var data = Json.read(host.text(asText(join.at("/discovery/file/kubeConfigPath"))))
                 .at("/clusters/0/cluster/certificate-authority-data");
-        return new String(Base64.getDecoder().decode(asText(data)), StandardCharsets.UTF_8);
+        return Base64Text.decode(asText(data));
     }
 
     private static void certificates(SimulatedHost host, ApiServer api, ObjectNode cluster) {

@@ -20,6 +20,8 @@ import io.kha.internal.simulation.kubernetes.ApiServer;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.util.Base64Text;
+import io.kha.internal.util.JsonTrees;
 import io.kha.testing.SimulatedHost;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -78,11 +80,11 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
                                 "server",
                                 "https://" + endpoint(),
                                 "ca",
-                                Json.base64(trusted),
+                                Base64Text.encode(trusted),
                                 "certificate",
-                                Json.base64(client.certificate()),
+                                Base64Text.encode(client.certificate()),
                                 "key",
-                                Json.base64(client.key().revealText()))));
+                                Base64Text.encode(client.key().revealText()))));
     }
 
     /** Writes the kubelet's kubeconfig and certificate, signed by a master's authority. */
@@ -131,7 +133,7 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
                 "port", port,
                 "repository", KubeadmConfig.repository(cluster),
                 "version", asText(cluster.path("kubernetesVersion")),
-                "etcd", String.join(",", Json.texts(etcd.path("endpoints"))),
+                "etcd", String.join(",", JsonTrees.texts(etcd.path("endpoints"))),
                 "etcd-ca", asText(etcd.path("caFile")),
                 "etcd-cert", asText(etcd.path("certFile")),
                 "etcd-key", asText(etcd.path("keyFile")));

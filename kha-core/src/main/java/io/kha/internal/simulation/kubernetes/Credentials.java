@@ -6,6 +6,7 @@ import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.host.Trust;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.util.Base64Text;
 import io.kha.testing.SimulatedFleet;
 import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
@@ -50,7 +51,7 @@ public record Credentials(SimulatedFleet fleet, ApiObjects objects) {
                     set(
                             "/api/v1/namespaces/" + name + "/secrets/" + asText(secret.at("/metadata/name")),
                             "ca.crt",
-                            Json.base64(authorities));
+                            Base64Text.encode(authorities));
                 }
             }
         }

@@ -7,6 +7,7 @@ import io.kha.internal.simulation.host.Defaults;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.KubernetesPrograms;
 import io.kha.internal.simulation.host.Trust;
+import io.kha.internal.util.Base64Text;
 import io.kha.testing.Daemon;
 import io.kha.testing.Launch;
 import io.kha.testing.Program;
@@ -85,11 +86,11 @@ public final class UnitPrograms {
                 "user",
                 arguments.get(4),
                 "ca",
-                Json.base64(host.text(Trust.PKI + "ca.crt")),
+                Base64Text.encode(host.text(Trust.PKI + "ca.crt")),
                 "certificate",
-                Json.base64(host.text(pair + ".crt")),
+                Base64Text.encode(host.text(pair + ".crt")),
                 "key",
-                Json.base64(host.text(pair + ".key")));
+                Base64Text.encode(host.text(pair + ".key")));
         host.write(
                 arguments.get(0),
                 "0600",

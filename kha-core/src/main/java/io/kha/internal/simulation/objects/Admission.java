@@ -4,6 +4,7 @@ import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.internal.recipe.workloads.Budgets;
 import io.kha.internal.simulation.base.Json;
+import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import java.util.Map;
 import java.util.Objects;
@@ -29,9 +30,10 @@ public record Admission(ApiObjects objects) {
     }
 
     private static boolean isForNewPods(JsonNode rule) {
-        return Json.texts(rule.path("operations")).stream().anyMatch(Set.of("CREATE", "*")::contains)
-                && Json.texts(rule.path("apiGroups")).stream().anyMatch(Set.of("", "*")::contains)
-                && Json.texts(rule.path("resources")).stream().anyMatch(Set.of("pods", "pods/*", "*", "*/*")::contains);
+        return JsonTrees.texts(rule.path("operations")).stream().anyMatch(Set.of("CREATE", "*")::contains)
+                && JsonTrees.texts(rule.path("apiGroups")).stream().anyMatch(Set.of("", "*")::contains)
+                && JsonTrees.texts(rule.path("resources")).stream()
+                        .anyMatch(Set.of("pods", "pods/*", "*", "*/*")::contains);
     }
 
     private Stream<JsonNode> webhooks() {

@@ -3,6 +3,7 @@ package io.kha.internal.simulation.objects;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.internal.simulation.base.Json;
+import io.kha.internal.util.Base64Text;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -54,7 +55,8 @@ public final class FieldManagers {
         // The API converts these after it has noted their manager, so nobody has the keys in data.
         if (asText(patch.path("kind")).equals("Secret") && next.remove("stringData") instanceof ObjectNode texts) {
             texts.properties()
-                    .forEach(text -> next.withObject("/data").put(text.getKey(), Json.base64(asText(text.getValue()))));
+                    .forEach(text ->
+                            next.withObject("/data").put(text.getKey(), Base64Text.encode(asText(text.getValue()))));
         }
         var changed = changed(old, next);
         if (patch.has("stringData")) {

@@ -18,6 +18,7 @@ import io.kha.internal.simulation.kubeadm.KubeadmPatches;
 import io.kha.internal.simulation.kubernetes.ApiServers;
 import io.kha.internal.simulation.kubernetes.Kubelet;
 import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.util.Base64Text;
 import io.kha.testing.SimulatedHost;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -284,7 +285,7 @@ record ChangeScripts(SimulatedHost host) {
     }
 
     private void trust(String kubeconfig) {
-        edit(kubeconfig, "certificate-authority-data", Json.base64(host.text(Trust.PKI + "ca.crt")));
+        edit(kubeconfig, "certificate-authority-data", Base64Text.encode(host.text(Trust.PKI + "ca.crt")));
     }
 
     private void edit(String kubeconfig, String field, String value) {

@@ -7,6 +7,7 @@ import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.kubernetes.Controllers;
+import io.kha.internal.util.Base64Text;
 import io.kha.testing.SimulatedHost;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -73,7 +74,7 @@ record ChartTemplates(SimulatedHost host, String name, String namespace) {
                 crds.append("---\n" + text + "\n");
             }
             if (file.startsWith("crds/")) {
-                var data = Json.base64(text);
+                var data = Base64Text.encode(text);
                 release.withArray("/chart/files").addObject().put("name", file).put("data", data);
             } else if (file.matches("templates/.*\\.yaml") && !filled.contains("{{")) {
                 for (var document : filled.split("(?m)^---", -1)) {

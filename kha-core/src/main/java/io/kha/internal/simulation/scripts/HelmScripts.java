@@ -11,6 +11,7 @@ import io.kha.internal.simulation.kubernetes.Controllers;
 import io.kha.internal.simulation.objects.ApiKinds;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
+import io.kha.internal.util.Base64Text;
 import io.kha.testing.SimulatedHost;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -209,7 +210,9 @@ final class HelmScripts {
         if (object.remove("stringData") instanceof ObjectNode texts) {
             texts.properties()
                     .forEach(text -> object.withObject("/data")
-                            .put(text.getKey(), Json.base64(text.getValue().asString(""))));
+                            .put(
+                                    text.getKey(),
+                                    Base64Text.encode(text.getValue().asString(""))));
         }
     }
 

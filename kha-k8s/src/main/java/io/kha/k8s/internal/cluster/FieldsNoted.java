@@ -7,6 +7,7 @@ import io.kha.internal.objects.FieldMarks;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
+import io.kha.internal.util.Base64Text;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
 import io.kha.step.Cells;
@@ -105,7 +106,7 @@ final class FieldsNoted extends ApiStep implements MaintenanceStep {
     }
 
     private static String marksOf(Desired object) {
-        return FoundObjects.encoded(FieldMarks.of(object.body()));
+        return Base64Text.encode(FieldMarks.of(object.body()));
     }
 
     private static Map<String, String> marksOf(List<Desired> objects) {

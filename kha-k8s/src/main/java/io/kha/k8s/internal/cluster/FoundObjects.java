@@ -5,6 +5,7 @@ import io.kha.internal.objects.Installed;
 import io.kha.internal.objects.Kinds;
 import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.objects.TakenOver;
+import io.kha.internal.util.Base64Text;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
 import io.kha.k8s.internal.objects.ObjectOps;
@@ -13,8 +14,6 @@ import io.kha.step.Seen;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -64,14 +63,14 @@ final class FoundObjects {
                         var uid = "\"metadata\":{\"uid\":" + object.at("metadata", "uid") + "}";
                         if (hasRelease(object, "io.kha/chart,", api)) {
                             var origin = isFound(object, api) ? "found" : "made";
-                            all.put(key(each.path()), encoded("{\"chart\":\"" + origin + "\"," + uid + "}"));
+                            all.put(key(each.path()), Base64Text.encode("{\"chart\":\"" + origin + "\"," + uid + "}"));
                             return;
                         }
                         var copy = object.copy();
                         copy.edit().remove("status");
                         copy.edit("metadata").remove(List.of("managedFields", "resourceVersion"));
-                        all.put(key(each.path()), encoded("{" + uid + "}"));
-                        var text = encoded(copy.toString());
+                        all.put(key(each.path()), Base64Text.encode("{" + uid + "}"));
+                        var text = Base64Text.encode(copy.toString());
                         // The old content of a CRD or a claim would not fit the data that they have by then.
                         if (!each.holdsData()
                                 && text.length()
@@ -108,12 +107,8 @@ final class FoundObjects {
     }
 
     private static Doc noted(Map<String, String> all, String path) {
-        var text = all.getOrDefault(key(path), encoded("null"));
-        return Doc.parse(new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
-    }
-
-    static String encoded(String text) {
-        return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
+        var text = all.getOrDefault(key(path), Base64Text.encode("null"));
+        return Doc.parse(Base64Text.decode(text));
     }
 
     /** What an object had when kha came, if that is known. */
