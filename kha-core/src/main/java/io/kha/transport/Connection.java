@@ -10,8 +10,8 @@ public interface Connection extends AutoCloseable {
      * Executes a batch: its operations in order until one fails, then its reads. Blocks until the host has answered or a deadline passes.
      *
      * @param batch the operations and reads
-     * @param watch receives the progress, on the calling thread. A connection that wraps another one passes this very object on, or hosts do
-     *     not hand files on to each other
+     * @param watch receives the progress, on the calling thread. A connection that wraps another one calls it on this thread too, or hosts
+     *     do not copy files from each other
      * @throws TransportException if the connection breaks or a deadline passes. The running operation may or may not have taken effect
      * @throws InterruptedException if the calling thread is interrupted. The running operation may or may not have taken effect
      */

@@ -9,13 +9,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.Event;
+import io.kha.Host;
 import io.kha.Kha;
 import io.kha.Outcome;
 import io.kha.Programs;
 import io.kha.Progress;
 import io.kha.internal.simulation.host.Copies;
 import io.kha.step.Recipe;
+import io.kha.transport.Batch;
+import io.kha.transport.Connection;
+import io.kha.transport.ForwardingConnection;
+import io.kha.transport.ForwardingTransport;
 import io.kha.transport.Op;
+import io.kha.transport.Reply;
+import io.kha.transport.Transport;
+import io.kha.transport.Watch;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -63,8 +71,12 @@ class HandedOnTest {
     }
 
     private void apply(int parallelism) {
+        apply(fleet, parallelism);
+    }
+
+    private void apply(Transport transport, int parallelism) {
         try (var kha = Kha.over(
-                fleet,
+                transport,
                 o -> (parallelism == 1 ? o.executor(Runnable::run) : o)
                         .parallelism(parallelism)
                         .recipe(FILES))) {
@@ -94,6 +106,23 @@ class HandedOnTest {
         assertEquals(ONE_COPY, sent());
         assertEquals(List.of(), warnings);
         assertEquals(1, notices());
+    }
+
+    @Test
+    void aConnectionThatPassesOnAnotherWatchCostsOneCopyToo() {
+        var wrapping = new ForwardingTransport(fleet) {
+            @Override
+            protected Connection wrap(Host host, Connection connection) {
+                return new ForwardingConnection(connection) {
+                    @Override
+                    public Reply execute(Batch batch, Watch watch) throws InterruptedException {
+                        return super.execute(batch, Watch.NONE);
+                    }
+                };
+            }
+        };
+        apply(wrapping, 16);
+        assertEquals(ONE_COPY, sent());
     }
 
     @Test

@@ -1,23 +1,16 @@
 package io.kha.internal.engine;
 
-import io.kha.internal.handover.Share;
 import io.kha.transport.OpResult;
 import io.kha.transport.Read;
 import io.kha.transport.Watch;
 import java.util.Map;
-import java.util.Optional;
 
 /** Passes everything on to another watch. Subclasses change what they need. */
-class ForwardingWatch implements Share.Carrier {
+class ForwardingWatch implements Watch {
     private final Watch watch;
 
     ForwardingWatch(Watch watch) {
         this.watch = watch;
-    }
-
-    @Override
-    public Optional<Share> share() {
-        return Share.of(watch);
     }
 
     @Override

@@ -266,8 +266,9 @@ final class Runner {
         var outdated = facts.outdated(host);
         var work = new Lookout(plan.cluster(), job, connections, clock, failure::none)
                 .over(host, batch, epoch, watch, w -> survey.execution(host, () -> batch.toBatch(epoch.run()), w));
+        var shared = batch.sharing(host, connections, facts::now, listener, work);
         sent.submitted(host, batch);
-        connections.tasks().submitOperations(host, work, (reply, trouble) -> {
+        connections.tasks().submitOperations(host, shared, (reply, trouble) -> {
             sent.ended(host, reply);
             lossCheck.changed();
             if (reply != null) {

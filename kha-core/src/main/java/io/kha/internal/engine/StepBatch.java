@@ -9,6 +9,7 @@ import io.kha.transport.Batch;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.Read;
+import io.kha.transport.Reply;
 import io.kha.transport.Watch;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Consecutive steps of one host that are executed as one batch. */
@@ -126,22 +128,8 @@ final class StepBatch {
             Supplier<String> needless,
             EventReporter listener) {
         var posts = connections.tasks().posts();
-        var handover = connections.handover();
-        return new Share.Carrier() {
+        return new Watch() {
             private Instant began = now.get();
-
-            @Override
-            public Optional<Share> share() {
-                return handover.map(its -> new Share(its, host, this::warn, this::serving));
-            }
-
-            private void serving() {
-                tell(now.get(), new Event.Serving(host.name(), step(current), Handover.PORT));
-            }
-
-            private void warn(String what) {
-                tell(now.get(), new Event.Warned(host.name(), step(current), what));
-            }
 
             @Override
             public void begin(int index) {
@@ -171,13 +159,29 @@ final class StepBatch {
                 return needless.get();
             }
 
-            private String step(int index) {
-                return owners.get(index).step().id();
-            }
-
             private void tell(Instant time, Event event) {
                 posts.accept(() -> listener.accept(time, event));
             }
         };
+    }
+
+    /** Returns the work of this batch with the host's share of the run's handover, if there is one. */
+    Tasks.Work<Reply> sharing(
+            Host host, Connections connections, Supplier<Instant> now, EventReporter listener, Tasks.Work<Reply> work) {
+        var posts = connections.tasks().posts();
+        BiConsumer<Instant, Event> tell = (time, event) -> posts.accept(() -> listener.accept(time, event));
+        return connections
+                .handover()
+                .map(handover -> new Share(
+                        handover,
+                        host,
+                        what -> tell.accept(now.get(), new Event.Warned(host.name(), step(current), what)),
+                        () -> tell.accept(now.get(), new Event.Serving(host.name(), step(current), Handover.PORT))))
+                .<Tasks.Work<Reply>>map(share -> () -> share.during(work::run))
+                .orElse(work);
+    }
+
+    private String step(int index) {
+        return owners.get(index).step().id();
     }
 }

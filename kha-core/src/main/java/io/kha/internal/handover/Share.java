@@ -2,28 +2,29 @@ package io.kha.internal.handover;
 
 import io.kha.Host;
 import io.kha.transport.Op;
-import io.kha.transport.Watch;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * One host's part in a run's handover. It reaches the transport with the batch's watch, so the batch is what the plan showed, and a
+ * One host's part in a run's handover. It is bound to the thread that executes a batch, so the batch is what the plan showed, and a
  * transport that knows nothing of it sends every file itself.
  *
  * @param warn takes a warning, from any thread
  * @param serving is run, by any thread, if this host is the first of the run to serve
  */
 public record Share(Handover handover, Host host, Consumer<String> warn, Runnable serving) {
+    private static final ScopedValue<Share> CURRENT = ScopedValue.newInstance();
 
-    /** A watch that may bring a share. */
-    public interface Carrier extends Watch {
-        Optional<Share> share();
+    /** The share of the batch that this thread executes. */
+    public static Optional<Share> current() {
+        return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
     }
 
-    public static Optional<Share> of(Watch watch) {
-        return watch instanceof Carrier carrier ? carrier.share() : Optional.empty();
+    /** Executes a batch with this share as the {@link #current} one. */
+    public <T, X extends Throwable> T during(ScopedValue.CallableOp<T, X> execution) throws X {
+        return ScopedValue.where(CURRENT, this).call(execution);
     }
 
     /** Whether other hosts need an operation's file too. */

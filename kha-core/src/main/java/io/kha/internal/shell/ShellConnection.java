@@ -75,7 +75,7 @@ public final class ShellConnection implements Connection {
     public Reply execute(Batch batch, Watch watch) throws TransportException, InterruptedException {
         String mark = mark();
         var script = new Script(mark, state);
-        var share = Share.of(watch).filter(_ -> handsOn).orElse(null);
+        var share = Share.current().filter(_ -> handsOn).orElse(null);
         var questions = new Questions(batch.reads(), state);
         if (!batch.ops().isEmpty() || questions.needFolder()) {
             script.line("work");

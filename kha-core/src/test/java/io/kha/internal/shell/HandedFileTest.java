@@ -24,6 +24,7 @@ import io.kha.transport.Lease;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.Reply;
+import io.kha.transport.Watch;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;
@@ -35,7 +36,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -131,17 +131,14 @@ class HandedFileTest {
                             null,
                             java.time.Duration.ofSeconds(30),
                             Map.of()));
-            return connection.execute(new Batch(ops, List.of(), lease.epoch()), new Share.Carrier() {
-                @Override
-                public Optional<Share> share() {
-                    return Optional.of(new Share(handover, host, warnings::add, () -> {}));
-                }
-
+            var watch = new Watch() {
                 @Override
                 public void begin(int index) {
                     begun.add(index);
                 }
-            });
+            };
+            return new Share(handover, host, warnings::add, () -> {})
+                    .during(() -> connection.execute(new Batch(ops, List.of(), lease.epoch()), watch));
         }
 
         Op write(Content content, String name) {

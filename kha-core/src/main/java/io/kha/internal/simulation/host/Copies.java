@@ -6,7 +6,6 @@ import io.kha.internal.handover.Share;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
-import io.kha.transport.Watch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
@@ -33,11 +32,11 @@ public final class Copies {
     }
 
     /** Brings an operation's file to a host. It never waits: a transfer ends before the fleet's lock is free. */
-    public static void bring(SimulatedHost host, Op op, Watch watch) throws InterruptedException {
+    public static void bring(SimulatedHost host, Op op) throws InterruptedException {
         if (!(op.content() instanceof Content.Local file)) {
             return;
         }
-        var share = Share.of(watch).filter(its -> its.covers(op));
+        var share = Share.current().filter(its -> its.covers(op));
         if (share.isEmpty()) {
             HostParts.of(host).copies.fromController += file.size();
             return;

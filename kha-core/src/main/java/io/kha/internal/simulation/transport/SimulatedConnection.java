@@ -59,7 +59,7 @@ public final class SimulatedConnection extends BatchingConnection {
                 requireDisk(op.describe(), op.timeout());
             }
             if (fault == null) {
-                Copies.bring(host, op, watch);
+                Copies.bring(host, op);
                 try {
                     return fenced(batch, op);
                 } catch (PowerLost _) {
