@@ -16,7 +16,7 @@ import java.util.function.Function;
 public abstract class NamedCheck implements Check {
     private final String id;
     private final Function<Cluster, List<Host>> hosts;
-    private final List<Read<?>> reads;
+    private final Function<Scope, List<Read<?>>> reads;
 
     /** For a check that overrides {@link #reads}. */
     protected NamedCheck(String id, Function<Cluster, List<Host>> hosts) {
@@ -24,6 +24,10 @@ public abstract class NamedCheck implements Check {
     }
 
     protected NamedCheck(String id, Function<Cluster, List<Host>> hosts, List<Read<?>> reads) {
+        this(id, hosts, _ -> reads);
+    }
+
+    protected NamedCheck(String id, Function<Cluster, List<Host>> hosts, Function<Scope, List<Read<?>>> reads) {
         this.id = id;
         this.hosts = hosts;
         this.reads = reads;
@@ -31,7 +35,7 @@ public abstract class NamedCheck implements Check {
 
     @Override
     public List<Read<?>> reads(Scope scope) {
-        return reads;
+        return reads.apply(scope);
     }
 
     @Override

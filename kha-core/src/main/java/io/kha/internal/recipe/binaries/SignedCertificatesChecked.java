@@ -1,13 +1,11 @@
 package io.kha.internal.recipe.binaries;
 
 import io.kha.internal.recipe.pki.OutsideAuthority;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,14 +14,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Refuses certificates of outside authorities that are missing or would not work. */
-public final class SignedCertificatesChecked extends NamedStep {
+public final class SignedCertificatesChecked extends FixedReadsStep {
     public SignedCertificatesChecked() {
-        super(StepId.BINARIES_SIGNED, "the externally signed certificates are valid for the host");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return UnitCertificates.signedReads(scope.host(), scope.cluster());
+        super(
+                StepId.BINARIES_SIGNED,
+                "the externally signed certificates are valid for the host",
+                scope -> UnitCertificates.signedReads(scope.host(), scope.cluster()));
     }
 
     @Override

@@ -68,7 +68,7 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
             KUBERNETES + "scheduler.conf");
 
     public CertificatesCheck() {
-        super(ID, Cluster::hosts);
+        super(ID, Cluster::hosts, scope -> Lists.concat(readsOf(scope), StaleProcesses.reads(scope)));
     }
 
     /** The paths of the files with certificates on a host. */
@@ -104,11 +104,6 @@ public final class CertificatesCheck extends NamedCheck implements SymptomCheck 
         return paths(scope.host(), scope.cluster()).stream()
                 .<Read<?>>map(Read.Certificates::new)
                 .toList();
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.concat(readsOf(scope), StaleProcesses.reads(scope));
     }
 
     @Override

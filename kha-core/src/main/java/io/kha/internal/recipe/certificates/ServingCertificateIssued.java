@@ -4,28 +4,20 @@ import io.kha.internal.recipe.components.ServingCertificate;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.LeafFiles;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.util.ArrayList;
-import java.util.List;
 
 /** Gives a kubelet of kubeadm its serving certificate, before the host joins, and renews it. A later step restarts the kubelet. */
-public final class ServingCertificateIssued extends NamedStep implements MaintenanceStep {
+public final class ServingCertificateIssued extends FixedReadsStep implements MaintenanceStep {
     public ServingCertificateIssued() {
-        super(StepId.KUBELET_CERTIFICATE, "the kubelet has its serving certificate");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return ServingCertificate.reads(scope);
+        super(StepId.KUBELET_CERTIFICATE, "the kubelet has its serving certificate", ServingCertificate::reads);
     }
 
     @Override

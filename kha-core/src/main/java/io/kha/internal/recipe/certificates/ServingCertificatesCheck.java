@@ -10,8 +10,6 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
-import io.kha.transport.Read;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -22,12 +20,7 @@ public final class ServingCertificatesCheck extends NamedCheck implements Sympto
     private static final Remedies REMEDY = Remedy.APPLY.as("apply a plan");
 
     public ServingCertificatesCheck() {
-        super("pki/kubelets", ServingCertificate::nodes);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return ServingCertificate.reads(scope);
+        super("pki/kubelets", ServingCertificate::nodes, ServingCertificate::reads);
     }
 
     @Override

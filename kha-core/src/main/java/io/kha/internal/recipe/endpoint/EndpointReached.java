@@ -13,7 +13,6 @@ import io.kha.internal.step.NeedsControlPlane;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -37,12 +36,7 @@ public final class EndpointReached extends NamedCheck implements NeedsControlPla
     private static final String ASK_OR_SAY = orSay(ASK);
 
     public EndpointReached() {
-        super("endpoint/reached", Where::nodes);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(connecting(scope.cluster()));
+        super("endpoint/reached", Where::nodes, scope -> List.of(connecting(scope.cluster())));
     }
 
     private static String orSay(String script) {

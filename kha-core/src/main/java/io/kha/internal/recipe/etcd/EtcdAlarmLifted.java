@@ -9,6 +9,7 @@ import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -17,7 +18,6 @@ import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Lifts the alarm NOSPACE once the members have room, also that of a member which no longer exists. The first member does it for all. */
-public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep, NamedStep.Restoring {
+public final class EtcdAlarmLifted extends FixedReadsStep implements MaintenanceStep, NamedStep.Restoring {
     public static final String LIFT = "lift the alarm NOSPACE";
 
     private final boolean restoring;
@@ -36,7 +36,7 @@ public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep,
     }
 
     private EtcdAlarmLifted(boolean restoring) {
-        super(StepId.ETCD_WRITABLE, "etcd accepts writes");
+        super(StepId.ETCD_WRITABLE, "etcd accepts writes", FullEtcd::reads);
         this.restoring = restoring;
     }
 
@@ -44,11 +44,6 @@ public final class EtcdAlarmLifted extends NamedStep implements MaintenanceStep,
     @Override
     public EtcdAlarmLifted inRestore() {
         return new EtcdAlarmLifted(true);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return FullEtcd.reads(scope);
     }
 
     @Override

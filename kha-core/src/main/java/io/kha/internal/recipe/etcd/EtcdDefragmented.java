@@ -4,29 +4,21 @@ import io.kha.Wording;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
-import java.util.List;
 
 /**
  * Under the alarm NOSPACE, drops etcd's history and shrinks the database of each member that has no room, one at a time. The size of the
  * database says what is left to do, so an interrupted run leaves no marker.
  */
-public final class EtcdDefragmented extends NamedStep implements MaintenanceStep {
+public final class EtcdDefragmented extends FixedReadsStep implements MaintenanceStep {
     public EtcdDefragmented() {
-        super(StepId.ETCD_DEFRAGMENTED, "the etcd database has room within its quota");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return FullEtcd.reads(scope);
+        super(StepId.ETCD_DEFRAGMENTED, "the etcd database has room within its quota", FullEtcd::reads);
     }
 
     @Override

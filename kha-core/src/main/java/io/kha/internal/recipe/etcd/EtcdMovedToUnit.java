@@ -9,35 +9,31 @@ import io.kha.internal.recipe.etcdmember.EtcdContainer;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
 import io.kha.internal.recipe.etcdmember.EtcdVersions;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /** Turns members that are Docker containers into units with the same data, one at a time. */
-public final class EtcdMovedToUnit extends NamedStep implements MaintenanceStep, Disruptive {
+public final class EtcdMovedToUnit extends FixedReadsStep implements MaintenanceStep, Disruptive {
     public EtcdMovedToUnit() {
-        super(StepId.ETCD_UNIT, "etcd runs as a systemd service");
+        super(
+                StepId.ETCD_UNIT,
+                "etcd runs as a systemd service",
+                scope -> EtcdMember.of(scope).reads());
     }
 
     @Override
     public Set<Outage> outages(Host host, Cluster cluster, List<Op> ops) {
         return Set.of(Outage.ETCD_RESTART);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return EtcdMember.of(scope).reads();
     }
 
     @Override

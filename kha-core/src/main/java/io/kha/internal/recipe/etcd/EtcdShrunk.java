@@ -18,8 +18,8 @@ import io.kha.internal.recipe.etcdmember.FreeSpace;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
@@ -27,7 +27,6 @@ import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -46,21 +45,19 @@ import java.util.stream.Stream;
  * for all, so that the order can follow a leader that has changed since the plan. It is never urgent, so it is postponed where it would be
  * a risk, and holds up no plan that repairs the cluster.
  */
-public final class EtcdShrunk extends NamedStep implements MaintenanceStep, Disruptive, Reviewer {
+public final class EtcdShrunk extends FixedReadsStep implements MaintenanceStep, Disruptive, Reviewer {
     /** Less is not worth the time in which the member answers nothing. */
     private static final long LEAST_GAIN = 100L << 20;
 
     public EtcdShrunk() {
-        super(StepId.ETCD_SHRUNK, "unused space in the etcd database is reclaimed");
+        super(
+                StepId.ETCD_SHRUNK,
+                "unused space in the etcd database is reclaimed",
+                scope -> List.of(EtcdMember.of(scope).statusRead()));
     }
 
     private static boolean gains(long size, long used) {
         return used > 0 && size - used >= Math.max(LEAST_GAIN, used);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(EtcdMember.of(scope).statusRead());
     }
 
     @Override

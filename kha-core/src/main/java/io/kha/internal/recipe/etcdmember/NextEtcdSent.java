@@ -2,26 +2,21 @@ package io.kha.internal.recipe.etcdmember;
 
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Machine;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
-import java.util.List;
 
 /** Puts another etcd beside a member's program, where {@link EtcdProgram} can ask it for its version. */
-public final class NextEtcdSent extends NamedStep {
+public final class NextEtcdSent extends FixedReadsStep {
     static final String PATH = EtcdProgram.path("etcd", true) + ".new";
 
     public NextEtcdSent() {
-        super(StepId.ETCD_NEXT_PROGRAM, "the new etcd binary is uploaded for checking");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return new EtcdProgram().reads(scope);
+        super(
+                StepId.ETCD_NEXT_PROGRAM,
+                "the new etcd binary is uploaded for checking",
+                scope -> new EtcdProgram().reads(scope));
     }
 
     @Override

@@ -7,20 +7,13 @@ import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.IdentityCheck;
 import io.kha.internal.step.NeedsControlPlane;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
-import io.kha.transport.Read;
 import java.util.LinkedHashSet;
 import java.util.List;
 
 /** Checks that every master can read from every member of an existing etcd, and that the data is the cluster's. */
 public final class ExistingEtcdReached extends NamedCheck implements NeedsControlPlane {
     public ExistingEtcdReached() {
-        super("etcd/existing", Where.existingEtcd(Cluster::masters));
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return new EtcdDataOurs().reads(scope);
+        super("etcd/existing", Where.existingEtcd(Cluster::masters), scope -> new EtcdDataOurs().reads(scope));
     }
 
     @Override

@@ -3,11 +3,10 @@ package io.kha.internal.recipe.network;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.render.Flanneld;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.time.Duration;
@@ -15,22 +14,20 @@ import java.util.List;
 import java.util.Map;
 
 /** Writes the pods' network into etcd, by the API that flanneld reads. The first member that answers does so. */
-public final class FlannelNetworkStored extends NamedStep {
+public final class FlannelNetworkStored extends FixedReadsStep {
     private static final String KEY = Flanneld.PREFIX + "/config";
 
     public FlannelNetworkStored() {
-        super(StepId.BINARIES_FLANNEL_NETWORK, "etcd has flanneld's network");
+        super(
+                StepId.BINARIES_FLANNEL_NETWORK,
+                "etcd has flanneld's network",
+                scope -> List.of(stored(Etcdctl.of(scope.cluster(), scope.inventory()))));
     }
 
     private static Read.Command stored(Etcdctl etcdctl) {
         return Read.passing(
                 etcdctl.ofFlanneld(List.of("get", "--quorum", KEY), List.of("get", "--print-value-only", KEY))
                         .toArray(String[]::new));
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return List.of(stored(Etcdctl.of(scope.cluster(), scope.inventory())));
     }
 
     @Override

@@ -8,21 +8,14 @@ import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 
 /** Reports nodes whose containerd lacks the definition's settings, or has some that it has dropped. */
 public final class ContainerdHolds extends NamedCheck implements SymptomCheck {
     public ContainerdHolds() {
-        super(StepId.RUNTIME_SETTINGS.id(), ContainerdSet::hosts);
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return ContainerdSet.reads(scope.cluster());
+        super(StepId.RUNTIME_SETTINGS.id(), ContainerdSet::hosts, scope -> ContainerdSet.reads(scope.cluster()));
     }
 
     @Override

@@ -17,13 +17,12 @@ import io.kha.internal.render.DigestDropIn;
 import io.kha.internal.render.LoginFiles;
 import io.kha.internal.render.Templates;
 import io.kha.internal.render.TomlText;
-import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -39,7 +38,7 @@ import java.util.stream.Stream;
  * Sends containerd, runc and a unit to the hosts that {@link ContainerdNeed} names. {@link RuntimeReady} then configures and starts it. A
  * node with a working containerd gets them later, while it is drained.
  */
-public final class ContainerdPlaced extends NamedStep implements Reviewer {
+public final class ContainerdPlaced extends FixedReadsStep implements Reviewer {
     private static final String SERVICE = ContainerdNeed.SERVICE;
     private static final String DROP_IN = DigestDropIn.path(SERVICE);
     private static final String UNIT_TEXT = Templates.text("containerd.service");
@@ -50,7 +49,10 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
     public static final String POLICY = "container-selinux";
 
     public ContainerdPlaced() {
-        super(StepId.RUNTIME_PROGRAMS, "containerd and runc are installed");
+        super(
+                StepId.RUNTIME_PROGRAMS,
+                "containerd and runc are installed",
+                scope -> Lists.concat(hostReads(), Machine.reads(scope.inventory())));
     }
 
     /** The unit and the drop-in of a containerd that kha has sent, by their paths. Needs {@link #hostReads}. */
@@ -63,11 +65,6 @@ public final class ContainerdPlaced extends NamedStep implements Reviewer {
                         DigestDropIn.path(SERVICE),
                         DigestDropIn.dropIn(digest(SentPrograms.of(seen))))
                 : Map.of();
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return Lists.concat(hostReads(), Machine.reads(scope.inventory()));
     }
 
     static List<Read<?>> hostReads() {

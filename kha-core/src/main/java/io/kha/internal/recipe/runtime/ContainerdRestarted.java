@@ -6,13 +6,12 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.render.ScriptText;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
@@ -21,17 +20,15 @@ import java.util.List;
 import java.util.Map;
 
 /** Restarts the containerd of nodes whose configuration or drop-ins have changed. One at a time, so that a bad setting stops at the first. */
-public final class ContainerdRestarted extends NamedStep implements MaintenanceStep {
+public final class ContainerdRestarted extends FixedReadsStep implements MaintenanceStep {
     static final Read.File DUE = Read.text(Notes.CONTAINERD_RESTART);
     static final String SCRIPT = "restart-containerd";
 
     public ContainerdRestarted() {
-        super(StepId.RUNTIME_SETTINGS_USED, "containerd runs with its settings");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return ContainerdSet.reads(scope.cluster());
+        super(
+                StepId.RUNTIME_SETTINGS_USED,
+                "containerd runs with its settings",
+                scope -> ContainerdSet.reads(scope.cluster()));
     }
 
     @Override

@@ -10,34 +10,27 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.upgrade.DrainingStep;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.step.Agenda;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** Gives a host that is about to join the masters' notes: the founder's document no longer tells those groups. */
-public final class SettingsNoted extends NamedStep implements MaintenanceStep {
+public final class SettingsNoted extends FixedReadsStep implements MaintenanceStep {
     private final DrainingStep policies;
 
     /** A host that joins before the drains of {@code policies} gets the kubelet's new fields at once, so that it needs no drain itself. */
     public SettingsNoted(DrainingStep policies) {
-        super(StepId.SETTINGS_NOTED, "a joining host has recorded its settings");
+        super(StepId.SETTINGS_NOTED, "a joining host has recorded its settings", SettingNotes::reads);
         this.policies = policies;
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return SettingNotes.reads(scope);
     }
 
     @Override

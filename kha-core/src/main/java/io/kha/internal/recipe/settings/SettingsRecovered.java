@@ -14,17 +14,15 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
-import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +33,7 @@ import java.util.stream.Collectors;
  * Where the founder is gone, takes the settings in force from kubeadm's ConfigMaps, before a change overwrites those. With a copy of the
  * {@link InitDocument}, that only finds a change that reached the ConfigMaps and was then reverted.
  */
-public final class SettingsRecovered extends NamedStep implements MaintenanceStep {
+public final class SettingsRecovered extends FixedReadsStep implements MaintenanceStep {
     /** The note of a kubelet whose fields nobody knows any more. */
     public static final String MISSED = "fields from before the host's absence";
 
@@ -50,12 +48,7 @@ public final class SettingsRecovered extends NamedStep implements MaintenanceSte
             "imageRepository=k8s.gcr.io");
 
     public SettingsRecovered() {
-        super(StepId.SETTINGS_RECOVERED, "the node has a record of the settings in effect");
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return SettingNotes.reads(scope);
+        super(StepId.SETTINGS_RECOVERED, "the node has a record of the settings in effect", SettingNotes::reads);
     }
 
     @Override

@@ -26,16 +26,15 @@ import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.render.KubeadmValidity;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.SettingLines;
+import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.MaintenanceStep;
-import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.ApiAnswer;
@@ -55,11 +54,14 @@ import tools.jackson.databind.node.ObjectNode;
  * kubeadm's ConfigMaps, so this step adds them there. {@link #notes} then tells the other steps that they are in force. The validity
  * of certificates is stored too, and takes effect when kubeadm next issues them.
  */
-public final class SettingsStored extends NamedStep implements MaintenanceStep {
+public final class SettingsStored extends FixedReadsStep implements MaintenanceStep {
     private static final Read.File FLAG_NAMES = Read.text(Notes.SETTINGS + "kubelet-flag-names");
 
     public SettingsStored() {
-        super(StepId.SETTINGS_STORED, "kubeadm's ConfigMaps have the settings that need no restart");
+        super(
+                StepId.SETTINGS_STORED,
+                "kubeadm's ConfigMaps have the settings that need no restart",
+                scope -> configMaps(scope.cluster()));
     }
 
     public static boolean applies(Cluster cluster) {
@@ -81,11 +83,6 @@ public final class SettingsStored extends NamedStep implements MaintenanceStep {
 
     private static Read.Api ofKubelets(Cluster cluster) {
         return ApiLists.configMap(Release.of(cluster).kubeletConfigMap());
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return configMaps(scope.cluster());
     }
 
     @Override
