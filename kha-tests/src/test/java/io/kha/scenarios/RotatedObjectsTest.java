@@ -386,11 +386,9 @@ class RotatedObjectsTest {
                     var wait = (Op.AwaitCondition) batch.ops().get(current);
                     OwnConditions.lacking(wait, text(wait.path())).orElseThrow().stream()
                             .limit(1)
-                            .forEach(line -> {
-                                awaited.add(line);
-                                advance(
-                                        wait.path().replaceFirst("\\?.*", "").replaceFirst(".*/", ""),
-                                        line.replaceAll(".*/|:.*", ""));
+                            .forEach(unmet -> {
+                                awaited.add(unmet.toString());
+                                advance(wait.path().replaceFirst("\\?.*", "").replaceFirst(".*/", ""), unmet.name());
                             });
                     return "";
                 }

@@ -2,6 +2,7 @@ package io.kha.internal.model;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
 import java.time.Duration;
@@ -64,27 +65,27 @@ public final class NetworkWorkloads {
         return "/apis/apps/v1/namespaces/" + namespace + (kind.equals("DaemonSet") ? "/daemonsets" : "/deployments");
     }
 
-    /** A line for each workload that is not there yet, in the form that {@link ReadyWorkloads#explained} takes. */
-    public static List<String> lacking(Op.AwaitCondition wait, Stream<JsonNode> workloads) {
+    /** The workloads that do not exist yet, or lack pods. */
+    public static List<Unmet> lacking(Op.AwaitCondition wait, Stream<JsonNode> workloads) {
         var names = wait.names();
-        var place = names.get(1) + "/" + names.get(0) + "/";
+
         var all = workloads
                 .filter(it ->
-                        !place.startsWith("calico-system/") || name(it).startsWith("calico-")) // no user interface
+                        !names.get(1).equals("calico-system") || name(it).startsWith("calico-")) // no user interface
                 .map(JsonNode::<JsonNode>deepCopy)
                 .toList();
-        var lines = new ArrayList<String>();
+        var unmet = new ArrayList<Unmet>();
         if (!exists(wait, all.stream())) {
-            lines.add(place + names.get(2) + ": does not exist");
+            unmet.add(new Unmet(names.get(1), names.get(0), names.get(2), "does not exist", ""));
         }
         for (var workload : all) {
             if (workload.path("status") instanceof ObjectNode status && names.size() > 6) {
                 status.put(DESIRED, status.path(DESIRED).asInt(0) - Integer.parseInt(names.get(6)));
             }
             var outdated = outdated(workload, names.get(3), names.get(4), names.get(5));
-            ReleaseWorkloads.line(names.get(0), workload, outdated).ifPresent(lines::add);
+            ReleaseWorkloads.unmet(names.get(0), workload, outdated).ifPresent(unmet::add);
         }
-        return lines;
+        return unmet;
     }
 
     private static String name(JsonNode workload) {

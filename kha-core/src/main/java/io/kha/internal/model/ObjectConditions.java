@@ -6,6 +6,7 @@ import static io.kha.internal.util.JsonTrees.findTexts;
 import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.RolloutStatus;
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
@@ -41,20 +42,20 @@ public final class ObjectConditions {
         return AUTHORITY + TextDigest.of(value);
     }
 
-    /** A line for each object that lacks the condition; empty for other conditions. Shows no content: the list may have Secrets. */
-    public static Optional<List<String>> lacking(Op.AwaitCondition wait, String answer) {
+    /** The objects that lack the condition; empty for other conditions. Shows no content: the list may have Secrets. */
+    public static Optional<List<Unmet>> lacking(Op.AwaitCondition wait, String answer) {
         return lacking(wait, answer, (_, _) -> false);
     }
 
     /** The same without the rollouts of excused workloads, which are tested with their kind. */
-    public static Optional<List<String>> lacking(
+    public static Optional<List<Unmet>> lacking(
             Op.AwaitCondition wait, String answer, BiPredicate<String, JsonNode> excused) {
         var condition = wait.condition();
         if (condition.equals(SERVED)) {
             var served = findTexts(JsonTrees.orMissing(answer), "kind");
             return Optional.of(wait.names().stream()
                     .filter(kind -> !served.contains(kind))
-                    .map(kind -> wait.path() + " has no kind " + kind)
+                    .map(kind -> Unmet.of(wait.path() + " has no kind " + kind))
                     .toList());
         }
         if (!Set.of(
@@ -71,7 +72,7 @@ public final class ObjectConditions {
         }
         var list = JsonTrees.orMissing(answer);
         if (!list.has("items")) {
-            return Optional.of(List.of("GET " + wait.path() + " answered no list"));
+            return Optional.of(List.of(Unmet.of("GET " + wait.path() + " answered no list")));
         }
         if (condition.equals(ReadyWorkloads.CONDITION)) {
             return Optional.of(ReadyWorkloads.lacking(wait, list));
@@ -89,11 +90,11 @@ public final class ObjectConditions {
                     .collect(Collectors.toSet());
             return Optional.of(wait.names().stream()
                     .filter(name -> !listed.contains(name))
-                    .map(name -> name + ": does not exist")
+                    .map(name -> Unmet.of(name, "does not exist"))
                     .toList());
         }
         if (condition.equals(InitializedNodes.CONDITION)) {
-            return Optional.of(InitializedNodes.lacking(wait.names(), list));
+            return Optional.of(uninitialized(wait.names(), list));
         }
         var uids = Set.copyOf(wait.names());
         Function<JsonNode, String> lack = condition.equals(ROLLED_OUT)
@@ -105,8 +106,25 @@ public final class ObjectConditions {
                                 : "has a different ca.crt";
         return Optional.of(Lists.stream(list.path("items"))
                 .filter(object -> !lack.apply(object).isEmpty() && !excused.test(kind, object))
-                .map(object -> name(object) + ": " + lack.apply(object))
+                .map(object -> Unmet.of(object, lack.apply(object)))
                 .toList());
+    }
+
+    /** The named nodes that still wait for a cloud's controller. */
+    private static List<Unmet> uninitialized(List<String> names, JsonNode list) {
+        var waiting = Lists.stream(list.path("items"))
+                .collect(Collectors.toMap(
+                        node -> asText(node.at("/metadata/name")), InitializedNodes::isWaiting, (a, _) -> a));
+        return names.stream()
+                .filter(name -> waiting.getOrDefault(name, true))
+                .map(
+                        name -> Unmet.of(
+                                name,
+                                waiting.containsKey(name)
+                                        ? "no cloud-controller-manager has initialized the node, so it has the taint "
+                                                + InitializedNodes.TAINT
+                                        : "does not exist; the cloud-controller-manager deletes a node whose machine it does not find"))
+                .toList();
     }
 
     /** The namespace and name of an object. */

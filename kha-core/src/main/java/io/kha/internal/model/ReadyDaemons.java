@@ -2,6 +2,7 @@ package io.kha.internal.model;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
 import java.time.Duration;
@@ -59,14 +60,14 @@ public final class ReadyDaemons {
     }
 
     /** A node without a pod lacks nothing: the DaemonSet may no longer want one there. */
-    static List<String> lacking(Op.AwaitCondition wait, JsonNode pods) {
+    static List<Unmet> lacking(Op.AwaitCondition wait, JsonNode pods) {
         var byPlace = Lists.stream(pods.path("items"))
                 .collect(Collectors.groupingBy(pod -> of(pod).orElse("") + "@" + asText(pod.at("/spec/nodeName"))));
         return wait.names().stream()
                 .map(place -> byPlace.getOrDefault(place, List.of()))
                 .filter(own -> !own.isEmpty() && own.stream().noneMatch(ReadyWorkloads::isReady))
-                .map(own -> "the DaemonSet's pod " + ObjectConditions.name(own.getFirst()) + " "
-                        + ReadyWorkloads.trouble(own.getFirst()))
+                .map(own -> Unmet.of("the DaemonSet's pod " + ObjectConditions.name(own.getFirst()) + " "
+                        + ReadyWorkloads.trouble(own.getFirst())))
                 .toList();
     }
 }

@@ -5,6 +5,7 @@ import static io.kha.internal.util.JsonTrees.asText;
 import io.kha.Wording;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
@@ -109,14 +110,14 @@ public final class ReadyWorkloads {
                 .toList();
     }
 
-    /** A line for each workload with too few ready pods. One that was scaled down or deleted meanwhile needs fewer, or none. */
-    public static List<String> lacking(Op.AwaitCondition wait, JsonNode list) {
+    /** The workloads with too few ready pods. One that was scaled down or deleted meanwhile needs fewer, or none. */
+    public static List<Unmet> lacking(Op.AwaitCondition wait, JsonNode list) {
         if (!LISTS.containsValue(wait.path())) {
             return ReadyDaemons.lacking(wait, list);
         }
         var objects = Lists.stream(list.path("items"))
                 .collect(Collectors.toMap(ObjectConditions::name, object -> object, (a, _) -> a));
-        var lines = new ArrayList<String>();
+        var unmet = new ArrayList<Unmet>();
         counts(wait.names().stream()).forEach((workload, before) -> {
             var object = objects.get(part(workload, 0) + "/" + part(workload, 2));
             if (object == null || object.path("metadata").hasNonNull("deletionTimestamp")) {
@@ -125,83 +126,61 @@ public final class ReadyWorkloads {
             int wanted = Math.min(before, object.at("/spec/replicas").asInt(1));
             int ready = object.at("/status/readyReplicas").asInt(0);
             if (ready < wanted) {
-                lines.add(workload + ": " + ready + " of " + wanted + " pods are ready" + refusal(object));
+                unmet.add(Unmet.ofWorkload(part(workload, 1), object, ready + " of " + wanted + " pods are ready"));
             }
         });
-        return lines;
-    }
-
-    /** Why a workload's pods cannot be created, to add to a line; empty if it does not say. */
-    static String refusal(JsonNode workload) {
-        var failure = new Doc(workload).condition("ReplicaFailure");
-        return failure.has() ? "; " + said(failure) : "";
+        return unmet;
     }
 
     /**
-     * The lines of {@link #lacking} with the reasons that pods and events give.
+     * Adds the causes that pods and events give to the first few workloads.
      *
      * @param get answers a GET of a path
      */
-    public static List<String> explained(List<String> lines, UnaryOperator<String> get) {
-        var explained = new ArrayList<>(lines);
-        for (int i = 0; i < Math.min(EXPLAINED, lines.size()); i++) {
-            var line = lines.get(i);
-            // OwnConditions.explained is given nothing but these lines.
-            var workload = line.replaceFirst("(?s): .*", "");
-            if (workload.matches("[a-z0-9-]+/[A-Za-z]+/[a-z0-9.-]+") && !line.contains("FailedCreate")) {
-                explained.set(
-                        i,
-                        line
-                                + cause(
-                                                workload,
-                                                path -> Lists.stream(JsonTrees.orMissing(get.apply(path))
-                                                        .path("items")))
-                                        .map("; "::concat)
-                                        .orElse(""));
-            }
-        }
+    public static List<Unmet> explained(List<Unmet> unmet, UnaryOperator<String> get) {
+        var explained = new ArrayList<>(unmet);
+        explained
+                .subList(0, Math.min(EXPLAINED, unmet.size()))
+                .replaceAll(it -> it.kind().isEmpty() || !it.cause().isEmpty() ? it : it.because(cause(it, get)));
         return explained;
     }
 
-    private static Optional<String> cause(String workload, Function<String, Stream<JsonNode>> list) {
-        var namespace = "/api/v1/namespaces/" + part(workload, 0);
-        return list.apply(namespace + "/pods")
+    private static String cause(Unmet workload, UnaryOperator<String> get) {
+        Function<String, Stream<JsonNode>> list =
+                path -> Lists.stream(JsonTrees.orMissing(get.apply("/api/v1/namespaces/" + workload.namespace() + path))
+                        .path("items"));
+        return list.apply("/pods")
                 .filter(pod ->
-                        controller(pod).equals(Optional.of(workload.replaceFirst("[^/]*/", ""))) && !isReady(pod))
+                        controller(pod).equals(Optional.of(workload.kind() + "/" + workload.name())) && !isReady(pod))
                 .filter(pod -> !asText(pod.at("/status/phase")).matches("Succeeded|Failed"))
                 .findFirst()
                 .map(pod -> "the pod " + asText(pod.at("/metadata/name")) + " " + trouble(pod))
-                .or(() -> list.apply(namespace + "/events?fieldSelector=reason%3DFailedCreate,involvedObject.name%3D"
-                                + part(workload, 2))
+                // A StatefulSet has no condition that says why its pods cannot be created.
+                .or(() -> list.apply(
+                                "/events?fieldSelector=reason%3DFailedCreate,involvedObject.name%3D" + workload.name())
                         .max(Comparator.comparing(event -> asText(event.path("lastTimestamp"))))
-                        .map(event -> said(new Doc(event)))); // a StatefulSet has no condition for it
+                        .map(event -> new Doc(event).reasonAndMessage()))
+                .orElse("");
     }
 
     /** Why a pod is not ready, to follow its name. */
     public static String trouble(JsonNode pod) {
         var scheduled = new Doc(pod).condition("PodScheduled");
         if (scheduled.text("status").equals("False")) {
-            return "is not scheduled: " + said(scheduled);
+            return "is not scheduled: " + scheduled.reasonAndMessage();
         }
         var waiting = Stream.of("initContainerStatuses", "containerStatuses")
                 .flatMap(containers -> Lists.stream(pod.path("status").path(containers)))
                 .map(container -> new Doc(container).at("state", "waiting"))
                 .filter(state -> state.has("reason"))
                 .findFirst();
-        var why = said(waiting.orElseGet(() -> new Doc(pod).condition("Ready")));
+        var why = waiting.orElseGet(() -> new Doc(pod).condition("Ready")).reasonAndMessage();
         return "on " + asText(pod.at("/spec/nodeName")) + " is not ready" + (why.isEmpty() ? "" : ": " + why);
     }
 
     /** Whether a pod is ready and is not being deleted. */
     public static boolean isReady(JsonNode pod) {
         return !pod.path("metadata").hasNonNull("deletionTimestamp") && new Doc(pod).is("Ready");
-    }
-
-    private static String said(Doc state) {
-        return Stream.of("reason", "message")
-                .map(state::text)
-                .filter(text -> !text.isEmpty())
-                .collect(Collectors.joining(": "));
     }
 
     private static String part(String workload, int index) {

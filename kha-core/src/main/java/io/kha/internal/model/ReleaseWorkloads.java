@@ -3,6 +3,7 @@ package io.kha.internal.model;
 import io.kha.Chart;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.RolloutStatus;
+import io.kha.internal.objects.Unmet;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.List;
@@ -29,24 +30,23 @@ public final class ReleaseWorkloads {
                 Duration.ofSeconds(1));
     }
 
-    /** A line for each workload that lacks pods, in the form that {@link ReadyWorkloads#explained} takes. */
-    public static List<String> lacking(
+    /** The workloads of the release that lack pods. */
+    public static List<Unmet> lacking(
             Op.AwaitCondition wait, Stream<JsonNode> workloads, BiPredicate<String, JsonNode> excused) {
         var kind = wait.names().get(2);
         var release = wait.names().get(0) + "/" + wait.names().get(1);
         return workloads
                 .filter(it -> new Doc(it).release().equals(release))
                 .filter(it -> !new RolloutStatus(kind, new Doc(it)).servesPaused())
-                .flatMap(it -> line(kind, it, Optional.empty()).filter(_ -> !excused.test(kind, it)).stream())
+                .flatMap(it -> unmet(kind, it, Optional.empty()).filter(_ -> !excused.test(kind, it)).stream())
                 .toList();
     }
 
     /** @param first what it lacks before its rollout counts */
-    static Optional<String> line(String kind, JsonNode workload, Optional<String> first) {
+    static Optional<Unmet> unmet(String kind, JsonNode workload, Optional<String> first) {
         var it = new Doc(workload);
         return first.or(new RolloutStatus(kind, it)::lack)
                 .filter(_ -> !it.has("metadata", "deletionTimestamp"))
-                .map(lack ->
-                        it.namespace() + "/" + kind + "/" + it.name() + ": " + lack + ReadyWorkloads.refusal(workload));
+                .map(lack -> Unmet.ofWorkload(kind, workload, lack));
     }
 }

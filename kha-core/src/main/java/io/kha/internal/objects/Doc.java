@@ -12,6 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonWriteFeature;
 import tools.jackson.core.util.JsonpCharacterEscapes;
@@ -194,6 +196,14 @@ public record Doc(JsonNode node) {
     /** Whether the condition of a type is {@code True}. */
     public boolean is(String type) {
         return condition(type).text("status").equals("True");
+    }
+
+    /** The reason and the message of a condition, an event or a container's state; empty if it has neither. */
+    public String reasonAndMessage() {
+        return Stream.of("reason", "message")
+                .map(this::text)
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(": "));
     }
 
     @Override

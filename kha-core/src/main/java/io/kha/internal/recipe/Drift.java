@@ -78,9 +78,7 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
         if (!hosts.runs(hosts.named(step.host()))) {
             return Optional.of("not in the cluster yet, and will be set up");
         }
-        // Decision.Change and PlannedStep hold their reasons as one text.
-        if (step.reason().equals(DrainsPaced.UPCOMING)
-                || (StepId.DRAINS_ENDED.is(step) && StepId.DRAINS_PACED.isAmong(plan.steps()))) {
+        if (onlyNotesReadiness(step) || (StepId.DRAINS_ENDED.is(step) && StepId.DRAINS_PACED.isAmong(plan.steps()))) {
             return Optional.empty(); // the drains are among this plan's effects
         }
         return (changes(step) && !step.open())
@@ -88,6 +86,14 @@ record Drift(Draft plan, PlanHosts hosts, List<String> absent) {
                 ? Optional.of(
                         WorkText.topic(step) + ": " + step.reason().replaceFirst(Shown.BREAK + ".*", "; and more"))
                 : Optional.empty();
+    }
+
+    /** Whether the step prepares drains, and has no workload to wait for. */
+    private boolean onlyNotesReadiness(PlannedStep step) {
+        return plan.recipe().placements().stream()
+                        .anyMatch(it -> it.step() instanceof DrainsPaced paced
+                                && paced.id().equals(step.id()))
+                && plan.ops().apply(step).stream().noneMatch(Op.AwaitCondition.class::isInstance);
     }
 
     private Optional<String> lapsed(PlannedStep step, List<Highlight> edits) {

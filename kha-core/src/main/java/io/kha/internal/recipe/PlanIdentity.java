@@ -28,7 +28,7 @@ public final class PlanIdentity {
                 .filter(placement -> placement.step() instanceof HostReset)
                 .flatMap(placement -> placement.where().apply(plan.cluster()).stream())
                 .flatMap(host -> ownership.whyNotReset(host).stream())
-                .filter(why -> plan.errors().stream().noneMatch(it -> it.what().equals(why.what())))
+                .filter(why -> plan.errors().stream().noneMatch(it -> it.where().equals(why.where())))
                 .map(why -> Remedies.of(why)
                         .error(
                                 ErrorCode.OTHER_CLUSTER,

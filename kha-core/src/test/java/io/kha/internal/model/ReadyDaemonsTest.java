@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Op;
 import java.time.Duration;
@@ -37,7 +38,7 @@ class ReadyDaemonsTest {
         assertEquals(List.of(), waits(4));
         var pods = YamlTrees.read("items:\n" + pod("back", "True") + pod("stuck", "False") + pod("broken", "False"));
         assertEquals(
-                List.of("the DaemonSet's pod a/csi-x on stuck is not ready"),
+                List.of(Unmet.of("the DaemonSet's pod a/csi-x on stuck is not ready")),
                 ReadyWorkloads.lacking(waits(1).getFirst(), pods.getFirst()));
     }
 

@@ -3,6 +3,7 @@ package io.kha.internal.model;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.objects.Unmet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.Test;
 class ReadyWorkloadsTest {
     private static final String DB = "shop/StatefulSet/db: 1 of 2 pods are ready";
 
+    private static final Unmet UNMET = new Unmet("shop", "StatefulSet", "db", "1 of 2 pods are ready", "");
+
     private static String json(String text) {
         return text.replace('\'', '"');
     }
@@ -22,7 +25,9 @@ class ReadyWorkloadsTest {
     private static List<String> lacking(int before, String item) {
         var wait = ReadyWorkloads.waits(new TreeMap<>(Map.of("shop/StatefulSet/db", before)), Duration.ZERO)
                 .getFirst();
-        return ObjectConditions.lacking(wait, json("{'items': [" + item + "]}")).orElseThrow();
+        return ObjectConditions.lacking(wait, json("{'items': [" + item + "]}")).orElseThrow().stream()
+                .map(Unmet::toString)
+                .toList();
     }
 
     private static String db(int replicas, int ready) {
@@ -40,8 +45,9 @@ class ReadyWorkloadsTest {
 
     private static String explained(String pod, String events) {
         return ReadyWorkloads.explained(
-                        List.of(DB), path -> json("{'items': [" + (path.endsWith("/pods") ? pod : events) + "]}"))
-                .getFirst();
+                        List.of(UNMET), path -> json("{'items': [" + (path.endsWith("/pods") ? pod : events) + "]}"))
+                .getFirst()
+                .toString();
     }
 
     @Test
@@ -53,7 +59,9 @@ class ReadyWorkloadsTest {
                 "{'lastTimestamp': '2026-02', 'reason': 'FailedCreate', 'message': 'exceeded quota'}, {'lastTimestamp': '2026-01', 'message': 'old'}";
         assertEquals(DB + "; the pod db-1 on w2 is not ready: ErrImagePull: not found", explained(pod, events));
         assertEquals(DB + "; FailedCreate: exceeded quota", explained("", events));
-        assertEquals(List.of(DB), ReadyWorkloads.explained(List.of(DB), _ -> ""));
+        assertEquals(List.of(UNMET), ReadyWorkloads.explained(List.of(UNMET), _ -> ""));
+        var known = List.of(UNMET.because("exceeded quota"));
+        assertEquals(known, ReadyWorkloads.explained(known, _ -> json("{'items': [" + pod + "]}")));
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.kha.internal.model.ReleaseWorkloads;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.objects.RolloutStatus;
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.workloads.RepairExcuse;
 import io.kha.internal.step.NamedStep;
@@ -82,17 +83,17 @@ final class ChartReady extends NamedStep {
                 .toList();
     }
 
-    /** A line for each workload of a release that lacks pods. */
-    static List<String> lacking(Chart chart, Fleet fleet) {
+    /** The workloads of a release that lack pods. */
+    static List<Unmet> lacking(Chart chart, Fleet fleet) {
         return lacking(chart, waits(chart), fleet);
     }
 
     /** The same without those that only lack a node which is out for repair. */
-    static List<String> unexcused(Chart chart, Fleet fleet) {
+    static List<Unmet> unexcused(Chart chart, Fleet fleet) {
         return lacking(chart, excusing(chart, fleet), fleet);
     }
 
-    private static List<String> lacking(Chart chart, List<Op.AwaitCondition> waits, Fleet fleet) {
+    private static List<Unmet> lacking(Chart chart, List<Op.AwaitCondition> waits, Fleet fleet) {
         var release = chart.namespace() + "/" + chart.name();
         return waits.stream()
                 .map(wait -> ReleaseWorkloads.lacking(
@@ -135,14 +136,14 @@ final class ChartReady extends NamedStep {
             return Decision.satisfied();
         }
         boolean due = ChartState.difference(chart, fleet).isPresent();
-        var lacking = due ? List.of("after Helm has run") : unexcused(chart, fleet);
+        var lacking = due ? List.of(Unmet.of("after Helm has run")) : unexcused(chart, fleet);
         var taken = restoring ? Optional.<Decision>empty() : ChartPorts.refusal(chart, fleet);
         if (taken.isPresent()) {
             return taken.get();
         }
         return lacking.isEmpty() || !chart.waits() || !RolloutStatus.canBeAwaited(fleet)
                 ? Decision.satisfied()
-                : Decision.change(String.join("; ", lacking), List.copyOf(excusing(chart, fleet)));
+                : Decision.change(Unmet.join("; ", lacking), List.copyOf(excusing(chart, fleet)));
     }
 
     @Override

@@ -77,8 +77,7 @@ public final class ChartsCheck extends NamedCheck implements SymptomCheck {
             }
             var unexcused = ChartReady.unexcused(chart, fleet);
             for (var what : ChartReady.lacking(chart, fleet)) {
-                // These are the lines of OwnConditions.lacking, which begin with namespace/Kind/name.
-                var describe = "kubectl -n " + what.replaceFirst("(?s)/.*", "") + " describe pods";
+                var describe = "kubectl -n " + what.namespace() + " describe pods";
                 var look = Remedies.of("run ", Remedies.inspect(List.of(), describe));
                 boolean excused = !unexcused.contains(what);
                 var text = about + what + (excused ? RepairWaits.EXCUSE : "");

@@ -11,6 +11,7 @@ import io.kha.internal.model.NetworkChart;
 import io.kha.internal.model.NetworkValues;
 import io.kha.internal.model.NetworkWorkloads;
 import io.kha.internal.model.ReadyWorkloads;
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.recipe.addons.Releases;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NamedCheck;
@@ -122,7 +123,7 @@ public final class NetworkReady extends NamedStep {
                 .toList();
     }
 
-    private static List<String> lacking(Fleet fleet) {
+    private static List<Unmet> lacking(Fleet fleet) {
         return waits(fleet).stream()
                 .flatMap(wait -> NetworkWorkloads.lacking(wait, workloads(wait, fleet)).stream())
                 .toList();
@@ -143,11 +144,11 @@ public final class NetworkReady extends NamedStep {
         if (lacking.isEmpty()
                 && Lists.only(Chart.class, fleet.cluster().network().addons()).stream()
                         .anyMatch(chart -> Releases.isDue(chart, fleet))) {
-            lacking = List.of("after Helm has run");
+            lacking = List.of(Unmet.of("after Helm has run"));
         }
         return lacking.isEmpty() || !Releases.nodesTakePods(fleet)
                 ? Decision.satisfied()
-                : Decision.of(String.join("; ", lacking), List.copyOf(waits(fleet)));
+                : Decision.of(Unmet.join("; ", lacking), List.copyOf(waits(fleet)));
     }
 
     @Override

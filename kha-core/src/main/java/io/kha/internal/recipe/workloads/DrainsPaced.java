@@ -7,6 +7,7 @@ import io.kha.Host;
 import io.kha.internal.model.ReadyDaemons;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.Area;
 import io.kha.internal.step.Declaration;
@@ -45,7 +46,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep {
     /** The reason of the step if no workload is still recovering. */
-    public static final String UPCOMING = "nodes will be drained";
+    private static final String UPCOMING = "nodes will be drained";
 
     public static final String CORDONED = "io.kha/cordoned";
     private static final Read.Api DAEMON_SETS = new Read.Api("/apis/apps/v1/daemonsets");
@@ -134,13 +135,13 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
     }
 
     /** The workloads that are less ready than nodes' notes say, and the waits for them. */
-    record Missing(List<String> workloads, List<Op> waits) {
+    record Missing(List<Unmet> workloads, List<Op> waits) {
         static Missing of(Stream<JsonNode> nodes, Set<String> removed, Fleet fleet) {
             var notes = nodes.collect(Collectors.toMap(ApiLists::name, DrainsPaced::note, (a, _) -> a));
             var counts = ReadyWorkloads.counts(notes.values().stream());
             notes.keySet().removeAll(removed); // an unfinished upgrade may have noted their DaemonSets
             var limit = fleet.cluster().maintenance().drainTimeout();
-            var workloads = new ArrayList<String>();
+            var workloads = new ArrayList<Unmet>();
             var waits = new ArrayList<Op>();
             for (var wait : Lists.concat(ReadyWorkloads.waits(counts, limit), daemons(notes, fleet, limit))) {
                 var lacking = ApiLists.object(fleet, new Read.Api(wait.path()))
@@ -164,7 +165,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
         }
 
         String reason(String otherwise) {
-            return workloads.isEmpty() ? otherwise : String.join("; ", workloads);
+            return workloads.isEmpty() ? otherwise : Unmet.join("; ", workloads);
         }
     }
 

@@ -4,6 +4,7 @@ import io.kha.internal.model.NetworkWorkloads;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.model.ReleaseWorkloads;
+import io.kha.internal.objects.Unmet;
 import io.kha.transport.Op;
 import java.util.List;
 import java.util.Optional;
@@ -17,9 +18,9 @@ public final class OwnConditions {
      * Evaluates a wait for one of kha's own conditions, which begin with {@code io.kha/}. Objects do not have these in their status.
      *
      * @param list the API's answer for the wait's path
-     * @return a line for each object that is still waited for; empty if the condition is not kha's
+     * @return the objects that are still waited for; empty if the condition is not kha's
      */
-    public static Optional<List<String>> lacking(Op.AwaitCondition wait, String list) {
+    public static Optional<List<Unmet>> lacking(Op.AwaitCondition wait, String list) {
         return ObjectConditions.lacking(wait, list);
     }
 
@@ -28,18 +29,18 @@ public final class OwnConditions {
      *
      * @param get returns the API's answer to a GET of a path, or an empty text
      */
-    public static Optional<List<String>> lacking(Op.AwaitCondition wait, String list, UnaryOperator<String> get) {
+    public static Optional<List<Unmet>> lacking(Op.AwaitCondition wait, String list, UnaryOperator<String> get) {
         return ObjectConditions.lacking(wait, list, new RepairExcuse(wait.excused(), get)::covers);
     }
 
     /**
-     * Adds the causes that pods and events give to the lines of {@link #lacking}, after a wait has failed.
+     * Adds the causes that pods and events give to the result of {@link #lacking}, after a wait has failed.
      *
      * @param get returns the API's answer to a GET of a path, or an empty text
      * @return empty if kha knows no causes for the wait's condition
      */
-    public static Optional<List<String>> explained(
-            Op.AwaitCondition wait, List<String> lacking, UnaryOperator<String> get) {
+    public static Optional<List<Unmet>> explained(
+            Op.AwaitCondition wait, List<Unmet> lacking, UnaryOperator<String> get) {
         return List.of(ReadyWorkloads.CONDITION, ReleaseWorkloads.CONDITION, NetworkWorkloads.CONDITION)
                         .contains(wait.condition())
                 ? Optional.of(ReadyWorkloads.explained(lacking, get))

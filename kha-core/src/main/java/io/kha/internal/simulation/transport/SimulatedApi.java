@@ -2,6 +2,7 @@ package io.kha.internal.simulation.transport;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.recipe.workloads.OwnConditions;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.faults.Faults;
@@ -31,7 +32,6 @@ import io.kha.transport.TransportException.Kind;
 import io.kha.transport.Tunnel;
 import io.kha.transport.Watch;
 import java.net.URI;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -137,11 +137,10 @@ public final class SimulatedApi extends BatchingConnection {
             }
             if (!fleet.clock().instant().isBefore(deadline)) {
                 var explained = OwnConditions.explained(op, lacking, this::body);
-                return new OpResult(137, "", String.join("\n", explained.orElse(lacking)));
+                return new OpResult(137, "", Unmet.join("\n", explained.orElse(lacking)));
             }
             if (!watch.needless().isEmpty()) {
-                lacking.add("kha stopped waiting: " + watch.needless());
-                return new OpResult(1, "", String.join("\n", lacking));
+                return new OpResult(1, "", Unmet.join("\n", lacking) + "\nkha stopped waiting: " + watch.needless());
             }
             if (!shared.traffic.awaitOthers(shared.lock)) {
                 shared.elapse(op.interval());
@@ -153,17 +152,19 @@ public final class SimulatedApi extends BatchingConnection {
         return verbs().get(path).body();
     }
 
-    private List<String> lacking(Op.AwaitCondition op) {
+    private List<Unmet> lacking(Op.AwaitCondition op) {
         try {
             if (!op.path().startsWith("/")) {
                 var answer = there(URI.create(op.path()));
-                return answer.status() == 0 ? new ArrayList<>(List.of(answer.body())) : new ArrayList<>();
+                return answer.status() == 0 ? List.of(Unmet.of(answer.body())) : List.of();
             }
             var list = verbs().get(op.path()).body();
-            return new ArrayList<>(
-                    OwnConditions.lacking(op, list, this::body).orElseGet(() -> ApiVerbs.lacking(Json.read(list), op)));
+            return OwnConditions.lacking(op, list, this::body)
+                    .orElseGet(() -> ApiVerbs.lacking(Json.read(list), op).stream()
+                            .map(Unmet::of)
+                            .toList());
         } catch (TransportException e) {
-            return new ArrayList<>(List.of(String.valueOf(e.getMessage())));
+            return List.of(Unmet.of(String.valueOf(e.getMessage())));
         }
     }
 

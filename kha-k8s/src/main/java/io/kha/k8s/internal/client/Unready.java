@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.client;
 
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Unmet;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.json.Warnings;
 import io.kha.transport.Op;
@@ -12,7 +13,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Where the objects are that a wait lacks, and why they are not ready. A wait has a line {@code NAME: STATE} for each. */
+/** Where the objects are that a wait lacks, and why they are not ready. */
 final class Unready {
     private static final Pattern OF_NODES = Pattern.compile("/api/v1/nodes(\\?.*)?");
     private static final Pattern OF_PODS = Pattern.compile(".*/pods(\\?.*)?");
@@ -27,14 +28,14 @@ final class Unready {
         this.reach = reach;
     }
 
-    /** The pods or nodes that the lines name, each with its node; with an empty text for a pod that has none. */
-    static Map<String, String> nodes(Op.AwaitCondition op, List<String> lines, List<Doc> items) {
+    /** The pods or nodes that are waited for, each with its node; with an empty text for a pod that has none. */
+    static Map<String, String> nodes(Op.AwaitCondition op, List<Unmet> unmet, List<Doc> items) {
         var nodes = new TreeMap<String, String>();
         var ofNodes = OF_NODES.matcher(op.path()).matches();
         if (ofNodes || OF_PODS.matcher(op.path()).matches()) {
             var byName = byName(items);
-            lines.stream()
-                    .map(Unready::name)
+            unmet.stream()
+                    .map(Unmet::name)
                     .filter(name -> byName.containsKey(name) || op.names().contains(name))
                     .forEach(name -> nodes.put(
                             name,
@@ -49,27 +50,25 @@ final class Unready {
         return items.stream().collect(Collectors.toMap(Doc::name, item -> item, (a, _) -> a));
     }
 
-    private static String name(String line) {
-        return line.replaceAll("(?s): .*|^[^/ ]*/", "");
-    }
-
-    /** Adds the state of pods, the pods of workloads, and the last warning on each object. */
-    List<String> explained(Op.AwaitCondition op, List<String> lines, List<Doc> items) throws InterruptedException {
+    /** Returns a line for each object, and adds the state of pods, the pods of workloads, and the last warning on each object. */
+    List<String> explained(Op.AwaitCondition op, List<Unmet> unmet, List<Doc> items) throws InterruptedException {
         if (!op.path().startsWith("/")) {
-            return lines;
+            return unmet.stream().map(Unmet::toString).toList();
         }
         var warnings = Warnings.of(list(Warnings.path(op.path())));
         var pods = byName(OF_PODS.matcher(op.path()).matches() ? items : List.of());
         var explained = new ArrayList<String>();
-        for (int i = 0; i < lines.size(); i++) {
-            var line = lines.get(i);
-            var pod = pods.get(name(line));
-            explained.add(line + (pod == null ? "" : "; " + state(pod)) + warnings.of(name(line)));
-            if (i < NAMED && OF_WORKLOADS.matcher(op.path()).matches() && line.matches("[\\w.-]+/[\\w.-]+: .*")) {
-                explained.addAll(podsOf(line.substring(0, line.indexOf('/')), name(line)));
+        for (int i = 0; i < unmet.size(); i++) {
+            var it = unmet.get(i);
+            var pod = pods.get(it.name());
+            explained.add(it + (pod == null ? "" : "; " + state(pod)) + warnings.of(it.name()));
+            if (i < NAMED
+                    && OF_WORKLOADS.matcher(op.path()).matches()
+                    && !it.namespace().isEmpty()) {
+                explained.addAll(podsOf(it.namespace(), it.name()));
             }
         }
-        return explained;
+        return List.copyOf(explained);
     }
 
     /** The pods of a workload that are not ready. If none can be made, the warning is on its ReplicaSet. */

@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.client;
 
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.recipe.workloads.OwnConditions;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.transport.Op;
@@ -26,12 +27,12 @@ public final class Wait {
     /**
      * What a wait has seen.
      *
-     * @param lines the state of each object that lacks the condition
+     * @param unmet the objects that lack the condition
      * @param items all objects
      */
-    private record Look(List<String> lines, List<Doc> items) {
+    private record Look(List<Unmet> unmet, List<Doc> items) {
         Look(String line) {
-            this(List.of(line), List.of());
+            this(List.of(Unmet.of(line)), List.of());
         }
     }
 
@@ -39,21 +40,21 @@ public final class Wait {
         var end = System.nanoTime() + op.deadline().toNanos();
         while (true) {
             var look = look(op);
-            if (look.lines().isEmpty()) {
+            if (look.unmet().isEmpty()) {
                 return new OpResult(0, "", "");
             }
-            var hopeless = watch.hopeless(Unready.nodes(op, look.lines(), look.items()));
+            var hopeless = watch.hopeless(Unready.nodes(op, look.unmet(), look.items()));
             var left = end - System.nanoTime();
             if (left <= 0 || !hopeless.isEmpty()) {
-                var own = OwnConditions.explained(op, look.lines(), this::body);
-                var why = String.join(
-                        "\n",
-                        own.isPresent() ? own.get() : new Unready(reach).explained(op, look.lines(), look.items()));
+                var own = OwnConditions.explained(op, look.unmet(), this::body);
+                var why = own.isPresent()
+                        ? Unmet.join("\n", own.get())
+                        : String.join("\n", new Unready(reach).explained(op, look.unmet(), look.items()));
                 return hopeless.isEmpty() ? new OpResult(137, "", Change.end(why)) : stopped(why, hopeless);
             }
             var needless = pause(Math.min(left, op.interval().toNanos()), watch);
             if (!needless.isEmpty()) {
-                return stopped(String.join("\n", look.lines()), needless);
+                return stopped(Unmet.join("\n", look.unmet()), needless);
             }
         }
     }
@@ -99,7 +100,7 @@ public final class Wait {
                         + Doc.parse(answer.body()).text("message"));
             }
             return OwnConditions.lacking(op, answer.body(), this::body)
-                    .map(lines -> new Look(lines, List.of()))
+                    .map(unmet -> new Look(unmet, List.of()))
                     .orElseGet(() -> {
                         var items = Doc.parse(answer.body()).at("items").items();
                         return new Look(lacking(op, items), items);
@@ -142,15 +143,15 @@ public final class Wait {
                 what, path, names, atLeast, "Ready", Duration.ofMinutes(10), Duration.ofSeconds(1));
     }
 
-    public static List<String> lacking(Op.AwaitCondition op, List<Doc> items) {
+    public static List<Unmet> lacking(Op.AwaitCondition op, List<Doc> items) {
         var objects = items.stream().collect(Collectors.toMap(Doc::name, d -> d, (a, _) -> a));
-        var lacking = new ArrayList<String>();
+        var lacking = new ArrayList<Unmet>();
         for (var name : op.names()) {
             var object = objects.get(name);
             if (object == null) {
-                lacking.add(name + ": does not exist");
+                lacking.add(Unmet.of(name, "does not exist"));
             } else if (!object.is(op.condition())) {
-                lacking.add(name + ": " + observation(object, op.condition()));
+                lacking.add(Unmet.of(name, observation(object, op.condition())));
             }
         }
         if (op.atLeast() > 0) {
@@ -159,15 +160,15 @@ public final class Wait {
         return lacking;
     }
 
-    private static List<String> lackingOfAll(Op.AwaitCondition op, List<Doc> items) {
+    private static List<Unmet> lackingOfAll(Op.AwaitCondition op, List<Doc> items) {
         var staying =
                 items.stream().filter(d -> !Pods.leaving(d) && !Pods.ended(d)).toList();
-        var lacking = new ArrayList<String>();
+        var lacking = new ArrayList<Unmet>();
         staying.stream()
                 .filter(d -> !d.is(op.condition()))
-                .forEach(d -> lacking.add(d.name() + ": " + observation(d, op.condition())));
+                .forEach(d -> lacking.add(Unmet.of(d.name(), observation(d, op.condition()))));
         if (staying.size() < op.atLeast()) {
-            lacking.add("there are " + staying.size() + " of " + op.atLeast());
+            lacking.add(Unmet.of("there are " + staying.size() + " of " + op.atLeast()));
         }
         return lacking;
     }

@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.render.KubeRouter;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
@@ -96,7 +97,7 @@ final class AddonReady extends ApiStep {
         var others = everywhere ? OtherNodes.of(all, fleet.cluster()) : OtherNodes.NONE;
         var await = await(fleet, others);
         var lacking = Wait.lacking(await, others.without(all));
-        return lacking.isEmpty() ? Decision.satisfied() : Decision.change(String.join("; ", lacking), await);
+        return lacking.isEmpty() ? Decision.satisfied() : Decision.change(Unmet.join("; ", lacking), await);
     }
 
     /** Whether the user has removed the addon, scaled it to no pods, or chosen its nodes. */

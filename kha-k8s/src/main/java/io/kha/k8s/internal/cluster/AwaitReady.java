@@ -1,6 +1,7 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.step.Decision;
@@ -30,7 +31,7 @@ abstract class AwaitReady extends ApiStep {
     Decision decideOnAnswers(Seen seen, Fleet fleet) {
         var await = await(fleet);
         var lacking = Wait.lacking(await, Doc.list(seen, path));
-        return lacking.isEmpty() ? Decision.satisfied() : Decision.change(String.join("; ", lacking), await);
+        return lacking.isEmpty() ? Decision.satisfied() : Decision.change(Unmet.join("; ", lacking), await);
     }
 
     @Override

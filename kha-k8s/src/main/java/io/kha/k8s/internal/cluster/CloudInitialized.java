@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.InitializedNodes;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.recipe.workloads.OwnConditions;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -35,7 +36,7 @@ final class CloudInitialized extends ApiStep {
         var await = await(fleet);
         var lacking =
                 OwnConditions.lacking(await, seen.api(NodesReady.NODES).body()).orElseThrow();
-        return lacking.isEmpty() ? Decision.satisfied() : Decision.change(String.join("; ", lacking), await);
+        return lacking.isEmpty() ? Decision.satisfied() : Decision.change(Unmet.join("; ", lacking), await);
     }
 
     @Override

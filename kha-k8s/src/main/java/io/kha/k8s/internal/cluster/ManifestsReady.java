@@ -88,7 +88,7 @@ final class ManifestsReady extends ApiStep {
                                     .orElseGet(() -> Wait.lacking(wait, List.of(object)))
                                     .stream()
                                     .findFirst()
-                                    .map(line -> item.assumed().name() + line.substring(line.indexOf(':')));
+                                    .map(unmet -> item.assumed().name() + ": " + unmet.state());
                         }));
     }
 

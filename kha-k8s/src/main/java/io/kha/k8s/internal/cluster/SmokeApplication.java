@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.objects.Unmet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.ApiRelease;
@@ -89,7 +90,7 @@ public final class SmokeApplication extends ApiStep {
         }
         var unready = Wait.lacking(waits.getFirst(), Doc.list(seen, PODS));
         if (!unready.isEmpty()) {
-            return Decision.change(String.join("; ", unready), List.copyOf(waits));
+            return Decision.change(Unmet.join("; ", unready), List.copyOf(waits));
         }
         var silent = new ArrayList<String>();
         for (var wait : waits.subList(1, waits.size())) {
