@@ -20,7 +20,7 @@ import net.schmizz.sshj.common.Buffer;
  * Asks an ssh-agent which keys it holds, and to sign with them (draft-ietf-sshm-ssh-agent). Each request has a connection of its own and
  * a time in which it must be answered.
  */
-final class Agent {
+record Agent(Path socket, BackgroundThreads background) {
     private static final int LIST = 11;
     private static final int KEYS = 12;
     private static final int SIGN = 13;
@@ -30,14 +30,6 @@ final class Agent {
 
     /** Somebody may have to confirm it or to touch a token; sshj waits for a login for 30 seconds. */
     private static final Duration CONFIRM = Duration.ofSeconds(25);
-
-    private final Path socket;
-    private final BackgroundThreads background;
-
-    Agent(Path socket, BackgroundThreads background) {
-        this.socket = socket;
-        this.background = background;
-    }
 
     /** An agent that does not answer, or does not do what it is asked. The message names its socket. */
     static final class AgentException extends Exception {

@@ -21,21 +21,11 @@ import net.schmizz.sshj.userauth.UserAuthException;
 import net.schmizz.sshj.userauth.method.AuthMethod;
 
 /** Says who we are to a host whose key has been verified. */
-final class Login {
+record Login(Settings settings, Host host, BackgroundThreads background) {
     private static final Set<DisconnectReason> REFUSALS = Set.of(
             DisconnectReason.AUTH_CANCELLED_BY_USER,
             DisconnectReason.NO_MORE_AUTH_METHODS_AVAILABLE,
             DisconnectReason.ILLEGAL_USER_NAME);
-
-    private final Settings settings;
-    private final Host host;
-    private final BackgroundThreads background;
-
-    Login(Settings settings, Host host, BackgroundThreads background) {
-        this.settings = settings;
-        this.host = host;
-        this.background = background;
-    }
 
     /** Reports unusable keys before a host is contacted. With an agent, the file of the public half is enough. */
     static void requireKeys(Settings settings, Host host) {

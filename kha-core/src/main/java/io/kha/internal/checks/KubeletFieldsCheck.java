@@ -11,15 +11,9 @@ import java.util.Map;
  * Compares the names and types of kubelet fields with the KubeletConfiguration. It only warns, because a newer kubelet may have more fields,
  * and because definitions that earlier releases of kha accepted must still open. Validating and planning are {@link #strict}.
  */
-public final class KubeletFieldsCheck {
+public record KubeletFieldsCheck(Findings findings) {
     private static final String DURATION = "[-+]?(0|([0-9.]++(ns|[u\u00b5\u03bc]s|ms|s|m|h))++)";
     private static final String UNLOADABLE = " here. It cannot load a configuration with this value";
-
-    private final Findings findings;
-
-    KubeletFieldsCheck(Findings findings) {
-        this.findings = findings;
-    }
 
     /** Turns the warning about a value of the wrong type into an error. */
     public static Diagnostic strict(Diagnostic it) {

@@ -7,18 +7,11 @@ import java.net.URI;
  * Makes a request with the environment's proxy and CAs. A proxy may enforce a site's policy, so its refusal is final. The CAs are used
  * only for a certificate that the client's own settings reject.
  */
-public final class Routes {
-    private final Network network;
-    private final Watcher watcher;
+public record Routes(Network network, Watcher watcher) {
 
     /** One try with these settings. */
     public interface Request<T, E extends IOException> {
         T over(Network route) throws Failed, E, InterruptedException;
-    }
-
-    public Routes(Network network, Watcher watcher) {
-        this.network = network;
-        this.watcher = watcher;
     }
 
     /** Returns the request's result. A failure says which proxy variable was used. */

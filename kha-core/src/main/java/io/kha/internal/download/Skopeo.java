@@ -20,18 +20,7 @@ import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /** Has the program skopeo ask one registry or mirror. Logins reach it in a private file, the proxy's in its environment. */
-final class Skopeo {
-    private final String program;
-    private final URI server;
-    private final Network network;
-    private final Watcher watcher;
-
-    Skopeo(String program, URI server, Network network, Watcher watcher) {
-        this.program = program;
-        this.server = server;
-        this.network = network;
-        this.watcher = watcher;
-    }
+record Skopeo(String program, URI server, Network network, Watcher watcher) {
 
     /** Returns the index or the manifest that a name stands for, byte for byte. */
     Manifest manifest(Reference image) throws IOException, InterruptedException {

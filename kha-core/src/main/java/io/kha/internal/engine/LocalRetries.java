@@ -10,22 +10,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Retries this machine's own use of the network, such as DNS lookups and downloads, during an outage. */
-public final class LocalRetries {
-    private final Connections connections;
-    private final Duration limit;
-    private final Supplier<Instant> clock;
-    private final Consumer<Event> listener;
+public record LocalRetries(Connections connections, Duration limit, Supplier<Instant> clock, Consumer<Event> listener) {
 
     /** Work that is safe to repeat. */
     public interface Work<T> {
         T run() throws InterruptedException;
-    }
-
-    LocalRetries(Connections connections, Duration limit, Supplier<Instant> clock, Consumer<Event> listener) {
-        this.connections = connections;
-        this.limit = limit;
-        this.clock = clock;
-        this.listener = listener;
     }
 
     /** Throws the last failure when the time since the first is up. */

@@ -14,9 +14,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps what was read from large files for later processes, in the folder {@code digests} of the cache. A note begins with a digest of the
- * file's version and of its own text, so one that is outdated or damaged counts as missing, and none needs a lock or a sync. Thread-safe.
+ * file's version and of its own text, so one that is outdated or damaged counts as missing, and none needs a lock or a sync. Without a
+ * cache, nothing is kept. Thread-safe.
  */
-final class FileNotes {
+record FileNotes(@Nullable Path cache, Clock clock) {
     /** Smaller files are read as quickly as a note, and many of them are temporary. */
     static final int SMALLEST = 1 << 18;
 
@@ -24,15 +25,6 @@ final class FileNotes {
     private static final Duration SETTLED = Duration.ofSeconds(3);
 
     private static final int LARGEST_NOTE = 1 << 20;
-
-    private final @Nullable Path cache;
-    private final Clock clock;
-
-    /** Without a cache, nothing is kept. */
-    FileNotes(@Nullable Path cache, Clock clock) {
-        this.cache = cache;
-        this.clock = clock;
-    }
 
     /** The noted text, or else the computed one. A kind needs a new name when its text gets another form or meaning. */
     String get(String kind, FileVersion file, Supplier<String> compute) {

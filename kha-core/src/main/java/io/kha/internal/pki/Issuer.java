@@ -44,17 +44,9 @@ import org.bouncycastle.operator.bc.BcRSAContentSignerBuilder;
  * Makes certificates. Their validity begins five minutes in the past, for hosts whose clocks lag. Serial numbers have 128 random bits,
  * signatures use SHA-256. Thread-safe if the randomness and the key maker are.
  */
-public final class Issuer {
+public record Issuer(SecureRandom random, KeyMaker keys) {
     /** How far in the past the validity of a new certificate begins. */
     static final Duration BACKDATED = Duration.ofMinutes(5);
-
-    private final SecureRandom random;
-    private final KeyMaker keys;
-
-    public Issuer(SecureRandom random, KeyMaker keys) {
-        this.random = random;
-        this.keys = keys;
-    }
 
     /** Makes a self-signed CA that cannot sign further CAs. */
     public CertificateAuthority authority(String commonName, Duration validity, Instant now) {

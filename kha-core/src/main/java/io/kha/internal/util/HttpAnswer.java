@@ -69,11 +69,6 @@ public final class HttpAnswer extends BulkStream {
         return headers.getOrDefault(name, "");
     }
 
-    /** Of the body; -1 if the server does not say. */
-    public long length() {
-        return length;
-    }
-
     /** Whether another request may follow on the connection, after {@link #skipRest}. */
     public boolean keepsConnection() {
         return !oldVersion && (chunked || length >= 0) && !header("connection").equalsIgnoreCase("close");

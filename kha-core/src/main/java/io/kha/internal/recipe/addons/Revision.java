@@ -14,6 +14,7 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.ParseCache;
+import io.kha.internal.util.Gzip;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.LazySchemas;
 import io.kha.internal.util.Lists;
@@ -27,9 +28,7 @@ import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
@@ -48,7 +47,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -418,13 +416,8 @@ final class Revision {
 
     /** The patch that puts a record into its Secret. */
     private static ObjectNode storing(JsonNode release) {
-        var packed = new ByteArrayOutputStream();
-        try (var out = new GZIPOutputStream(packed)) {
-            JSON.writeValue(out, release);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        var text = Base64.getEncoder().encodeToString(Base64.getEncoder().encode(packed.toByteArray()));
+        var packed = Gzip.of(JSON.writeValueAsBytes(release));
+        var text = Base64.getEncoder().encodeToString(Base64.getEncoder().encode(packed));
         return JSON.valueToTree(Map.of("data", Map.of("release", text)));
     }
 }

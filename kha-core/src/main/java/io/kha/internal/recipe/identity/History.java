@@ -15,13 +15,11 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.HistoryFile;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Build;
+import io.kha.internal.util.Gzip;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,7 +30,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
-import java.util.zip.GZIPOutputStream;
 import tools.jackson.core.type.TypeReference;
 
 /**
@@ -175,13 +172,7 @@ public record History(List<Entry> entries) {
     }
 
     public Secret packed() {
-        var bytes = new ByteArrayOutputStream();
-        try (var out = new GZIPOutputStream(bytes)) {
-            out.write(JSON.writeValueAsBytes(entries));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return Secret.of(bytes.toByteArray());
+        return Secret.of(Gzip.of(JSON.writeValueAsBytes(entries)));
     }
 
     public Optional<Entry> newest() {

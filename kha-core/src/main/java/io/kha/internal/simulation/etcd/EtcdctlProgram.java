@@ -16,7 +16,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** etcdctl of API 3: endpoint health and status, member list, add, promote and remove, and what makes room in a full database. */
-public final class EtcdctlProgram implements Program {
+public record EtcdctlProgram(EtcdClusters clusters, boolean old) implements Program {
     private static final Set<String> WITH_VALUE = Set.of(
             "--endpoints",
             "--cacert",
@@ -29,16 +29,8 @@ public final class EtcdctlProgram implements Program {
             "--dial-timeout");
     private static final Pattern OLD = Pattern.compile(":v?3[.][0-4][.]");
 
-    private final EtcdClusters clusters;
-    private final boolean old;
-
     public EtcdctlProgram(EtcdClusters clusters) {
         this(clusters, false);
-    }
-
-    private EtcdctlProgram(EtcdClusters clusters, boolean old) {
-        this.clusters = clusters;
-        this.old = old;
     }
 
     /** The one of an image: before 3.5 it says on standard error who is healthy. */

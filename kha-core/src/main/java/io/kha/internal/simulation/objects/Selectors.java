@@ -2,6 +2,7 @@ package io.kha.internal.simulation.objects;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
+import io.kha.internal.objects.Doc;
 import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -30,12 +31,7 @@ public final class Selectors {
 
     /** Whether a condition of an object is True. */
     public static boolean has(JsonNode object, String condition) {
-        for (var c : object.at("/status/conditions")) {
-            if (asText(c.path("type")).equals(condition)) {
-                return asText(c.path("status")).equals("True");
-            }
-        }
-        return false;
+        return new Doc(object).is(condition);
     }
 
     private static boolean all(String selector, java.util.function.Function<String, JsonNode> value) {

@@ -12,9 +12,9 @@ import io.kha.internal.simulation.objects.ApiKinds;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.internal.util.Base64Text;
+import io.kha.internal.util.Gzip;
 import io.kha.testing.SimulatedHost;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** kha's scripts around Helm. Hooks are recorded and not run. Called with the fleet's lock held. */
@@ -84,7 +83,11 @@ final class HelmScripts {
                     + hooks.collect(Collectors.joining("\n", "", "\n"))
                     + asText(release.path("manifest")) + "\n# kha: kinds\n" + kinds;
             files.mkdir(RENDERED, "0700", "root:root");
-            files.write(RENDERED + "/" + helm.name + ".gz", "0600", "root:root", gzip(text));
+            files.write(
+                    RENDERED + "/" + helm.name + ".gz",
+                    "0600",
+                    "root:root",
+                    Gzip.of(text.getBytes(StandardCharsets.UTF_8)));
         } finally {
             files.removeTree(FOLDER);
         }
@@ -291,17 +294,9 @@ final class HelmScripts {
     }
 
     private static String packed(ObjectNode release) {
-        return Base64.getEncoder().encodeToString(Base64.getEncoder().encode(gzip(release.toString())));
-    }
-
-    private static byte[] gzip(String text) {
-        var packed = new ByteArrayOutputStream();
-        try (var out = new GZIPOutputStream(packed)) {
-            out.write(text.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return packed.toByteArray();
+        return Base64.getEncoder()
+                .encodeToString(
+                        Base64.getEncoder().encode(Gzip.of(release.toString().getBytes(StandardCharsets.UTF_8))));
     }
 
     private ApiPath path(ObjectNode object) {

@@ -10,16 +10,15 @@ import io.kha.internal.simulation.etcd.EtcdSettings;
 import io.kha.internal.simulation.faults.OpFailure;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.host.Processes;
+import io.kha.internal.util.Gzip;
 import io.kha.testing.Launch;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Digests;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
@@ -31,7 +30,6 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.GZIPOutputStream;
 import tools.jackson.databind.node.ObjectNode;
 
 /** kha's scripts for backups. A simulated snapshot is JSON, with etcd's checksum at its end. Called with the fleet's lock held. */
@@ -142,14 +140,7 @@ final class Snapshots {
         var alarms = all.putObject("alarms");
         cluster.alarms.forEach((member, alarm) -> alarms.put(member.toString(), alarm));
         var data = Json.sorted(all).getBytes(StandardCharsets.UTF_8);
-        var packed = new ByteArrayOutputStream();
-        try (var out = new GZIPOutputStream(packed)) {
-            out.write(data);
-            out.write(HexFormat.of().parseHex(Digests.sha256(data)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        var bytes = packed.toByteArray();
+        var bytes = Gzip.of(data, HexFormat.of().parseHex(Digests.sha256(data)));
         int count = 0;
         for (int at = 0; at < bytes.length; at += 1000) {
             host.write(

@@ -9,13 +9,8 @@ import io.kha.transport.OpResult;
  * Carries out a request that changes something. Made twice it is done once: creating what exists and deleting what does not count as
  * done; whether what exists is what was meant is for the step's second look.
  */
-public final class Change {
+public record Change(RetriedRequests reach) {
     private static final int LIMIT = 4096;
-    private final RetriedRequests reach;
-
-    public Change(RetriedRequests reach) {
-        this.reach = reach;
-    }
 
     /** Sends it; {@code again} is run each time before it is sent once more, and keeps it back by an exception. */
     public OpResult carryOut(Op.Api op, Runnable again) throws InterruptedException {
