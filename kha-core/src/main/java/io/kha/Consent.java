@@ -1,6 +1,5 @@
 package io.kha;
 
-import io.kha.internal.document.PlanParts;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import java.util.List;
@@ -13,7 +12,7 @@ final class Consent {
 
     /** Returns the plan with these losses accepted too. */
     static Plan to(Plan plan, Predicate<Loss> losses) {
-        return PlanParts.changed(plan, parts -> parts.accepted = parts.accepted.or(losses));
+        return plan.with(parts -> parts.accepted = parts.accepted.or(losses));
     }
 
     static Plan toAll(Plan plan) {
@@ -35,7 +34,7 @@ final class Consent {
         if (!plan.isDestructive() || plan.isForAnotherDefinition()) { // the latter fails with a better reason
             return plan;
         }
-        var accepted = PlanParts.of(plan).accepted;
+        var accepted = plan.parts.accepted;
         var left = plan.destroysBeyond().stream()
                 .filter(loss -> !accepted.test(loss) && !isAskedFor(loss, plan.cluster()))
                 .toList();

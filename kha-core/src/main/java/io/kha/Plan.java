@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +30,17 @@ import org.jspecify.annotations.Nullable;
 public final class Plan implements JsonDocument {
     private static final int SUMMARY_ADDRESSES = 10;
 
-    private final PlanParts parts;
+    final PlanParts parts;
 
-    /** {@link PlanParts#plan} calls this with a copy that nothing else has. */
     Plan(PlanParts parts) {
-        this.parts = parts;
+        this.parts = new PlanParts(parts);
+    }
+
+    /** Returns a plan like this one, after a change of its parts. */
+    Plan with(Consumer<PlanParts> change) {
+        var copy = new PlanParts(parts);
+        change.accept(copy);
+        return new Plan(copy);
     }
 
     /**
@@ -67,7 +74,7 @@ public final class Plan implements JsonDocument {
         parts.updatesHistory = document.updatesHistory();
         parts.origin = document.origin();
         parts.estimate = Estimate.saved(document.steps(), document.estimate());
-        return parts.plan();
+        return new Plan(parts);
     }
 
     /**
@@ -113,7 +120,7 @@ public final class Plan implements JsonDocument {
 
     /** Returns this plan with more problems, such as those of a program's own policy. An error prevents the apply. */
     public Plan plus(List<Diagnostic> more) {
-        return PlanParts.changed(this, copy -> copy.problems = Lists.concat(parts.problems, more));
+        return with(copy -> copy.problems = Lists.concat(parts.problems, more));
     }
 
     /**
@@ -155,7 +162,7 @@ public final class Plan implements JsonDocument {
      * @see #requireDigest
      */
     public String digest() {
-        return PlanDigest.of(this, Resolution.addresses(parts.cluster));
+        return PlanDigest.of(parts, Resolution.addresses(parts.cluster));
     }
 
     /**

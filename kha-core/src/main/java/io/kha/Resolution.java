@@ -3,9 +3,9 @@ package io.kha;
 import io.kha.internal.checks.Validation;
 import io.kha.internal.definition.Sources;
 import io.kha.internal.model.Draft;
-import io.kha.internal.recipe.base.Where;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -119,7 +119,7 @@ final class Resolution {
     /** The addresses that the names of a resolved cluster had, in the order of its hosts. */
     static Map<String, String> addresses(Cluster cluster) {
         var addresses = new LinkedHashMap<String, String>();
-        Where.withLeaving(cluster)
+        withLeaving(cluster)
                 .forEach(host -> cluster.dnsName(host).ifPresent(name -> addresses.put(name, host.address())));
         return addresses;
     }
@@ -162,9 +162,13 @@ final class Resolution {
     }
 
     private static List<Host> named(Cluster cluster) {
-        return Where.withLeaving(cluster).stream()
+        return withLeaving(cluster).stream()
                 .filter(host ->
                         Ip.isDnsName(host.address()) && cluster.dnsName(host).isEmpty())
                 .toList();
+    }
+
+    private static List<Host> withLeaving(Cluster cluster) {
+        return Lists.concat(cluster.hosts(), cluster.leaving());
     }
 }

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.fixtures.Plans;
-import io.kha.internal.document.PlanParts;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.remedy.Remedy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -13,7 +13,7 @@ class PlanWarningsTest {
     private static final Cluster CLUSTER =
             Cluster.of("prod", c -> c.kubernetes("1.36.2").masters("10.0.0.1").network(Cni.bridge("10.244.0.0/16")));
 
-    private final Plan plan = PlanParts.changed(
+    private final Plan plan = PlanInternals.changed(
             Plans.of(CLUSTER, List.of(), List.of(), 0, List.of())
                     .plus(List.of(
                             Diagnostic.warning("dns", "risky", "edit").withCode(ErrorCode.INVALID_DEFINITION),

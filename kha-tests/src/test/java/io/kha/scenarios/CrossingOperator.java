@@ -10,7 +10,7 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
-import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Op;
 import java.util.ArrayDeque;
@@ -101,7 +101,7 @@ final class CrossingOperator {
             succeeded(command);
             return true;
         }
-        repeated &= PlanOrigin.of(plan).leftOut().containsAll(unfit); // one that is fit again has its work to do
+        repeated &= PlanInternals.origin(plan).leftOut().containsAll(unfit); // one that is fit again has its work to do
         assertFalse(repeated, () -> "the apply reported success, but left " + plan.steps() + plan.postponed());
         apply(plan, command, kha);
         return false;
@@ -145,7 +145,7 @@ final class CrossingOperator {
         } else if (outcome instanceof Outcome.Applied) {
             succeeded(command);
             applied = command.equals(CrossingCommand.APPLY);
-            unfit = PlanOrigin.of(plan).leftOut();
+            unfit = PlanInternals.origin(plan).leftOut();
         } else if (tasks.stream().allMatch(it -> it.advice().isEmpty())) {
             follow(diagnostics(plan, plan.postponed()), command);
         }

@@ -19,8 +19,8 @@ import io.kha.Plan;
 import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.fixtures.Plans;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.document.PlanOrigin;
-import io.kha.internal.document.PlanParts;
 import io.kha.internal.recipe.base.Notes;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +36,7 @@ class PlanOriginTest extends WithSeededHosts {
     }
 
     private static PlanOrigin origin(Plan plan) {
-        return PlanOrigin.of(Plan.read(plan.cluster(), plan.toJson()));
+        return PlanInternals.origin(Plan.read(plan.cluster(), plan.toJson()));
     }
 
     private static String digest(Cluster cluster) {
@@ -184,7 +184,7 @@ class PlanOriginTest extends WithSeededHosts {
     private void applyUnnamed(Plan plan, String job) {
         var named = String.join(" ", origin(plan).job());
         assertTrue(named.matches(job), named);
-        var copy = PlanParts.changed(plan, parts -> parts.origin = PlanOrigin.UNKNOWN);
+        var copy = PlanInternals.changed(plan, parts -> parts.origin = PlanOrigin.UNKNOWN);
         assertTrue(kha.apply(copy).orThrow().changes() > 0);
     }
 

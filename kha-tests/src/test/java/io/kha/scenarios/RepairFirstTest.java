@@ -26,7 +26,7 @@ import io.kha.Pool;
 import io.kha.Programs;
 import io.kha.Rotation;
 import io.kha.Secret;
-import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanInternals;
 import io.kha.testing.Fault;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
@@ -116,7 +116,7 @@ class RepairFirstTest {
     }
 
     private static void waits(Plan plan, String step) {
-        assertTrue(PlanOrigin.of(plan).agenda().postponed().contains(step), plan::summary);
+        assertTrue(PlanInternals.origin(plan).agenda().postponed().contains(step), plan::summary);
     }
 
     private void postpones(Plan plan, String step, String... words) {

@@ -21,7 +21,7 @@ import io.kha.Manifests;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
-import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanInternals;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Op;
@@ -173,7 +173,7 @@ class RoutineChangesTest {
     }
 
     private static List<String> waiting(Plan plan) {
-        return PlanOrigin.of(plan).agenda().postponed();
+        return PlanInternals.origin(plan).agenda().postponed();
     }
 
     @Test

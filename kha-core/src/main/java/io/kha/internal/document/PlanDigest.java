@@ -1,31 +1,30 @@
 package io.kha.internal.document;
 
-import io.kha.Plan;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.TextDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Computes {@link Plan#digest()}. It leaves out what differs between two plans for the same work, such as warnings and the estimate. */
+/** Computes a plan's digest. It leaves out what differs between two plans for the same work, such as warnings and the estimate. */
 public final class PlanDigest {
     private PlanDigest() {}
 
     /** Goes step by step, because the text of a large plan needs much memory. */
-    public static String of(Plan plan, Map<String, String> addresses) {
-        var origin = PlanOrigin.of(plan).saved(plan.cluster());
+    public static String of(PlanParts plan, Map<String, String> addresses) {
+        var origin = plan.origin.saved(plan.cluster);
         var digest = digest(
-                plan.cluster().name(),
-                plan.identity().orElse(""),
-                plan.revision(),
+                plan.cluster.name(),
+                plan.identity,
+                plan.revision,
                 origin.definition(),
                 origin.job(),
                 origin.leftOut(),
                 origin.agenda(),
-                plan.absent(),
+                plan.absent,
                 new TreeMap<>(addresses),
-                plan.destroys());
-        for (var step : plan.steps()) {
+                plan.steps.stream().flatMap(step -> step.losses().stream()).toList());
+        for (var step : plan.steps) {
             digest = digest(digest, step.id(), step.host(), step.ops(), step.open(), step.diff(), step.seen());
         }
         return digest;

@@ -1,7 +1,7 @@
 package io.kha.internal.document;
 
 import io.kha.Cluster;
-import io.kha.Plan;
+import io.kha.PlannedStep;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.util.Build;
@@ -22,10 +22,6 @@ public record PlanOrigin(String kha, String definition, List<String> job, List<S
     /** Of a plan from before format 4, and of one that the planner has not finished yet. */
     public static final PlanOrigin UNKNOWN = new PlanOrigin("", "", List.of(), List.of(), Agenda.AS_IN_RECIPE);
 
-    public static PlanOrigin of(Plan plan) {
-        return PlanParts.of(plan).origin;
-    }
-
     /** As a document has it. A plan that was read keeps its own, whichever definition it was read with. */
     public PlanOrigin saved(Cluster cluster) {
         return definition.isEmpty()
@@ -34,9 +30,9 @@ public record PlanOrigin(String kha, String definition, List<String> job, List<S
     }
 
     /** The workers to leave alone. Without a record these are all that may be absent and have no step. */
-    public Set<String> leftOut(Plan plan) {
-        var names = new HashSet<>(job.isEmpty() ? plan.absent() : leftOut);
-        plan.steps().forEach(step -> names.remove(step.host()));
+    public Set<String> leftOut(Set<String> absent, List<PlannedStep> steps) {
+        var names = new HashSet<>(job.isEmpty() ? absent : leftOut);
+        steps.forEach(step -> names.remove(step.host()));
         return names;
     }
 }

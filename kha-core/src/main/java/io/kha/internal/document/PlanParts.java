@@ -4,17 +4,15 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Highlight;
 import io.kha.Loss;
-import io.kha.Plan;
 import io.kha.PlannedStep;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** The content of a {@link Plan}, from which the engine assembles one. A plan never changes its parts, and hands out only copies. */
+/** The content of a {@code Plan}, from which the engine assembles one. A plan never changes its parts, and hands out only copies. */
 public final class PlanParts {
     private static final Set<String> OF_THE_DEFINITION = Set.of(Highlight.PURPOSE, Highlight.EDIT, Highlight.REVERT);
 
@@ -41,7 +39,7 @@ public final class PlanParts {
         this.absent = Collections.unmodifiableSet(new TreeSet<>(absent));
     }
 
-    private PlanParts(PlanParts other) {
+    public PlanParts(PlanParts other) {
         cluster = other.cluster;
         absent = other.absent;
         steps = List.copyOf(other.steps);
@@ -58,13 +56,6 @@ public final class PlanParts {
         accepted = other.accepted;
     }
 
-    /** Returns a plan like this one, after a change of its parts. */
-    public static Plan changed(Plan plan, Consumer<PlanParts> change) {
-        var parts = of(plan);
-        change.accept(parts);
-        return parts.plan();
-    }
-
     /** Replaces what planning has found. The plan is then not a saved one, and with other steps it loses the highlights that speak of steps. */
     public void replaceSteps(List<PlannedStep> steps, List<Diagnostic> problems, int executions) {
         highlights = highlights.stream()
@@ -74,27 +65,5 @@ public final class PlanParts {
         this.steps = steps;
         this.executions = executions;
         saved = false;
-    }
-
-    /** Returns a copy of a plan's parts. Reflection keeps this class out of the public signatures of {@link Plan}. */
-    public static PlanParts of(Plan plan) {
-        try {
-            var field = Plan.class.getDeclaredField("parts");
-            field.setAccessible(true);
-            return new PlanParts((PlanParts) field.get(plan));
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("Plan has no parts", e);
-        }
-    }
-
-    /** Returns a plan with a copy of these parts. */
-    public Plan plan() {
-        try {
-            var constructor = Plan.class.getDeclaredConstructor(PlanParts.class);
-            constructor.setAccessible(true);
-            return constructor.newInstance(new PlanParts(this));
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("Plan has no constructor for its parts", e);
-        }
     }
 }

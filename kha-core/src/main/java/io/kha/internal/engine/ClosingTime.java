@@ -7,7 +7,7 @@ import io.kha.MaintenanceWindow;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.PlannedStep;
-import io.kha.internal.document.PlanParts;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Trait;
@@ -97,7 +97,7 @@ final class ClosingTime {
                                 + (nodes.isEmpty() ? "" : "; nodes that remain: " + Lists.few(nodes)),
                         "apply again in the next window")
                 .withCode(ErrorCode.WINDOW_CLOSED);
-        return PlanParts.changed(
+        return PlanInternals.changed(
                 rest,
                 parts -> parts.replaceSteps(
                         rest.steps(),

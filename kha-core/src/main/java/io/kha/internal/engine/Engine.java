@@ -12,8 +12,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Report;
 import io.kha.RunEvent;
-import io.kha.internal.document.PlanOrigin;
-import io.kha.internal.document.PlanParts;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.engine.OwnerCheck.Foreign;
 import io.kha.internal.handover.Handover;
 import io.kha.internal.step.HealthPart;
@@ -167,7 +166,8 @@ public final class Engine implements AutoCloseable {
         var plan = planner.result(connections.executions() - before, connections.parallelism());
         var highlights = highlights(job, planner, facts, !plan.errors().isEmpty());
         return job.identified(
-                PlanParts.changed(plan, parts -> parts.highlights = highlights), view(cluster, facts, Inventory.EMPTY));
+                PlanInternals.changed(plan, parts -> parts.highlights = highlights),
+                view(cluster, facts, Inventory.EMPTY));
     }
 
     private static List<Highlight> highlights(Job job, Planner planner, Facts facts, boolean refused) {
@@ -216,13 +216,13 @@ public final class Engine implements AutoCloseable {
             var overtaken = job.overtaken(given, fleet);
             // Earlier formats do not tell, and of a plan without steps nothing else tells its job.
             boolean records = given.format() < 3 ? !given.isEmpty() : given.updatesHistory();
-            var parts = PlanParts.of(given);
-            parts.origin = PlanOrigin.of(fresh);
+            var parts = PlanInternals.parts(given);
+            parts.origin = PlanInternals.origin(fresh);
             parts.replaceSteps(fresh.steps(), List.of(), fresh.executions());
             parts.problems = fresh.diagnostics();
-            parts.estimate = PlanParts.of(fresh).estimate;
+            parts.estimate = PlanInternals.parts(fresh).estimate;
             parts.updatesHistory = records && overtaken.isEmpty();
-            plan = parts.plan();
+            plan = PlanInternals.plan(parts);
             var stale = job.otherCluster(given, fleet)
                     .or(() -> overtaken.filter(
                             _ -> SavedPlanCheck.hasWork(fresh, planner) || !job.isInForce(given, fleet)))

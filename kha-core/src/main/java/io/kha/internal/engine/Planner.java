@@ -9,6 +9,7 @@ import io.kha.Plan;
 import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.internal.definition.PrivateDocuments;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.document.PlanOrigin;
 import io.kha.internal.document.PlanParts;
 import io.kha.internal.document.StepLosses;
@@ -388,6 +389,6 @@ final class Planner {
         if (!steps.isEmpty()) {
             parts.estimate = CriticalPath.of(graph, steps, job.timings(steps, view(null)), parallelism);
         }
-        return parts.plan();
+        return PlanInternals.plan(parts);
     }
 }

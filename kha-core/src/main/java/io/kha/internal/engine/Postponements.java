@@ -2,7 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.Diagnostic;
 import io.kha.Plan;
-import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.Area;
 import io.kha.internal.util.Diagnostics;
@@ -50,10 +50,10 @@ final class Postponements {
                 "",
                 "the saved plan does not revert manual changes to an add-on's objects",
                 "to keep the changes, put them into the add-on; to revert them, plan again, and confirm that loss"));
-        PlanOrigin.of(plan).agenda().postponed().stream()
+        PlanInternals.origin(plan).agenda().postponed().stream()
                 .filter(Agenda::undoesChangesByHand)
                 .forEach(step -> it.saved.put(step, cause));
-        it.left.addAll(PlanOrigin.of(plan).agenda().postponed());
+        it.left.addAll(PlanInternals.origin(plan).agenda().postponed());
         return it;
     }
 

@@ -5,7 +5,7 @@ import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
-import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.GateCall;
 import io.kha.internal.step.StepSeries;
@@ -242,7 +242,8 @@ final class Runner {
 
     private FleetView view(@Nullable Overlay overlay, Cells values) {
         return new FleetView(plan.cluster(), facts, overlay, job.inventory(), values, clock.get())
-                .postponing(step -> PlanOrigin.of(plan).agenda().postponed().contains(step));
+                .postponing(
+                        step -> PlanInternals.origin(plan).agenda().postponed().contains(step));
     }
 
     private void execute(Host host, StepBatch batch) {

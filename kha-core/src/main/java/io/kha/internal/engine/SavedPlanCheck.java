@@ -6,7 +6,7 @@ import io.kha.Highlight;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
-import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.step.Failures;
 import io.kha.internal.step.Rewrite;
 import io.kha.internal.util.Build;
@@ -110,7 +110,7 @@ final class SavedPlanCheck {
 
     /** Scripts and reads change between builds, which is then the likely cause. */
     private static String otherBuild(Plan saved) {
-        var kha = PlanOrigin.of(saved).kha();
+        var kha = PlanInternals.origin(saved).kha();
         return kha.equals(Build.current().toString())
                 ? ""
                 : "the saved plan comes from "

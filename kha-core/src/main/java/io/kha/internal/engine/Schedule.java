@@ -3,7 +3,7 @@ package io.kha.internal.engine;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
-import io.kha.internal.document.PlanParts;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.util.Lists;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -102,7 +102,7 @@ final class Schedule {
                         ReadDigests.after(s, changed),
                         s.losses()))
                 .toList();
-        return PlanParts.changed(
+        return PlanInternals.changed(
                 plan,
                 parts -> parts.replaceSteps(
                         LossBounds.carriedOver(plan, steps, graph),

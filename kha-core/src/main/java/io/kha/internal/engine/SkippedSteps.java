@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
-import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.MastersPart;
@@ -24,7 +24,7 @@ final class SkippedSteps {
     /** The recipe in a plan's order, without the steps that it postpones and the maintenance steps that it does not show. */
     static Recipe onlyPlanned(Recipe recipe, Plan plan) {
         var shown = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
-        var agenda = PlanOrigin.of(plan).agenda();
+        var agenda = PlanInternals.origin(plan).agenda();
         var postponed = Set.copyOf(agenda.postponed());
         Predicate<Step> skipped = step -> postponed.contains(step.id())
                 || (step instanceof MaintenanceStep rare && !shown.contains(rare.shownAs()));

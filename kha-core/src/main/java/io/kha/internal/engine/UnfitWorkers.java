@@ -4,7 +4,7 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Plan;
-import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Trait;
@@ -52,7 +52,7 @@ final class UnfitWorkers {
 
     /** The warnings of a plan about the workers that it leaves out. */
     static List<Diagnostic> in(Plan plan) {
-        var names = PlanOrigin.of(plan).leftOut(plan);
+        var names = PlanInternals.origin(plan).leftOut(plan.absent(), plan.steps());
         return plan.problems().stream().filter(it -> names.contains(it.where())).toList();
     }
 

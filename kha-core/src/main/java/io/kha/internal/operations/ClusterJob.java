@@ -12,7 +12,7 @@ import io.kha.PlannedStep;
 import io.kha.Rotation;
 import io.kha.internal.checks.KubeletFieldsCheck;
 import io.kha.internal.document.Estimate.Timing;
-import io.kha.internal.document.PlanOrigin;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.engine.FailureRemedies;
 import io.kha.internal.engine.Job;
 import io.kha.internal.logs.Suspects;
@@ -225,7 +225,7 @@ public record ClusterJob(
             throws InterruptedException {
         var absent = new HashSet<>(plan.absent());
         absent.addAll(more);
-        var name = Optional.of(PlanOrigin.of(plan).job())
+        var name = Optional.of(PlanInternals.origin(plan).job())
                 .filter(it -> !it.isEmpty())
                 .orElseGet(() -> bySteps(plan));
         var arguments = name.subList(1, name.size());

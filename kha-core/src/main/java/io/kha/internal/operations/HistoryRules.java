@@ -8,8 +8,7 @@ import io.kha.PlannedOp;
 import io.kha.PlannedStep;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.document.Estimate.Timing;
-import io.kha.internal.document.PlanOrigin;
-import io.kha.internal.document.PlanParts;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.engine.Job;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
@@ -80,7 +79,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
             return plan;
         }
         var newest = history(fleet).newest();
-        return PlanParts.changed(plan, parts -> {
+        return PlanInternals.changed(plan, parts -> {
             parts.revision =
                     newest.map(it -> it.ended() ? it.number() : it.number() - 1).orElse(0);
             parts.updatesHistory = records() && (!plan.isEmpty() || !isRecorded(fleet));
@@ -132,7 +131,7 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
         }
         // Without a history nothing tells whether it has run, and a first run can change hosts before there is one.
         boolean noHistory = History.of(fleet).newest().isEmpty();
-        boolean hasDigest = !PlanOrigin.of(plan).definition().isEmpty();
+        boolean hasDigest = !PlanInternals.origin(plan).definition().isEmpty();
         // A build is recorded only after its last step, so its controller can die with all done and nothing recorded.
         boolean builds = plan.steps().stream().anyMatch(step -> step.id().equals(StepId.HOST_IDENTITY.id()));
         if (now.isEmpty() ? noHistory && hasDigest && builds : noHistory || plan.revision() == 0) {

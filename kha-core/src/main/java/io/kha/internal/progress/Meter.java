@@ -4,7 +4,7 @@ import io.kha.Event;
 import io.kha.Plan;
 import io.kha.internal.document.Estimate.Place;
 import io.kha.internal.document.Estimate.Timing;
-import io.kha.internal.document.PlanParts;
+import io.kha.internal.document.PlanInternals;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -56,7 +56,7 @@ public final class Meter implements Consumer<Event> {
 
     /** Starts over with a plan. A saved plan is followed by the plan of what remains of it. */
     public synchronized void begin(Plan plan) {
-        var timings = PlanParts.of(plan).estimate.timings();
+        var timings = PlanInternals.parts(plan).estimate.timings();
         var places = plan.steps().stream().map(Place::of).collect(Collectors.toSet());
         plan.steps().forEach(step -> titles.put(step.id(), step.title()));
         open.clear();

@@ -4,7 +4,7 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Loss;
 import io.kha.Plan;
-import io.kha.internal.document.PlanParts;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.removal.HostReset;
@@ -37,12 +37,12 @@ public final class PlanIdentity {
                                 "not reset, because " + why.what())
                         .as(Diagnostic.Severity.WARNING, why.where()))
                 .toList();
-        var parts = PlanParts.of(plan.plus(warnings));
+        var parts = PlanInternals.parts(plan.plus(warnings));
         parts.identity = Known.orEmpty(
                         () -> ownership.witnesses().stream().findFirst().map(ownership::of))
                 .map(identity -> identity.names().collect(Collectors.joining(" ")))
                 .orElse("");
-        return parts.plan();
+        return PlanInternals.plan(parts);
     }
 
     /** Refuses a plan that was made for another cluster than the hosts have now. */

@@ -17,7 +17,7 @@ import io.kha.KhaException;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.fixtures.Plans;
-import io.kha.internal.document.PlanParts;
+import io.kha.internal.document.PlanInternals;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.Lists;
@@ -402,7 +402,7 @@ class SavedPlanTest {
         assertEquals(Optional.empty(), plan.identity());
         var read = Plan.read(
                 bench.cluster,
-                PlanParts.changed(plan, parts -> parts.identity = "4f2a").toJson());
+                PlanInternals.changed(plan, parts -> parts.identity = "4f2a").toJson());
         assertEquals(Optional.of("4f2a"), read.identity());
         assertEquals(
                 Optional.of("4f2a"), Plans.with(read, List.of(), List.of(), 0).identity());

@@ -12,7 +12,7 @@ import io.kha.fixtures.Plans;
 import io.kha.internal.document.Estimate;
 import io.kha.internal.document.Estimate.Place;
 import io.kha.internal.document.Estimate.Timing;
-import io.kha.internal.document.PlanParts;
+import io.kha.internal.document.PlanInternals;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -109,7 +109,7 @@ class ScreenTest {
                 .map(h -> new PlannedStep("a/step", "the step is done", h, "", List.of(), false, List.of(), ""))
                 .toList();
         var timings = steps.stream().collect(Collectors.toMap(Place::of, _ -> new Timing(100, 0, 2)));
-        var plan = PlanParts.changed(
+        var plan = PlanInternals.changed(
                 Plans.of(cluster, steps, List.of(), 0, Set.of()), parts -> parts.estimate = new Estimate(timings));
         meter.begin(plan);
         return plan;
