@@ -3,22 +3,16 @@ package io.kha;
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Copyable;
+import io.kha.internal.util.Fingerprints;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.LineEndings;
 import io.kha.transport.Content;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import javax.crypto.SecretKeyFactory;
-import javax.crypto.spec.PBEKeySpec;
 
 /**
  * The content and mode of a file that a definition gives to {@linkplain Kubeadm#file the control plane} or to {@linkplain
@@ -26,11 +20,7 @@ import javax.crypto.spec.PBEKeySpec;
  */
 @CheckReturnValue
 public final class ConfigFile {
-    /** Part of the names of directories on masters, so another number would restart their components. */
-    private static final int ROUNDS = 600_000;
-
     private final Values values;
-    private final Map<String, String> fingerprints = new ConcurrentHashMap<>();
 
     private static final class Values extends Copyable<Values> {
         Content content = Content.of("");
@@ -160,25 +150,12 @@ public final class ConfigFile {
      */
     public String fingerprint(String salt) {
         return content() instanceof Content.Hidden
-                ? fingerprints.computeIfAbsent(salt, this::derived)
+                ? Fingerprints.of(content().sha256(), salt)
                 : content().sha256();
     }
 
     private boolean isSecret() {
         return content() instanceof Content.Hidden && !isPrivateCopy();
-    }
-
-    private String derived(String salt) {
-        var input = new PBEKeySpec(
-                content().sha256().toCharArray(), ("kha " + salt).getBytes(StandardCharsets.UTF_8), ROUNDS, 256);
-        try {
-            return HexFormat.of()
-                    .formatHex(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
-                            .generateSecret(input)
-                            .getEncoded());
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this JDK has no PBKDF2", e);
-        }
     }
 
     private List<Object> all() {

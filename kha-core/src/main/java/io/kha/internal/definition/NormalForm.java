@@ -10,9 +10,11 @@ import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
 import io.kha.internal.model.Draft;
 import io.kha.internal.step.AllAddons;
+import io.kha.internal.util.Fingerprints;
 import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
+import io.kha.internal.util.TextDigest;
 import io.kha.internal.util.YamlTrees;
 import io.kha.step.Inventory;
 import io.kha.transport.Content;
@@ -102,14 +104,21 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
     /**
      * A digest of the settings, with the texts of manifests, values and files. It is the same for a program's cluster and a document's, in
      * any folder. It leaves out logins, the download proxy, secrets, hidden values of charts, and what only a plan reads: local charts, programs and images.
+     * Configurations, patches, the audit policy and repositories may be private, so it takes their fingerprint to compute it.
      */
     public static String digest(Cluster cluster) {
-        return digest(cluster, NormalForm::textWithoutProxy);
+        var plain = digest(cluster, NormalForm::textWithoutProxy);
+        var documents = PrivateDocuments.texts(cluster);
+        return documents.isEmpty()
+                ? plain
+                : TextDigest.of(plain + Fingerprints.of(TextDigest.of(String.join("\0", documents)), cluster.name()));
     }
 
-    /** Whether a saved digest is this cluster's. Those of earlier releases include the download proxy. */
+    /** Whether a saved digest is this cluster's. Those of earlier releases have no fingerprint, and the oldest include the download proxy. */
     public static boolean isDigestOf(String saved, Cluster cluster) {
-        return saved.equals(digest(cluster)) || saved.equals(digest(cluster, text -> text));
+        return saved.equals(digest(cluster))
+                || saved.equals(digest(cluster, NormalForm::textWithoutProxy))
+                || saved.equals(digest(cluster, text -> text));
     }
 
     private static String digest(Cluster cluster, UnaryOperator<String> filter) {

@@ -4,10 +4,12 @@ import io.kha.Cluster;
 import io.kha.internal.model.Draft;
 import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.internal.util.Lists;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -67,6 +69,22 @@ public final class PrivateDocuments {
         return setting.equals(POLICY)
                 || NAMES.containsKey(setting)
                 || NAMED.matcher(setting).matches();
+    }
+
+    /** The texts of all documents, private or not, in a fixed order. */
+    static List<String> texts(Cluster cluster) {
+        var kubeadm = cluster.kubeadm();
+        return Lists.concat(
+                        List.of(
+                                kubeadm.auditPolicy(),
+                                kubeadm.admissionConfig(),
+                                kubeadm.authenticationConfig(),
+                                kubeadm.schedulerConfig()),
+                        new TreeMap<>(kubeadm.patches()).values(),
+                        new TreeMap<>(cluster.system().repositories()).values())
+                .stream()
+                .filter(text -> !text.isEmpty())
+                .toList();
     }
 
     /** Whether a setting has a private document. */

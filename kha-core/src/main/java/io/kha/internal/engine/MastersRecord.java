@@ -3,12 +3,12 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.BuiltWith;
-import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.internal.render.ContentNames;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.util.Lists;
 import io.kha.transport.FileState;
 import io.kha.transport.Read;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,23 +26,27 @@ final class MastersRecord {
     private static final Read.File RECORD = Read.text(BuiltWith.PATH);
     private static final Read.File KEY = Read.secret(EncryptionConfig.KEY_PATH);
     private static final Read.File CONFIG = Read.secret(EncryptionConfig.PATH);
-    private static final Read.File FILES = Read.text(ControlPlaneFiles.NOTE);
 
     /** A master with one of these is part of a cluster. kha writes the record before either. */
     private static final List<Read.File> IN_USE =
             List.of(Read.file(PkiFiles.TOKEN_KEY), Read.file("/etc/kubernetes/kubelet.conf"));
 
-    static final List<Read<?>> READS = Stream.<Read<?>>concat(Stream.of(RECORD, KEY, CONFIG, FILES), IN_USE.stream())
+    private static final List<Read<?>> READS = Stream.<Read<?>>concat(Stream.of(RECORD, KEY, CONFIG), IN_USE.stream())
             .toList();
 
     private final Map<Host, BuiltWith> inUse = new LinkedHashMap<>();
 
-    /** None is ever dropped, so that a directory keeps its name while a restore wipes the masters. */
-    private final Set<String> directories = new HashSet<>();
+    /** None is ever dropped, so that a file keeps its name while a restore wipes the masters. */
+    private final Set<String> names = new HashSet<>();
 
     private Optional<BuiltWith> backup = Optional.empty();
     private @Nullable Cluster definition;
     private @Nullable Cluster built;
+
+    /** What each master is asked. */
+    static List<Read<?>> reads(Cluster cluster) {
+        return Lists.concat(READS, ContentNames.reads(cluster));
+    }
 
     /** Counts a backup that is being restored like a master. Its key replaces theirs. */
     void restoring(Optional<BuiltWith> restored) {
@@ -63,8 +68,10 @@ final class MastersRecord {
             var text = file(host, RECORD, facts).text();
             inUse.put(host, BuiltWith.parse(text == null ? "" : text, keys.toList()));
         }
-        var noted = Stream.ofNullable(file(host, FILES, facts).text()).flatMap(String::lines);
-        boolean more = directories.addAll(ControlPlaneFiles.directories(noted));
+        boolean more = names.addAll(ContentNames.SOURCES.stream()
+                .flatMap(read -> Stream.ofNullable(file(host, read, facts).text()))
+                .flatMap(ContentNames::in)
+                .toList());
         if (more || !Objects.equals(before, inUse.get(host))) {
             built = null;
         }
@@ -90,29 +97,34 @@ final class MastersRecord {
                     .orElse(BuiltWith.NEW);
             var keys = backup.map(BuiltWith::keys).filter(it -> !it.isEmpty()).orElse(all.keys());
             definition = cluster;
-            built = new BuiltWith(all.defaults(), keys, all.directories())
-                    .withDirectories(directories)
+            built = new BuiltWith(all.defaults(), keys, all.names())
+                    .withNames(names)
                     .on(cluster);
         }
         return built;
     }
 
     /**
-     * Steps and checks announce their reads for the definition alone. Returns those that name a directory which has kept an earlier name,
-     * with that name.
+     * Steps and checks announce their reads for the definition alone. Returns them with the earlier names that paths have kept, or none
+     * if there is no such path.
      */
     List<Read<?>> underKeptNames(Collection<Read<?>> announced) {
-        var renamed = new ArrayList<Read<?>>();
-        var kept = definition == null ? Map.<String, String>of() : ControlPlaneFiles.keptNames(on(definition));
-        kept.forEach((name, earlier) -> announced.forEach(read -> {
-            if (read instanceof Read.File(var path, var depth) && path.startsWith(name)) {
-                renamed.add(new Read.File(path.replace(name, earlier), depth));
-            } else if (read instanceof Read.Command(var argv, var timeout, var passing)
-                    && argv.stream().anyMatch(word -> word.contains(name))) {
-                var words = argv.stream().map(word -> word.replace(name, earlier));
-                renamed.add(new Read.Command(words.toList(), timeout, passing));
+        var kept = definition == null ? Map.<String, String>of() : ContentNames.kept(on(definition));
+        UnaryOperator<String> rename = text -> {
+            for (var name : kept.entrySet()) {
+                text = text.replace(name.getKey(), name.getValue());
             }
-        }));
-        return renamed;
+            return text;
+        };
+        return kept.isEmpty()
+                ? List.of()
+                : announced.stream()
+                        .<Read<?>>map(read -> switch (read) {
+                            case Read.File(var path, var depth) -> new Read.File(rename.apply(path), depth);
+                            case Read.Command(var argv, var timeout, var passing) ->
+                                new Read.Command(argv.stream().map(rename).toList(), timeout, passing);
+                            default -> read;
+                        })
+                        .toList();
     }
 }

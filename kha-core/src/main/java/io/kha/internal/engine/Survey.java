@@ -108,7 +108,7 @@ final class Survey {
         }
         if (cluster.masters().contains(host)) {
             all.addAll(history);
-            all.addAll(MastersRecord.READS);
+            all.addAll(MastersRecord.reads(cluster));
         }
         return all;
     }
@@ -157,8 +157,8 @@ final class Survey {
             return;
         }
         var all = new LinkedHashSet<>(reads);
-        if (cluster.masters().contains(host) && !facts.asked(host).containsAll(MastersRecord.READS)) {
-            all.addAll(MastersRecord.READS);
+        if (cluster.masters().contains(host) && !facts.asked(host).containsAll(MastersRecord.reads(cluster))) {
+            all.addAll(MastersRecord.reads(cluster));
         }
         var batch = Batch.reading(List.copyOf(all));
         if (host.equals(Fleet.API) && kubeconfigs().isEmpty()) {

@@ -18,9 +18,9 @@ import java.util.stream.Stream;
  *
  * @param defaults their stored names, sorted. Those of a later kha are kept too
  * @param keys one, or none before it is made; several if the masters disagree
- * @param directories the directories of the control plane's files that the masters have, sorted
+ * @param names the names that the masters have derived from the content of the control plane's files, sorted
  */
-public record BuiltWith(List<String> defaults, List<Secret> keys, List<String> directories) {
+public record BuiltWith(List<String> defaults, List<Secret> keys, List<String> names) {
     /** The record on masters. Clusters that were adopted, or built before there was one, have none. */
     public static final String PATH = "/var/lib/kha/settings/defaults";
 
@@ -33,7 +33,7 @@ public record BuiltWith(List<String> defaults, List<Secret> keys, List<String> d
     public BuiltWith {
         defaults = defaults.stream().distinct().sorted().toList();
         keys = keys.stream().distinct().toList();
-        directories = directories.stream().distinct().sorted().toList();
+        names = names.stream().distinct().sorted().toList();
     }
 
     public BuiltWith(List<String> defaults, List<Secret> keys) {
@@ -64,16 +64,16 @@ public record BuiltWith(List<String> defaults, List<Secret> keys, List<String> d
 
     public BuiltWith without(SafeDefault safe) {
         return new BuiltWith(
-                defaults.stream().filter(name -> !name.equals(safe.stored())).toList(), keys, directories);
+                defaults.stream().filter(name -> !name.equals(safe.stored())).toList(), keys, names);
     }
 
-    public BuiltWith withDirectories(Collection<String> more) {
-        return new BuiltWith(defaults, keys, Lists.concat(directories, more));
+    public BuiltWith withNames(Collection<String> more) {
+        return new BuiltWith(defaults, keys, Lists.concat(names, more));
     }
 
     public BuiltWith and(BuiltWith other) {
-        return new BuiltWith(Lists.concat(defaults, other.defaults), Lists.concat(keys, other.keys), directories)
-                .withDirectories(other.directories);
+        return new BuiltWith(Lists.concat(defaults, other.defaults), Lists.concat(keys, other.keys), names)
+                .withNames(other.names);
     }
 
     /** A copy of a cluster that has this. */

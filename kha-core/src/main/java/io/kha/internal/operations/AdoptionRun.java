@@ -34,6 +34,7 @@ import io.kha.internal.recipe.state.CopiedFiles;
 import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Artifacts;
+import io.kha.internal.render.ContentNames;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
@@ -76,7 +77,8 @@ public record AdoptionRun(Engine engine, Cluster entry, Set<String> referenced) 
                 host -> host.equals(Fleet.API)
                         ? Lists.concat(FoundCluster.READS, FoundAddons.READS)
                         : Lists.with(
-                                Lists.concat(TimerFiles.SETTINGS, FoundAccess.READS, FoundOwn.READS),
+                                Lists.concat(
+                                        TimerFiles.SETTINGS, FoundAccess.READS, FoundOwn.READS, ContentNames.SOURCES),
                                 Credentials.ADMIN,
                                 Ownership.CLAIM,
                                 DefinedFiles.NOTE,

@@ -34,7 +34,7 @@ import io.kha.internal.recipe.restore.RestoreProgress;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.internal.render.ContentNames;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.JsonTrees;
@@ -256,7 +256,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
             again |= BackupContents.furtherRead(fleet.seen(master), cluster)
                     .map(wanted.apply(master)::add)
                     .isPresent();
-            if (!ControlPlaneFiles.keptNames(fleet.cluster()).isEmpty()) {
+            if (!ContentNames.kept(fleet.cluster()).isEmpty()) {
                 again |= wanted.apply(master).addAll(BackupContents.definedFiles(fleet.cluster()));
             }
         }

@@ -3,8 +3,10 @@ package io.kha.internal.render;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import io.kha.Cluster;
+import io.kha.ConfigFile;
 import io.kha.Kubeadm;
-import io.kha.transport.Content;
+import io.kha.internal.util.Fingerprints;
+import io.kha.internal.util.TextDigest;
 import java.util.Map;
 import java.util.Optional;
 import tools.jackson.core.JacksonException;
@@ -38,7 +40,21 @@ public final class AuditLog {
     public static Optional<String> policyPath(Cluster cluster) {
         return Optional.of(policy(cluster))
                 .filter(policy -> !policy.isEmpty())
-                .map(policy -> POLICIES + Content.of(policy).sha256().substring(0, 8) + ".yaml");
+                .map(TextDigest::of)
+                .map(sha256 ->
+                        ContentNames.chosen(cluster, path(Fingerprints.of(sha256, cluster.name())), path(sha256)));
+    }
+
+    private static String path(String digest) {
+        return POLICIES + digest.substring(0, 8) + ".yaml";
+    }
+
+    /** Only root reads the policy, unless an earlier release has written it, or a patch runs the apiserver as another user. */
+    static ConfigFile file(Cluster cluster) {
+        var text = policy(cluster);
+        boolean readable = policyPath(cluster).equals(Optional.of(path(TextDigest.of(text))))
+                || Patches.texts(cluster, "kube-apiserver").stream().anyMatch(ControlPlaneFiles::setsUser);
+        return ConfigFile.text(text).mode(readable ? "0644" : "0600");
     }
 
     static Map<String, String> flags(Cluster cluster) {

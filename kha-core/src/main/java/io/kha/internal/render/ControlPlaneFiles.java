@@ -6,7 +6,6 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Secret;
-import io.kha.internal.model.BuiltWith;
 import io.kha.internal.model.SafeDefault;
 import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Content;
@@ -16,10 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -44,8 +40,6 @@ public final class ControlPlaneFiles {
     /** Matches the path of a directory that is named after its content. */
     public static final String DIRECTORY = FOLDER + "[a-z-]+-[0-9a-f]{12}";
 
-    private static final Pattern IN_DIRECTORY = Pattern.compile("^" + DIRECTORY + "(?=/|$)");
-
     /** A {@code runAsUser} other than 0, as a field or in the path of a JSON patch. */
     private static final Pattern USER =
             Pattern.compile("(?m)^[^#\\n]*\\brunAsUser\\b(?!\"?(?:,?\\s*\"?value\"?)?\\s*:\\s*0\\b)");
@@ -65,7 +59,7 @@ public final class ControlPlaneFiles {
     /** All files of a master, by their paths there. */
     public static Map<String, ConfigFile> all(Cluster cluster) {
         var all = new TreeMap<>(Patches.files(cluster));
-        AuditLog.policyPath(cluster).ifPresent(path -> all.put(path, ConfigFile.text(AuditLog.policy(cluster))));
+        AuditLog.policyPath(cluster).ifPresent(path -> all.put(path, AuditLog.file(cluster)));
         for (var program : PROGRAMS) {
             folder(cluster, program)
                     .ifPresent(folder -> named(cluster, program)
@@ -170,55 +164,13 @@ public final class ControlPlaneFiles {
     public static Optional<String> folder(Cluster cluster, Component program) {
         return Optional.of(named(cluster, program))
                 .filter(files -> !files.isEmpty())
-                .map(files -> keptName(cluster, program, files).orElseGet(() -> name(cluster, program, files)));
+                .map(files ->
+                        ContentNames.of(seenAt(program) + "-", files, ControlPlaneFiles::isConfiguration, cluster));
     }
 
-    private static String name(Cluster cluster, Component program, Map<String, ConfigFile> files) {
-        return seenAt(program) + "-" + digest(files, cluster);
-    }
-
-    /**
-     * The name with the plain SHA-256 of private copies, if the masters have the files under it: from an earlier release, or from when the
-     * copies were public. It stays until the files change, because another name would restart the component.
-     */
-    private static Optional<String> keptName(Cluster cluster, Component program, Map<String, ConfigFile> files) {
-        var present = BuiltWith.of(cluster).directories();
-        var plain = digest(files, it -> it.isPrivateCopy() ? it.content().sha256() : it.fingerprint(cluster.name()));
-        return Optional.of(seenAt(program) + "-" + plain)
-                .filter(name -> present.contains(name) && !present.contains(name(cluster, program, files)));
-    }
-
-    /** The directories that keep an earlier name on the masters, by the names that the definition alone gives them. */
-    public static Map<String, String> keptNames(Cluster cluster) {
-        var kept = new TreeMap<String, String>();
-        for (var program : PROGRAMS) {
-            if (cluster.kubeadm().files(program).values().stream().anyMatch(ConfigFile::isPrivateCopy)) {
-                var files = named(cluster, program);
-                keptName(cluster, program, files).ifPresent(name -> kept.put(name(cluster, program, files), name));
-            }
-        }
-        return kept;
-    }
-
-    /** The directories, named after their content, that some of these paths are or lie in. */
-    public static List<String> directories(Stream<String> paths) {
-        return paths.flatMap(path -> IN_DIRECTORY.matcher(path).results())
-                .map(MatchResult::group)
-                .toList();
-    }
-
-    static String digest(Map<String, ConfigFile> files, Cluster cluster) {
-        return digest(files, file -> file.fingerprint(cluster.name()));
-    }
-
-    /** A copy without a mode counts as 0644, which it once had: another name for its folder would restart the component. */
-    private static String digest(Map<String, ConfigFile> files, Function<ConfigFile, String> fingerprint) {
-        var lines = new StringBuilder();
-        new TreeMap<>(files).forEach((name, file) -> {
-            var mode = file.hasAutomaticMode() ? "0644" : file.mode();
-            lines.append(name + " " + mode + " " + fingerprint.apply(file) + "\n");
-        });
-        return Content.of(lines.toString()).sha256().substring(0, 12);
+    /** Of kha's own files, only an issuer's CA does not come from a configuration. */
+    private static boolean isConfiguration(String name) {
+        return name.startsWith(OWN) && !name.endsWith(".crt");
     }
 
     /** A text that names files of a program, as the program has to get it. */

@@ -2,11 +2,13 @@ package io.kha.internal.render;
 
 import io.kha.Cluster;
 import io.kha.ConfigFile;
+import io.kha.internal.model.BuiltWith;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -22,7 +24,11 @@ public final class Patches {
     static final String OWN = "~kha.yaml";
 
     private static final String ANNOTATION = "io.kha/patches";
-    private static final Pattern NOTED = Pattern.compile(Pattern.quote(ANNOTATION) + "\"?: *\"?sha256-([0-9a-f]+)");
+    private static final String DIGEST = "sha256-";
+    private static final String FOLDER = ControlPlaneFiles.FOLDER + "patches-";
+
+    /** Matches the annotation, with its value as the group. */
+    static final Pattern NOTED = Pattern.compile(Pattern.quote(ANNOTATION) + "\"?: *\"?(" + DIGEST + "[0-9a-f]+)");
 
     private Patches() {}
 
@@ -56,24 +62,36 @@ public final class Patches {
         return NOTED.matcher(manifest).find() && differ(manifest, cluster, target);
     }
 
-    private static String digest(Cluster cluster, String target) {
+    /** The value of a pod's annotation; empty without patches. Its directory tells an earlier value while the manifest is missing. */
+    private static String annotation(Cluster cluster, String target) {
         var patches = of(cluster, target);
-        return patches.isEmpty() ? "" : ControlPlaneFiles.digest(patches, cluster);
+        if (patches.isEmpty()) {
+            return "";
+        }
+        Function<String, String> plain = pod -> ContentNames.plain(DIGEST, of(cluster, pod), cluster);
+        var folder = ContentNames.plain(FOLDER, named(cluster, plain), cluster);
+        var value = ContentNames.of(DIGEST, patches, name -> !isOwn(name), cluster);
+        var present = BuiltWith.of(cluster).names();
+        return present.contains(folder) && !present.contains(value) ? plain.apply(target) : value;
     }
 
     /** Whether a manifest was written with other patches than the definition's. One that is missing was not. */
     public static boolean differ(String manifest, Cluster cluster, String target) {
         var noted = NOTED.matcher(manifest);
-        return !manifest.isEmpty() && !(noted.find() ? noted.group(1) : "").equals(digest(cluster, target));
+        return !manifest.isEmpty() && !(noted.find() ? noted.group(1) : "").equals(annotation(cluster, target));
     }
 
     private static Map<String, ConfigFile> named(Cluster cluster) {
+        return named(cluster, target -> annotation(cluster, target));
+    }
+
+    private static Map<String, ConfigFile> named(Cluster cluster, Function<String, String> annotation) {
         var all = new TreeMap<String, ConfigFile>();
         for (var target : TARGETS) {
-            var digest = digest(cluster, target);
-            if (!digest.isEmpty()) {
-                all.putAll(of(cluster, target));
-                var note = Map.of("annotations", Map.of(ANNOTATION, "sha256-" + digest));
+            var patches = of(cluster, target);
+            if (!patches.isEmpty()) {
+                all.putAll(patches);
+                var note = Map.of("annotations", Map.of(ANNOTATION, annotation.apply(target)));
                 // kubeadm takes the files in the order of their names.
                 all.put(
                         target + OWN,
@@ -90,7 +108,7 @@ public final class Patches {
     public static Optional<String> folder(Cluster cluster) {
         return Optional.of(named(cluster))
                 .filter(files -> !files.isEmpty())
-                .map(files -> ControlPlaneFiles.FOLDER + "patches-" + ControlPlaneFiles.digest(files, cluster));
+                .map(files -> ContentNames.of(FOLDER, files, name -> !isOwn(name), cluster));
     }
 
     /** The cluster for kubeadm's phases of add-ons. Given a folder of patches, they print no valid YAML. */

@@ -24,6 +24,7 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.recipe.state.RunningSettings;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.render.ContentNames;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
@@ -295,7 +296,7 @@ public record BackupContents(
     public BuiltWith builtWith() {
         var key = Optional.ofNullable(keys.get(EncryptionConfig.KEY_PATH)).flatMap(EncryptionConfig::ownKey);
         return BuiltWith.parse(settings.getOrDefault(DEFAULTS, ""), key.stream().toList())
-                .withDirectories(ControlPlaneFiles.directories(keys.keySet().stream()));
+                .withNames(ContentNames.in(keys));
     }
 
     /** Whether the backup's apiservers encrypted with the file that kha writes, so that its stored flags name that file. */

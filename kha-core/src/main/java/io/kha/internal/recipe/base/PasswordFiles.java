@@ -19,6 +19,11 @@ public final class PasswordFiles {
         return id.isFile() ? id.sha256() : "";
     }
 
+    /** Salts the digest that a saved plan has of a decision's reads, by making the machine's id one of them. */
+    public static void saltReads(Seen seen) {
+        var _ = seen.get(MACHINE);
+    }
+
     /** Writes a file for root alone, unless the host has it. The old text is never read, so no diff has it. */
     public static List<Op> written(Seen seen, String path, Secret content) {
         return NeededOps.file(seen, path, "0600", Content.of(content));

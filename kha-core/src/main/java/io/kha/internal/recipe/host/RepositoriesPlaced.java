@@ -1,9 +1,12 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
+import io.kha.internal.definition.PrivateDocuments;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
+import io.kha.internal.recipe.base.PasswordFiles;
+import io.kha.internal.recipe.state.DefinedFiles;
 import io.kha.internal.recipe.state.OriginalFiles;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.StepId;
@@ -57,7 +60,7 @@ public final class RepositoriesPlaced extends NamedStep {
         var reads = new ArrayList<Read<?>>();
         if (!names.isEmpty()) {
             reads.addAll(OsRelease.READS);
-            reads.add(OriginalFiles.LIST);
+            reads.addAll(List.of(OriginalFiles.LIST, PasswordFiles.MACHINE));
             names.forEach(name -> reads.add(Read.text(path(name))));
             keyFiles(scope.cluster())
                     .forEach(key -> reads.add(Read.secret(key))); // for the plan's warning of their expiry
@@ -73,11 +76,17 @@ public final class RepositoriesPlaced extends NamedStep {
         if (!files.isEmpty()) {
             var rpm = Distribution.of(seen).isRedHat();
             files.forEach((name, text) -> {
-                var write = isRpm(name) == rpm
-                        ? NeededOps.file(seen, path(name), Logins.in(text) ? "0600" : "0644", Content.of(text))
-                        : List.<Op>of();
-                if (!write.isEmpty()) {
-                    ops.addAll(write);
+                var mode = Logins.in(text) ? "0600" : "0644";
+                var content = Content.of(text);
+                boolean hidden = PrivateDocuments.isAt(path(name), fleet.cluster());
+                if (hidden) {
+                    PasswordFiles.saltReads(seen);
+                }
+                if (isRpm(name) == rpm
+                        && !NeededOps.file(seen, path(name), mode, content).isEmpty()) {
+                    // The definition's digest binds a saved plan to a hidden text.
+                    ops.add(NeededOps.written(
+                            path(name), mode, hidden ? DefinedFiles.withoutDigest(content, fleet) : content));
                     written.add(Read.text(path(name)));
                 }
             });

@@ -6,6 +6,7 @@ import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Host;
 import io.kha.Secret;
+import io.kha.internal.definition.PrivateDocuments;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.PasswordFiles;
@@ -52,7 +53,7 @@ public final class DefinedFiles {
     public static List<Read<?>> reads(Map<String, ConfigFile> files) {
         var reads = new ArrayList<Read<?>>(files.isEmpty() ? List.of() : List.of(NOTE, OriginalFiles.LIST));
         files.forEach((path, file) -> reads.add(read(path, file)));
-        if (files.values().stream().anyMatch(DefinedFiles::isSecret)) {
+        if (files.entrySet().stream().anyMatch(it -> isSecret(it.getValue()) || ControlPlaneFiles.isOne(it.getKey()))) {
             reads.add(PasswordFiles.MACHINE);
         }
         return reads;
@@ -129,8 +130,13 @@ public final class DefinedFiles {
         return fleet.cells().content(WITHHELD, _ -> secret);
     }
 
+    /** The path of a private document has its fingerprint, which binds a saved plan to it. */
+    private static boolean isPrivate(String path, ConfigFile file, Fleet fleet) {
+        return isSecret(file) || (ControlPlaneFiles.isOne(path) && PrivateDocuments.isAt(path, fleet.cluster()));
+    }
+
     private static Content content(String path, ConfigFile file, Seen seen, Fleet fleet) {
-        if (isSecret(file)) {
+        if (isPrivate(path, file, fleet)) {
             return withoutDigest(file.content(), fleet);
         }
         // The difference in a plan would show an earlier secret.
@@ -160,6 +166,9 @@ public final class DefinedFiles {
 
     /** Notes and writes files. The note has a salted digest of each secret, which binds a saved plan to it. */
     public static List<Op> placed(Seen seen, Fleet fleet, Map<String, ConfigFile> files) {
+        if (files.entrySet().stream().anyMatch(file -> isPrivate(file.getKey(), file.getValue(), fleet))) {
+            PasswordFiles.saltReads(seen);
+        }
         var due = new TreeMap<>(files);
         due.entrySet().removeIf(file -> has(seen, file.getKey(), file.getValue()));
         var noted = entries(files).isEmpty() ? Set.<String>of() : noted(seen);
