@@ -13,7 +13,6 @@ import io.kha.transport.Engine;
 import io.kha.transport.FileState;
 import io.kha.transport.PackageState;
 import io.kha.transport.Read;
-import io.kha.transport.RunState;
 import io.kha.transport.UnitState;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -223,11 +222,6 @@ public final class SimulatedHost {
     /** Removes a Docker container. */
     public void removeContainer(String name) {
         fleet.changing(() -> parts.containers.remove(name));
-    }
-
-    /** The result of a detached command. */
-    public RunState run(String id) {
-        return fleet.locked(() -> parts.runs.state(id));
     }
 
     /** The holder of the host's lease; empty for nobody. */

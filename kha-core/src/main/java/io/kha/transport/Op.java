@@ -1,13 +1,11 @@
 package io.kha.transport;
 
-import io.kha.Gate;
-import io.kha.Host;
 import io.kha.internal.model.CommandText;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -19,23 +17,52 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Op {
 
     /** The operation in one line, for plans, logs and errors. Contains no secrets. */
-    String describe();
+    default String describe() {
+        return switch (this) {
+            case WriteFile file -> "write " + file.path + " " + file.mode;
+            case MakeDirectory directory -> "mkdir " + directory.path + " " + directory.mode;
+            case Remove(var path) -> "remove " + path;
+            case Unit(var name, var action) ->
+                "systemd: " + action.name().toLowerCase(Locale.ROOT).replace('_', '-') + " " + name;
+            case Sysctl(var key, var value) -> "sysctl " + key + "=" + value;
+            case LoadModule(var name) -> "modprobe " + name;
+            case Install install -> install.inWords();
+            case RunContainer(var spec) -> "docker run " + spec.name() + " " + spec.image();
+            case Exec exec -> CommandText.of(exec.argv, exec.input instanceof Content.Text(var text) ? text : "");
+            case Await wait -> "wait until " + wait.what;
+            case Api request -> request.what;
+            case Internal other -> other.getClass().getName();
+        };
+    }
 
     /** Returns whether the operation changes anything. Waits do not. */
     default boolean changes() {
-        return true;
+        return !(this instanceof Await);
     }
 
     /**
      * The content that is sent with the operation: a file, a program's input, the body of a request or an archive; null if there is none.
      */
     default @Nullable Content content() {
-        return null;
+        return switch (this) {
+            case Exec exec -> exec.input;
+            case Api request -> request.body;
+            default -> null;
+        };
     }
 
     /** The time after which the operation is stopped and has failed. */
     default Duration timeout() {
-        return Duration.ofSeconds(60);
+        return switch (this) {
+            // 200 kB/s is slow enough for any link worth installing over.
+            case WriteFile file -> Duration.ofSeconds(60 + file.content.size() / 200_000);
+            case Unit _ -> Duration.ofMinutes(2);
+            case Install _ -> Duration.ofMinutes(15);
+            case RunContainer _ -> Duration.ofMinutes(3);
+            case Exec exec -> exec.limit;
+            case Await wait -> wait.deadline;
+            default -> Duration.ofSeconds(60);
+        };
     }
 
     /** What kha has attached to one of its own commands or waits. Pass it on in a copy of the operation. Transports get no notes. */
@@ -45,6 +72,12 @@ public sealed interface Op {
 
     /** A fact about an operation that only kha reads, such as the components that a command waits for. */
     interface Note {}
+
+    /**
+     * An operation that only kha's own steps use, such as loading images. A step or a transport passes it on unchanged. Do not implement
+     * this interface.
+     */
+    non-sealed interface Internal extends Op {}
 
     /**
      * Writes a file. The host never has half a file: the content is written next to its place, with mode and owner, and then renamed.
@@ -60,34 +93,13 @@ public sealed interface Op {
             }
             Objects.requireNonNull(content);
         }
-
-        @Override
-        public String describe() {
-            return "write " + path + " " + mode;
-        }
-
-        @Override
-        public Duration timeout() {
-            return Duration.ofSeconds(
-                    60 + content.size() / 200_000); // 200 kB/s is slow enough for any link worth installing over
-        }
     }
 
     /** Creates a directory and its parents, and sets the directory's mode and owner. */
-    record MakeDirectory(String path, String mode, String owner) implements Op {
-        @Override
-        public String describe() {
-            return "mkdir " + path + " " + mode;
-        }
-    }
+    record MakeDirectory(String path, String mode, String owner) implements Op {}
 
     /** Removes a file or a link. Fails for a directory. */
-    record Remove(String path) implements Op {
-        @Override
-        public String describe() {
-            return "remove " + path;
-        }
-    }
+    record Remove(String path) implements Op {}
 
     /** Starts, stops, enables or otherwise changes a systemd unit. */
     record Unit(String name, Action action) implements Op {
@@ -107,34 +119,13 @@ public sealed interface Op {
             MASK,
             UNMASK
         }
-
-        @Override
-        public String describe() {
-            return "systemd: "
-                    + action.name().toLowerCase(java.util.Locale.ROOT).replace('_', '-') + " " + name;
-        }
-
-        @Override
-        public Duration timeout() {
-            return Duration.ofMinutes(2);
-        }
     }
 
     /** Sets a kernel setting until the next reboot. To keep it, also write a file in {@code /etc/sysctl.d}. */
-    record Sysctl(String key, String value) implements Op {
-        @Override
-        public String describe() {
-            return "sysctl " + key + "=" + value;
-        }
-    }
+    record Sysctl(String key, String value) implements Op {}
 
     /** Loads a kernel module until the next reboot. To keep it, also write a file in {@code /etc/modules-load.d}. */
-    record LoadModule(String name) implements Op {
-        @Override
-        public String describe() {
-            return "modprobe " + name;
-        }
-    }
+    record LoadModule(String name) implements Op {}
 
     /**
      * Installs packages without starting their services. Waits while another apt runs on the host.
@@ -162,8 +153,7 @@ public sealed interface Op {
             return source.startsWith(RPM);
         }
 
-        @Override
-        public String describe() {
+        private String inWords() {
             var packages = versions.entrySet().stream()
                     .map(e ->
                             e.getValue().equals("*") ? e.getKey() : e.getKey() + (usesRpm() ? "-" : "=") + e.getValue())
@@ -173,47 +163,10 @@ public sealed interface Op {
                     : "apt install " + packages + (hold ? " (held)" : "")
                             + (source.isEmpty() ? "" : ", after apt update of " + source);
         }
-
-        @Override
-        public Duration timeout() {
-            return Duration.ofMinutes(15);
-        }
-    }
-
-    /** Loads images from an archive in Docker's format, which is streamed from this machine. */
-    record LoadImages(Engine engine, Content.Local archive, List<String> names) implements Op {
-        public LoadImages {
-            names = List.copyOf(names);
-        }
-
-        @Override
-        public String describe() {
-            return "load " + String.join(", ", names);
-        }
-
-        @Override
-        public Content content() {
-            return archive;
-        }
-
-        @Override
-        public Duration timeout() {
-            return Duration.ofSeconds(120 + archive.size() / 200_000);
-        }
     }
 
     /** Runs a Docker container in the host's network. Replaces a container of the same name. */
-    record RunContainer(ContainerSpec spec) implements Op {
-        @Override
-        public String describe() {
-            return "docker run " + spec.name() + " " + spec.image();
-        }
-
-        @Override
-        public Duration timeout() {
-            return Duration.ofMinutes(3);
-        }
-    }
+    record RunContainer(ContainerSpec spec) implements Op {}
 
     /**
      * Runs a program.
@@ -222,7 +175,7 @@ public sealed interface Op {
      * @param input the program's standard input; null for none
      * @param run an id to run the program detached from the connection, as a temporary systemd unit; null to run it attached. Executing the
      *     same id again joins a program that is still running and does not start a second one. The host keeps the intent, output and
-     *     result, even after a reboot; read them with {@link Read.Run}
+     *     result, even after a reboot
      * @param limit the time after which the program is stopped
      * @param makes the answers that reads will have afterwards: a value, or {@link Unsettled} if only the execution will tell
      * @param joins whether the run was seen running. If the same command has ended meanwhile, its result is used, and the command does not
@@ -282,7 +235,7 @@ public sealed interface Op {
         }
 
         /**
-         * The digest of the command and its input, which a detached run leaves on the host ({@link RunState#intent()}). This is the SHA-256
+         * The digest of the command and its input, which a detached run leaves on the host. This is the SHA-256
          * of each argument followed by a zero byte, then of the input's own digest in hex if there is input.
          */
         public String intent() {
@@ -292,21 +245,6 @@ public sealed interface Op {
                 text.append(input.sha256());
             }
             return Digests.sha256(text.toString().getBytes(java.nio.charset.StandardCharsets.UTF_8));
-        }
-
-        @Override
-        public String describe() {
-            return CommandText.of(argv, input instanceof Content.Text text ? text.text() : "");
-        }
-
-        @Override
-        public @Nullable Content content() {
-            return input;
-        }
-
-        @Override
-        public Duration timeout() {
-            return limit;
         }
     }
 
@@ -335,48 +273,6 @@ public sealed interface Op {
         public Await(String what, List<String> condition, Duration deadline, Duration interval) {
             this(what, condition, deadline, interval, List.of());
         }
-
-        @Override
-        public String describe() {
-            return "wait until " + what;
-        }
-
-        @Override
-        public boolean changes() {
-            return false;
-        }
-
-        @Override
-        public Duration timeout() {
-            return deadline;
-        }
-    }
-
-    /**
-     * Waits until one of the definition's gates has passed for a node. kha runs the gate itself, so no transport gets this operation.
-     *
-     * @param gate the gate
-     * @param afterReturn whether the node has been drained and is back; false before the drain
-     * @param index the gate's position in its list, which tells equal gates apart
-     * @param node the node, if the step does not run there
-     */
-    record AwaitGate(Gate gate, boolean afterReturn, int index, Optional<Host> node) implements Op {
-        @Override
-        public String describe() {
-            var name = node.map(Host::name).orElse("the node");
-            return "wait until " + gate + " has passed, "
-                    + (afterReturn ? "after " + name + "'s return" : "before the drain");
-        }
-
-        @Override
-        public boolean changes() {
-            return false;
-        }
-
-        @Override
-        public Duration timeout() {
-            return gate.timeout();
-        }
     }
 
     /**
@@ -393,73 +289,6 @@ public sealed interface Op {
             implements Op {
         public Api {
             makes = Map.copyOf(makes);
-        }
-
-        @Override
-        public String describe() {
-            return what;
-        }
-
-        @Override
-        public Content content() {
-            return body;
-        }
-    }
-
-    /**
-     * Waits until objects in the Kubernetes API have a condition ({@code status.conditions}) that is {@code True}. Also waits for named
-     * objects that do not exist yet. Objects that are being deleted only count if they are named. kha reads the list again afterwards.
-     *
-     * @param what the condition in words, such as "4 nodes are Ready"
-     * @param path the path of the list: {@code /api/v1/nodes}; or a URL ({@code http://192.168.60.81:30080/}) that has to answer, whatever
-     *     the condition
-     * @param names the names of objects that must have the condition
-     * @param atLeast if not 0, the list must have at least this many objects, and all of them must have the condition
-     * @param condition the type of the condition: {@code Ready}; or one of kha's own, which begin with {@code io.kha/}
-     * @param deadline the time after which the wait fails; the failure contains the last state of each object without the condition
-     * @param interval the time between two requests
-     * @param excused the nodes that are out for repair. A wait for a rollout does not wait for pods that need one of them
-     */
-    record AwaitCondition(
-            String what,
-            String path,
-            List<String> names,
-            int atLeast,
-            String condition,
-            Duration deadline,
-            Duration interval,
-            List<String> excused)
-            implements Op {
-        public AwaitCondition {
-            names = List.copyOf(names);
-            excused = List.copyOf(excused);
-        }
-
-        /** Creates a wait that excuses no node. */
-        public AwaitCondition(
-                String what,
-                String path,
-                List<String> names,
-                int atLeast,
-                String condition,
-                Duration deadline,
-                Duration interval) {
-            this(what, path, names, atLeast, condition, deadline, interval, List.of());
-        }
-
-        @Override
-        public String describe() {
-            return "wait until " + what;
-        }
-
-        @Override
-        public boolean changes() {
-            return false;
-        }
-
-        @Override
-        public Duration timeout() {
-            return deadline;
         }
     }
 }

@@ -2,12 +2,13 @@ package io.kha.testing;
 
 import static org.junit.jupiter.api.Assertions.*;
 
+import io.kha.internal.simulation.host.HostParts;
+import io.kha.internal.step.RunState;
 import io.kha.transport.Batch;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
 import io.kha.transport.OpResult;
 import io.kha.transport.Read;
-import io.kha.transport.RunState;
 import io.kha.transport.TransportException;
 import io.kha.transport.TransportException.Kind;
 import io.kha.transport.Watch;
@@ -72,7 +73,8 @@ class FaultsTest {
         var work = new Op.Exec(List.of("work"), null, "r", Duration.ofMinutes(1), Map.of());
         sim.fleet.failAt(p -> p.is(Op.Exec.class), Fault.of(Fault.Kind.LOST_RUNNING_ON));
         assertThrows(TransportException.class, () -> sim.run(work));
-        assertEquals(RunState.Status.RUNNING, sim.host.run("r").status());
+        assertEquals(
+                RunState.Status.RUNNING, HostParts.of(sim.host).runs.state("r").status());
         sim.reconnect();
         assertEquals("done", sim.run(work).out());
         assertEquals(1, count[0]);
@@ -80,7 +82,8 @@ class FaultsTest {
         sim.fleet.failAt(p -> p.is(Op.Exec.class), Fault.of(Fault.Kind.LOST_RUNNING_ON));
         assertThrows(TransportException.class, () -> sim.run(work));
         sim.fleet.crash(sim.host);
-        assertEquals(RunState.Status.LOST, sim.host.run("r").status());
+        assertEquals(
+                RunState.Status.LOST, HostParts.of(sim.host).runs.state("r").status());
     }
 
     @Test

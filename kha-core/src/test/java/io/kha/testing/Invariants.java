@@ -3,6 +3,7 @@ package io.kha.testing;
 import io.kha.Host;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.faults.Observer;
+import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.scripts.ClusterPrograms;
 import io.kha.step.Fleet;
 import io.kha.transport.Op;
@@ -115,7 +116,8 @@ final class Invariants implements Observer {
 
     private void began(SimulatedHost host) {
         for (var other : fleet.hosts()) {
-            var runs = other.run("kubeadm-init").status() == io.kha.transport.RunState.Status.RUNNING;
+            var runs = HostParts.of(other).runs.state("kubeadm-init").status()
+                    == io.kha.internal.step.RunState.Status.RUNNING;
             if (other != host && (runs || founders.contains(other.name()))) {
                 broken("init: kubeadm init on " + host + " while it runs on " + other);
             }

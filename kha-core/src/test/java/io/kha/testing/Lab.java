@@ -16,6 +16,7 @@ import io.kha.fixtures.Fleets;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.kubernetes.ApiVerbs;
 import io.kha.internal.simulation.kubernetes.LoadedCertificates;
+import io.kha.internal.step.InternalOp;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Decision;
@@ -27,7 +28,6 @@ import io.kha.step.Source;
 import io.kha.step.Step;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Connection;
-import io.kha.transport.Op;
 import io.kha.transport.Read;
 import io.kha.transport.Transport;
 import java.security.KeyPair;
@@ -261,8 +261,8 @@ final class Lab {
                     .toList();
         }
 
-        private static Op.AwaitCondition await(Fleet fleet) {
-            return new Op.AwaitCondition(
+        private static InternalOp.AwaitCondition await(Fleet fleet) {
+            return new InternalOp.AwaitCondition(
                     "nodes are Ready", NODES, names(fleet), 0, "Ready", Duration.ofMinutes(1), Duration.ofSeconds(2));
         }
     }

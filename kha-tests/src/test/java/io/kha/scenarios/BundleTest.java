@@ -26,6 +26,7 @@ import io.kha.KhaException;
 import io.kha.Manifests;
 import io.kha.Secret;
 import io.kha.fixtures.Needs;
+import io.kha.internal.step.InternalOp;
 import io.kha.k8s.OpensTunnels;
 import io.kha.k8s.PlainServer;
 import io.kha.testing.Fault;
@@ -214,7 +215,7 @@ class BundleTest {
             }
             assertFalse(fleet.host("w").hasImage(Engine.CONTAINERD, image("k8s/kube-apiserver:v1.33.90")));
             var loaded = sent.stream()
-                    .filter(Op.LoadImages.class::isInstance)
+                    .filter(InternalOp.LoadImages.class::isInstance)
                     .map(Op::content)
                     .toList()
                     .toString();

@@ -12,6 +12,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Advice;
 import io.kha.internal.step.CommandNote;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.KnownFailure;
 import io.kha.internal.step.StepId;
 import io.kha.step.Fleet;
@@ -174,11 +175,12 @@ public final class FailureRemedies {
             return known.orElseGet(() -> logged(cause.text()));
         }
         return switch (op) {
-            case Op.AwaitCondition wait
+            case InternalOp.AwaitCondition wait
             when wait.condition().equals(ReadyWorkloads.CONDITION) -> Remedy.MAKE_ROOM.as(ReadyWorkloads.REMEDY);
-            case Op.AwaitCondition wait
+            case InternalOp.AwaitCondition wait
             when wait.condition().equals(InitializedNodes.CONDITION) -> InitializedNodes.REMEDY;
-            case Op.AwaitCondition _ -> Remedies.manual("check the objects named above with `kubectl describe`");
+            case InternalOp.AwaitCondition _ ->
+                Remedies.manual("check the objects named above with `kubectl describe`");
             case Op.Await _ -> Remedies.manual("read the last answer above and check the service that gave it");
             case Op.Unit u ->
                 Remedies.of(

@@ -16,6 +16,7 @@ import io.kha.internal.render.PodRoutes;
 import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.Harmless;
+import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
@@ -203,10 +204,10 @@ final class Effects {
                     Op.Sysctl _,
                     Op.LoadModule _,
                     Op.Install _,
-                    Op.LoadImages _,
+                    InternalOp.LoadImages _,
                     Op.Await _,
-                    Op.AwaitGate _,
-                    Op.AwaitCondition _ -> Stream.empty();
+                    InternalOp.AwaitGate _,
+                    InternalOp.AwaitCondition _ -> Stream.empty();
         };
     }
 

@@ -3,7 +3,6 @@ package io.kha.internal.step;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.step.Fleet;
-import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -20,13 +19,13 @@ public final class RepairWaits {
 
     private RepairWaits() {}
 
-    public static Op.AwaitCondition excusing(Op.AwaitCondition wait, Cluster cluster) {
+    public static InternalOp.AwaitCondition excusing(InternalOp.AwaitCondition wait, Cluster cluster) {
         var nodes = cluster.outForRepair().stream()
                 .filter(host ->
                         cluster.masters().contains(host) || cluster.workers().contains(host))
                 .map(Host::name)
                 .toList();
-        return new Op.AwaitCondition(
+        return new InternalOp.AwaitCondition(
                 wait.what(),
                 wait.path(),
                 wait.names(),

@@ -4,13 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.kha.internal.step.ImageList;
+import io.kha.internal.step.InternalRead;
+import io.kha.internal.step.RunState;
 import io.kha.transport.ContainerState;
 import io.kha.transport.Engine;
 import io.kha.transport.FileState;
-import io.kha.transport.ImageList;
 import io.kha.transport.PackageState;
 import io.kha.transport.Read;
-import io.kha.transport.RunState;
 import io.kha.transport.UnitState;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -114,8 +115,8 @@ class AnswersTest {
         said("images-docker-exit 0");
         said("images-containerd");
         said("images-containerd-exit 1", "ctr: failed to dial \"/run/containerd/containerd.sock\"");
-        var docker = new Read.Images(Engine.DOCKER);
-        var containerd = new Read.Images(Engine.CONTAINERD);
+        var docker = new InternalRead.Images(Engine.DOCKER);
+        var containerd = new InternalRead.Images(Engine.CONTAINERD);
         assertEquals(
                 Map.of(
                         etcd, new ContainerState(true, true, Map.of("io.kha.config", "aa", "b", "c d")),
@@ -127,7 +128,7 @@ class AnswersTest {
 
     @Test
     void a_runtime_that_is_not_installed_has_no_images() {
-        var containerd = new Read.Images(Engine.CONTAINERD);
+        var containerd = new InternalRead.Images(Engine.CONTAINERD);
         said("images-containerd");
         said("images-containerd-exit 127", "timeout: failed to run command 'ctr': No such file or directory");
         assertEquals(Map.of(containerd, new ImageList(false, Set.of())), answers(containerd));
@@ -191,7 +192,7 @@ class AnswersTest {
 
     @Test
     void a_run_is_lost_when_its_unit_is_gone_without_a_result() {
-        var run = new Read.Run("init");
+        var run = new InternalRead.Run("init");
         said("units", "MainPID=0\nLoadState=not-found\nActiveState=inactive\nUnitFileState=\nNeedDaemonReload=no\n");
         said("units-exit 0");
         said("y", "abc\n");
@@ -207,7 +208,7 @@ class AnswersTest {
                 new Read.Unit("*.service"),
                 new Read.Unit("-x.service"),
                 new Read.Unit("kubelet"),
-                new Read.Run("../x"),
+                new InternalRead.Run("../x"),
                 new Read.Package("--help"),
                 new Read.Sysctl("../../etc/passwd"))) {
             var questions = new Questions(List.of(read), "/s");

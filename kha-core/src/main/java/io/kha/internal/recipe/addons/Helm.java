@@ -9,6 +9,7 @@ import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
+import io.kha.internal.step.InternalRead;
 import io.kha.internal.util.Lists;
 import io.kha.step.Cells;
 import io.kha.step.Fleet;
@@ -31,7 +32,7 @@ final class Helm {
     /** In memory, for a chart and its values while Helm runs. */
     static final String FOLDER = "/run/kha/charts";
 
-    static final Read.Run RUN = new Read.Run("helm");
+    static final InternalRead.Run RUN = new InternalRead.Run("helm");
 
     private Helm() {}
 

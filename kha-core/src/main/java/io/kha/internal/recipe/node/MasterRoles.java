@@ -8,6 +8,7 @@ import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
@@ -62,7 +63,7 @@ public final class MasterRoles extends FixedReadsStep implements MaintenanceStep
                 continue;
             }
             if (node.isEmpty()) {
-                ops.add(new Op.AwaitCondition(
+                ops.add(new InternalOp.AwaitCondition(
                         master + " is a node again",
                         ApiLists.NODES.path(),
                         List.of(master.name()),

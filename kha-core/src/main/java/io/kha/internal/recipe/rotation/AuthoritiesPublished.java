@@ -6,6 +6,7 @@ import io.kha.Rotation;
 import io.kha.internal.model.ObjectConditions;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Base64Text;
 import io.kha.step.Decision;
@@ -118,7 +119,7 @@ record AuthoritiesPublished(Rotation stage, String title) implements Step {
     }
 
     private static Op await(String where, String list, String value) {
-        return new Op.AwaitCondition(
+        return new InternalOp.AwaitCondition(
                 "controller-manager has published the CAs in " + where,
                 "/api/v1/" + list,
                 List.of(),

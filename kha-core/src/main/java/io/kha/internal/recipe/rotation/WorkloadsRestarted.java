@@ -15,6 +15,7 @@ import io.kha.internal.recipe.workloads.Workloads;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
@@ -194,7 +195,7 @@ record WorkloadsRestarted(Rotation stage, String title) implements Destructive, 
     }
 
     private static Op await(String what, String path, List<String> uids, String condition, Cluster cluster) {
-        return new Op.AwaitCondition(
+        return new InternalOp.AwaitCondition(
                 what, path, uids, 0, condition, cluster.maintenance().drainTimeout(), Duration.ofSeconds(2));
     }
 }

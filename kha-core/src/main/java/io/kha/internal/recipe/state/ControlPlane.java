@@ -9,11 +9,11 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.InternalRead;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.RunState;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.transport.Read;
-import io.kha.transport.RunState;
 import java.util.List;
 import java.util.Optional;
 
@@ -78,7 +78,7 @@ public final class ControlPlane {
                         .map(PlannedFleet.advisory(fleet)::seen)
                         .anyMatch(seen -> Roles.hasControlPlane(seen)
                                 && (Roles.isMaster(seen)
-                                        || seen.get(new Read.Run(Names.JOIN_RUN))
+                                        || seen.get(new InternalRead.Run(Names.JOIN_RUN))
                                                 .succeeded())
                                 && seen.get(EtcdFolder.read(cluster)).exists());
     }
@@ -87,7 +87,8 @@ public final class ControlPlane {
     public static Optional<Host> firstMaster(Fleet fleet) {
         var answering = fleet.answering(fleet.cluster().masters());
         return answering.stream()
-                .filter(m -> fleet.seen(m).get(new Read.Run(Names.INIT_RUN)).status() != RunState.Status.ABSENT)
+                .filter(m ->
+                        fleet.seen(m).get(new InternalRead.Run(Names.INIT_RUN)).status() != RunState.Status.ABSENT)
                 .findFirst()
                 .or(() -> answering.stream().findFirst());
     }

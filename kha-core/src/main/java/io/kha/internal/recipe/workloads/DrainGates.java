@@ -10,6 +10,7 @@ import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.GateCall;
+import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.util.Lists;
@@ -85,8 +86,9 @@ public record DrainGates(Unfinished marker) {
     /** Refuses a plan with a Job whose namespace is missing, which would show only when a node has been drained. */
     public static List<Diagnostic> missingNamespaces(Draft plan) {
         return plan.steps().stream()
-                .flatMap(step -> Lists.only(Op.AwaitGate.class, plan.ops().apply(step)).stream())
-                .map(Op.AwaitGate::gate)
+                .flatMap(step ->
+                        Lists.only(InternalOp.AwaitGate.class, plan.ops().apply(step)).stream())
+                .map(InternalOp.AwaitGate::gate)
                 .filter(gate -> gate.kind() == Gate.Kind.JOB && plan.fleet().answers(Fleet.API))
                 .distinct()
                 .map(GateJob::of)
@@ -105,7 +107,7 @@ public record DrainGates(Unfinished marker) {
 
     /** The operations, unless one is a gate that cannot run. */
     public static Decision decision(String reason, List<Op> ops) {
-        return Lists.only(Op.AwaitGate.class, ops).stream()
+        return Lists.only(InternalOp.AwaitGate.class, ops).stream()
                 .filter(call -> call.gate().kind() == Gate.Kind.CODE
                         && call.gate().code().isEmpty())
                 .findFirst()

@@ -12,6 +12,7 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.Area;
 import io.kha.internal.step.Declaration;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
@@ -154,7 +155,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
         }
 
         /** The pods of a host that is absent or leaves cannot come back. */
-        private static List<Op.AwaitCondition> daemons(Map<String, String> notes, Fleet fleet, Duration limit) {
+        private static List<InternalOp.AwaitCondition> daemons(Map<String, String> notes, Fleet fleet, Duration limit) {
             var present = fleet.answering(fleet.cluster().hosts()).stream()
                     .map(Host::name)
                     .filter(node -> notes.getOrDefault(node, "").contains(ReadyDaemons.KIND))

@@ -8,6 +8,7 @@ import io.kha.internal.simulation.host.FleetParts;
 import io.kha.internal.simulation.host.HostParts;
 import io.kha.internal.simulation.kubernetes.LoadedCertificates;
 import io.kha.internal.simulation.kubernetes.Neighbourhood;
+import io.kha.internal.step.InternalRead;
 import io.kha.testing.Program;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
@@ -29,11 +30,11 @@ record Answers(SimulatedFleet fleet) {
             case Read.Unit(var name) -> parts.units.state(name);
             case Read.Package(var name) -> parts.packages.state(name);
             case Read.Sysctl(var key) -> parts.kernel.setting(key);
-            case Read.Images(var engine) ->
+            case InternalRead.Images(var engine) ->
                 parts.containers.installed(engine) && !host.answers(engine) ? null : parts.containers.images(engine);
             case Read.Container _ when !host.hasProgram("docker") -> ContainerState.ABSENT;
             case Read.Container(var name) -> host.answers(Engine.DOCKER) ? parts.containers.state(name) : null;
-            case Read.Run(var id) -> parts.runs.state(id);
+            case InternalRead.Run(var id) -> parts.runs.state(id);
             case Read.Command c when c.equals(HostFiles.READ) -> Program.ok(HostFiles.answer(parts.files.listed()));
             case Read.Command c when LastErrors.is(c) -> Program.ok(""); // a simulated host has no logs
             case Read.Command c
@@ -44,6 +45,7 @@ record Answers(SimulatedFleet fleet) {
             case Read.Command c when c.argv().indexOf("neighbours") == 3 -> Program.ok(Neighbourhood.of(host));
             case Read.Command c -> FleetParts.of(fleet).runProgram(host, c.argv(), new byte[0]);
             case Read.Api _ -> throw new IllegalArgumentException(read + " is not for a host");
+            case Read.Internal<?> other -> throw InternalRead.unknown(other);
         };
     }
 }

@@ -5,6 +5,7 @@ import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.step.Destructive;
+import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.NeedsControlPlane;
@@ -111,9 +112,9 @@ public final class OlderApi {
     }
 
     private static Op op(Op op, Cluster cluster) {
-        if (op instanceof Op.AwaitCondition a) {
+        if (op instanceof InternalOp.AwaitCondition a) {
             var path = translated(a.path(), PATHS, cluster);
-            return new Op.AwaitCondition(
+            return new InternalOp.AwaitCondition(
                     a.what(), path, a.names(), a.atLeast(), a.condition(), a.deadline(), a.interval(), a.excused());
         }
         if (!(op instanceof Op.Api api)) {

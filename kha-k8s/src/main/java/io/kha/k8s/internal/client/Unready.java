@@ -2,9 +2,9 @@ package io.kha.k8s.internal.client;
 
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Unmet;
+import io.kha.internal.step.InternalOp;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.k8s.internal.json.Warnings;
-import io.kha.transport.Op;
 import io.kha.transport.TransportException;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,7 @@ final class Unready {
     }
 
     /** The pods or nodes that are waited for, each with its node; with an empty text for a pod that has none. */
-    static Map<String, String> nodes(Op.AwaitCondition op, List<Unmet> unmet, List<Doc> items) {
+    static Map<String, String> nodes(InternalOp.AwaitCondition op, List<Unmet> unmet, List<Doc> items) {
         var nodes = new TreeMap<String, String>();
         var ofNodes = OF_NODES.matcher(op.path()).matches();
         if (ofNodes || OF_PODS.matcher(op.path()).matches()) {
@@ -51,7 +51,8 @@ final class Unready {
     }
 
     /** Returns a line for each object, and adds the state of pods, the pods of workloads, and the last warning on each object. */
-    List<String> explained(Op.AwaitCondition op, List<Unmet> unmet, List<Doc> items) throws InterruptedException {
+    List<String> explained(InternalOp.AwaitCondition op, List<Unmet> unmet, List<Doc> items)
+            throws InterruptedException {
         if (!op.path().startsWith("/")) {
             return unmet.stream().map(Unmet::toString).toList();
         }

@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.render.KubeRouter;
+import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.client.Wait;
 import io.kha.k8s.internal.json.Pods;
@@ -11,7 +12,6 @@ import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
-import io.kha.transport.Op;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +119,7 @@ final class AddonReady extends ApiStep {
         return pods.equals(PoliciesEnforced.PODS) && !KubeRouter.isWanted(fleet);
     }
 
-    private Op.AwaitCondition await(Fleet fleet, OtherNodes others) {
+    private InternalOp.AwaitCondition await(Fleet fleet, OtherNodes others) {
         int count = everywhere ? NodesReady.nodes(fleet.cluster()).size() : 1;
         var what = name
                 + (everywhere ? " is Ready on every node" : " is Ready")

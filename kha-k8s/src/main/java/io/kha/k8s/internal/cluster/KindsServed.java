@@ -3,6 +3,7 @@ package io.kha.k8s.internal.cluster;
 import io.kha.Cluster;
 import io.kha.Manifests;
 import io.kha.internal.step.AllAddons;
+import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.StepId;
 import io.kha.k8s.internal.cluster.AddonObjects.Item;
 import io.kha.step.Decision;
@@ -65,7 +66,7 @@ final class KindsServed extends ApiStep {
     }
 
     private List<Op> waits(Stream<Item> items) {
-        return items.<Op>map(item -> new Op.AwaitCondition(
+        return items.<Op>map(item -> new InternalOp.AwaitCondition(
                         "the API serves the kind " + item.kind() + " of " + item.apiVersion(),
                         item.discovery(),
                         List.of(item.kind()),

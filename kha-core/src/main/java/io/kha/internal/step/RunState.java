@@ -1,4 +1,6 @@
-package io.kha.transport;
+package io.kha.internal.step;
+
+import io.kha.transport.Op;
 
 /**
  * The state of a command that runs detached from its connection. The host keeps the intent, output and result under the id of the run.
