@@ -1,5 +1,6 @@
 package io.kha.ssh;
 
+import io.kha.internal.util.Home;
 import io.kha.internal.util.Shown;
 import java.io.File;
 import java.io.IOException;
@@ -131,8 +132,8 @@ final class ConfigReader {
     private List<Path> files(String typed, String place) {
         var pattern = typed.replace(File.separatorChar, '/');
         int fixed = pattern.split("[*?\\[]", 2)[0].lastIndexOf('/') + 1;
-        var start = Settings.expand(Path.of(pattern.substring(0, fixed)));
-        var found = List.of(Settings.expand(Path.of("~/.ssh")).resolve(start));
+        var start = Home.expanded(Path.of(pattern.substring(0, fixed)));
+        var found = List.of(Home.expanded(Path.of("~/.ssh")).resolve(start));
         for (var part : pattern.substring(fixed).split("/", -1)) {
             found = found.stream()
                     .flatMap(folder -> within(folder, part, place).stream().sorted())

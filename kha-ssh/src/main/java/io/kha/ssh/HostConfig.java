@@ -257,7 +257,7 @@ final class HostConfig {
     }
 
     private Path path(ConfigLine line, String text) {
-        return Settings.expand(Path.of(expanded(line, text, tokens())));
+        return Home.expanded(Path.of(expanded(line, text, tokens())));
     }
 
     private Map<String, String> tokens() {

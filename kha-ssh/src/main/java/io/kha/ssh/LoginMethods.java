@@ -3,6 +3,7 @@ package io.kha.ssh;
 import io.kha.Secret;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.shell.BackgroundThreads;
+import io.kha.internal.util.Home;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyPair;
@@ -106,7 +107,7 @@ record LoginMethods(List<AuthMethod> methods, List<String> names, List<String> p
 
     static List<LoginKey> usualKeys() {
         return Stream.of("id_rsa", "id_ecdsa", "id_ed25519")
-                .map(name -> Settings.expand(Path.of("~/.ssh", name)))
+                .map(name -> Home.expanded(Path.of("~/.ssh", name)))
                 .filter(Files::exists)
                 .map(LoginKey::ifUsable)
                 .toList();

@@ -48,7 +48,7 @@ final class Settings extends Copyable<Settings> {
 
     Elevation elevation = Elevation.SUDO;
     List<Path> knownHosts = Lists.concat(
-            List.of(expand(Path.of("~/.ssh/known_hosts")), expand(Path.of("~/.ssh/known_hosts2"))),
+            List.of(Home.expanded(Path.of("~/.ssh/known_hosts")), Home.expanded(Path.of("~/.ssh/known_hosts2"))),
             MACHINES_KNOWN_HOSTS);
 
     @Nullable
@@ -125,13 +125,8 @@ final class Settings extends Copyable<Settings> {
         return Map.copyOf(all);
     }
 
-    /** A path in which {@code ~} at the begin stands for the home folder, as in a shell. */
-    static Path expand(Path path) {
-        return Home.expanded(path);
-    }
-
     static Path usersConfig() {
-        return expand(Path.of("~/.ssh/config"));
+        return Home.expanded(Path.of("~/.ssh/config"));
     }
 
     /** How scripts become root. Root itself does without sudo's wrapper, which costs a round trip. Only ssh knows whom it logs in as. */

@@ -14,6 +14,7 @@ import io.kha.internal.shell.BackgroundThreads;
 import io.kha.internal.shell.Elevation;
 import io.kha.internal.shell.ShellConnection;
 import io.kha.internal.util.CheckReturnValue;
+import io.kha.internal.util.Home;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Patience;
 import io.kha.transport.Connection;
@@ -146,7 +147,7 @@ public final class Ssh implements Transport {
      */
     public Ssh config(Path file) {
         return with(s -> {
-            var path = Settings.expand(file);
+            var path = Home.expanded(file);
             if (s.system == null) {
                 s.config = ConfigLine.read(path);
             } else if (Files.isReadable(path)) {
@@ -196,7 +197,7 @@ public final class Ssh implements Transport {
     /** Adds a private key to log in with, as {@link #key(String)} does. */
     public Ssh key(Path path) {
         var _ = noKey(path.toString());
-        Path file = Settings.expand(path);
+        Path file = Home.expanded(path);
         if (Files.isDirectory(file)) {
             throw new IllegalArgumentException(
                     "the path of a private key's file is expected, but " + file + " is a directory");
@@ -239,7 +240,7 @@ public final class Ssh implements Transport {
      * @param socket where the agent listens: {@code Path.of(System.getenv("SSH_AUTH_SOCK"))}
      */
     public Ssh agent(Path socket) {
-        return with(s -> s.agent = Settings.expand(socket));
+        return with(s -> s.agent = Home.expanded(socket));
     }
 
     /** The passphrase of private keys that have one. */
@@ -265,7 +266,7 @@ public final class Ssh implements Transport {
     /** Looks for host keys in these files instead of OpenSSH's. A file that is not there is empty. After {@link #config}, they go before those that it names. */
     public Ssh knownHosts(Path... files) {
         return with(s -> {
-            s.knownHosts = Stream.of(files).map(Settings::expand).toList();
+            s.knownHosts = Stream.of(files).map(Home::expanded).toList();
             s.knownHostsGiven = true;
             s.knownHostsOverConfig = true;
         });

@@ -2,6 +2,7 @@ package io.kha.ssh;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.kha.internal.util.Home;
 import java.io.File;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -63,7 +64,7 @@ final class SshProgram implements AutoCloseable {
                 System.getProperty("java.io.tmpdir"),
                 "/tmp",
                 environment.getOrDefault("XDG_RUNTIME_DIR", ""),
-                Settings.expand(Path.of("~")).toString());
+                Home.expanded(Path.of("~")).toString());
         for (var parent : parents) {
             if (parent.matches(SHORT_AND_PLAIN) && Files.isWritable(Path.of(parent))) {
                 var made = Files.createTempDirectory(Path.of(parent), "kha-");

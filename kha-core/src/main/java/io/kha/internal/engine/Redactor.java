@@ -17,6 +17,7 @@ import io.kha.internal.model.Charts;
 import io.kha.internal.render.Templates;
 import io.kha.internal.userfiles.AllManifests;
 import io.kha.internal.userfiles.ManifestSecrets;
+import io.kha.internal.util.Base64Text;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Logins;
 import io.kha.internal.util.SecretRule;
@@ -161,7 +162,7 @@ public final class Redactor {
         if (isOrdinary(password)) {
             known.add(user + ":" + password);
         }
-        known.add(Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8)));
+        known.add(Base64Text.encode(user + ":" + password));
     }
 
     /** Unlike a line of a file, a password is a secret however short it is. */
@@ -242,7 +243,7 @@ public final class Redactor {
     private void value(String text) {
         lines(text);
         try {
-            lines(new String(Base64.getDecoder().decode(text), UTF_8));
+            lines(Base64Text.decode(text));
         } catch (IllegalArgumentException _) {
             return; // not in base64, as the data of a Secret is
         }

@@ -1,7 +1,5 @@
 package io.kha.internal.operations;
 
-import static io.kha.internal.util.JsonTrees.asText;
-
 import io.kha.Backup;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
@@ -190,8 +188,7 @@ public record BackupRun(Engine engine, Cluster cluster, Inventory inventory, Bac
         var about = JsonTrees.read(read(master, List.of(folder.about()))
                 .text(folder.about().path())
                 .getBytes(StandardCharsets.UTF_8));
-        var paths = new ArrayList<String>();
-        about.path("keys").forEach(path -> paths.add(asText(path)));
+        var paths = JsonTrees.texts(about.path("keys"));
         var seen = read(master, paths.stream().map(folder::key).toList());
         var keys = new TreeMap<String, Secret>();
         for (var path : paths) {

@@ -163,8 +163,7 @@ public record ClusterJob(
 
     /** A quorum that needs these members proves that some of them are running. */
     private static boolean stillVote(List<Host> silent, Fleet fleet) {
-        return EtcdMember.healthyAmong(fleet.cluster().etcdMembers(), fleet).stream()
-                .map(host -> EtcdMember.of(host, fleet).membership(fleet.seen(host)))
+        return EtcdMember.healthyMemberships(fleet)
                 .anyMatch(list ->
                         2 * silent.stream().filter(it -> list.votes(it.name())).count()
                                         >= list.voters().size()

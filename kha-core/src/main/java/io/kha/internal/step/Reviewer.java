@@ -42,11 +42,6 @@ public interface Reviewer {
             return Diagnostics.postponed(it);
         }
 
-        /** Leaves a step to a later plan, as if it had decided {@link io.kha.step.Decision#postponed}. */
-        public void postpone(String step, String what, String remedy) {
-            postpone(step, what, Remedies.of(remedy));
-        }
-
         public void postpone(String step, String what, Remedies remedies) {
             postpone(step, Diagnostics.of(what), remedies);
         }

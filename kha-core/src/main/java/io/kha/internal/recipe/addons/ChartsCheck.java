@@ -17,9 +17,7 @@ import io.kha.internal.step.Symptom;
 import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
-import io.kha.step.Scope;
 import io.kha.step.UnknownRead;
-import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -30,12 +28,10 @@ import java.util.stream.Stream;
 /** {@code addons/charts}: each chart's release is as defined, and its workloads have their pods. */
 public final class ChartsCheck extends NamedCheck implements SymptomCheck {
     public ChartsCheck() {
-        super("addons/charts", cluster -> Charts.of(cluster).isEmpty() ? List.of() : List.of(Fleet.API));
-    }
-
-    @Override
-    public List<Read<?>> reads(Scope scope) {
-        return ChartReady.reads(scope.cluster());
+        super(
+                "addons/charts",
+                cluster -> Charts.of(cluster).isEmpty() ? List.of() : List.of(Fleet.API),
+                scope -> ChartReady.reads(scope.cluster()));
     }
 
     @Override

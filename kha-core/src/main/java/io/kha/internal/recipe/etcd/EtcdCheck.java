@@ -253,8 +253,7 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
     /** The definition's members without those that have yet to join. Without a quorum etcd has no list, and their disks tell. */
     private static List<Host> joined(Fleet fleet) {
         var all = fleet.cluster().etcdMembers();
-        var list = EtcdMember.healthyAmong(all, fleet).stream()
-                .map(host -> EtcdMember.of(host, fleet).membership(fleet.seen(host)))
+        var list = EtcdMember.healthyMemberships(fleet)
                 .filter(EtcdMembership::known)
                 .findFirst();
         return all.stream()

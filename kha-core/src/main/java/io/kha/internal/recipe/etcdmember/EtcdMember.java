@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** An etcd member on its host, as a container or as a unit: its reads, its state, and the operations that start it. */
 public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
@@ -447,5 +448,11 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
         return Ownership.isOurs(host, fleet)
                 && fleet.seen(host).file(Notes.ETCD_FORMED).exists()
                 && of(host, fleet).mayServe(fleet.seen(host));
+    }
+
+    /** The list of members as each healthy member has it. */
+    public static Stream<EtcdMembership> healthyMemberships(Fleet fleet) {
+        return healthyAmong(fleet.cluster().etcdMembers(), fleet).stream()
+                .map(host -> of(host, fleet).membership(fleet.seen(host)));
     }
 }

@@ -36,9 +36,7 @@ public final class FormerMembersCheck extends NamedCheck {
     }
 
     private static boolean isUnlisted(Host host, Fleet fleet) {
-        return EtcdMember.healthyAmong(fleet.cluster().etcdMembers(), fleet).stream()
-                .map(member -> EtcdMember.of(member, fleet).membership(fleet.seen(member)))
-                .anyMatch(list -> !list.mayHave(host, fleet.cluster()));
+        return EtcdMember.healthyMemberships(fleet).anyMatch(list -> !list.mayHave(host, fleet.cluster()));
     }
 
     private Diagnostic finding(Host host, Fleet fleet) {

@@ -14,19 +14,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Where the objects are that a wait lacks, and why they are not ready. */
-final class Unready {
+record Unready(Reach reach) {
     private static final Pattern OF_NODES = Pattern.compile("/api/v1/nodes(\\?.*)?");
     private static final Pattern OF_PODS = Pattern.compile(".*/pods(\\?.*)?");
     private static final Pattern OF_WORKLOADS = Pattern.compile(".*/(deployments|daemonsets|statefulsets)(\\?.*)?");
 
     /** How many workloads get their pods named, and how many pods each. */
     private static final int NAMED = 3;
-
-    private final Reach reach;
-
-    Unready(Reach reach) {
-        this.reach = reach;
-    }
 
     /** The pods or nodes that are waited for, each with its node; with an empty text for a pod that has none. */
     static Map<String, String> nodes(InternalOp.AwaitCondition op, List<Unmet> unmet, List<Doc> items) {

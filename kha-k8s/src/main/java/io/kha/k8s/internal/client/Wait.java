@@ -15,14 +15,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /** Waits until objects have a condition. An API that does not answer meanwhile is waited for as well. */
-public final class Wait {
+public record Wait(Reach reach) {
     private static final Duration PULSE = Duration.ofMillis(200);
-
-    private final Reach reach;
-
-    public Wait(Reach reach) {
-        this.reach = reach;
-    }
 
     /**
      * What a wait has seen.
