@@ -41,6 +41,8 @@ module io.kha.core {
             io.kha.k8s;
     exports io.kha.internal.step to
             io.kha.k8s;
+    exports io.kha.internal.userfiles to
+            io.kha.k8s;
     exports io.kha.internal.util to
             io.kha.k8s,
             io.kha.ssh;

@@ -40,11 +40,6 @@ public final class Authority extends Setting {
         return key;
     }
 
-    /** Why a file could not be read; always empty in a {@link Cluster}. */
-    public String trouble() {
-        return readError();
-    }
-
     @Override
     String readError() {
         return readError;

@@ -129,11 +129,6 @@ public final class Binaries extends Setting {
         return signed.map(SignedFolder::certificates).orElse(Map.of());
     }
 
-    /** Why a file could not be read; always empty in a {@link Cluster}. */
-    public List<String> troubles() {
-        return readError().lines().toList();
-    }
-
     @Override
     String readError() {
         return String.join("\n", signed.map(SignedFolder::troubles).orElse(List.of()));

@@ -7,6 +7,7 @@ import io.kha.internal.util.Given;
 import io.kha.internal.util.Shown;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -109,34 +110,34 @@ public final class Chart extends Addon {
     }
 
     /**
-     * Sets the values, as maps, lists, strings, numbers and booleans; null removes a default of the chart. In strings, kha replaces {@code
+     * Adds values, as Helm does with a further file: maps are merged, and lists replaced. Values are maps, lists, strings, numbers and
+     * booleans; null removes a default of the chart. In strings, kha replaces {@code
      * {podSubnet}}, {@code {endpointHost}} and {@code {endpointPort}}. Plans hide most strings; see {@link #publicValues(String...)} and {@link #secretValue}.
-     * Replaces what an earlier call has set; {@link #mergeValues} keeps it.
      *
      * @throws IllegalArgumentException for a value of another type
      */
     public Chart values(Map<String, ?> values) {
-        return with(this, v -> v.values = GivenValues.of(values));
-    }
-
-    /** Lays values over the earlier ones, as Helm does with a further file. A written definition then has the result, and names no file. */
-    public Chart mergeValues(Map<String, ?> values) {
-        return with(this, v -> v.values = this.values.plus(values));
+        return with(this, v -> v.values = v.values.plus(GivenValues.of(values)));
     }
 
     /** The same with the text of a values file. */
     public Chart values(String yaml) {
-        return with(this, v -> v.values = GivenValues.of(yaml));
+        return with(this, v -> v.values = v.values.plus(GivenValues.of(yaml)));
     }
 
     /** The same with a values file, which is read now; if it cannot be read, building the cluster fails with the reason. */
     public Chart values(Path file) {
-        return with(this, v -> v.values = GivenValues.read(List.of(Objects.requireNonNull(file, "values"))));
+        return values(List.of(Objects.requireNonNull(file, "values")));
     }
 
     /** The same with several files, merged as Helm merges them: mappings key by key, and in all else the later file wins. */
     public Chart values(List<Path> files) {
-        return with(this, v -> v.values = GivenValues.read(Given.list("values", files)));
+        return with(this, v -> v.values = v.values.plus(GivenValues.read(Given.list("values", files))));
+    }
+
+    /** Removes these values, such as {@code replicas} or {@code image.tag}, so that the chart's defaults apply. */
+    public Chart withoutValues(Collection<String> paths) {
+        return with(this, v -> v.values = values.minus(paths));
     }
 
     /**

@@ -104,11 +104,6 @@ public final class CloudProvider extends Setting {
         return providerIds;
     }
 
-    /** Why a file could not be read; always empty in a {@link Cluster}. */
-    public String trouble() {
-        return readError();
-    }
-
     @Override
     String readError() {
         return controller.map(LateManifest::trouble).orElse("");

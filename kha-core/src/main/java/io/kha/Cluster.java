@@ -10,6 +10,7 @@ import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Lists;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -33,11 +34,15 @@ public final class Cluster implements JsonDocument {
     private final Map<String, String> dnsNames; // by address
     private final Wording wording;
 
+    /** The calls of a program that have replaced a list of the builder; see {@link LostSettings}. */
+    final List<String> replacing;
+
     final BuiltWith builtWith;
-    final Function<BuiltWith, Cluster> asBuilt = built -> new Cluster(this, built);
+    final Function<BuiltWith, Cluster> asBuilt = built -> new Cluster(this, built, Cluster.this.replacing);
 
     Cluster(Draft draft, List<Diagnostic> warnings, Map<String, String> dnsNames, Wording wording, Sources sources) {
         this.builtWith = BuiltWith.NEW;
+        this.replacing = List.of();
         this.sources = sources.adding(draft.system().origins());
         this.wording = wording;
         this.dnsNames = Map.copyOf(dnsNames);
@@ -46,7 +51,8 @@ public final class Cluster implements JsonDocument {
         this.warnings = Diagnostics.all(ErrorCode.INVALID_DEFINITION, warnings);
     }
 
-    private Cluster(Cluster definition, BuiltWith builtWith) {
+    private Cluster(Cluster definition, BuiltWith builtWith, List<String> replacing) {
+        this.replacing = replacing;
         this.builtWith = builtWith;
         this.sources = definition.sources;
         this.wording = definition.wording;
@@ -80,7 +86,14 @@ public final class Cluster implements JsonDocument {
      */
     @CheckReturnValue
     public Cluster with(Consumer<? super Builder> say) {
-        return Resolution.changed(this, Given.changed(new Builder(draft), say).build(wording));
+        var built = Given.changed(new Builder(draft), say).build(wording);
+        return Resolution.changed(this, built).replacing(Lists.concat(replacing, built.replacing));
+    }
+
+    private Cluster replacing(Collection<String> calls) {
+        return calls.isEmpty()
+                ? this
+                : new Cluster(this, builtWith, calls.stream().distinct().toList());
     }
 
     /** The name of the cluster. */
@@ -305,6 +318,7 @@ public final class Cluster implements JsonDocument {
      */
     public static final class Builder {
         final MutableDraft values;
+        private final List<String> replacing = new ArrayList<>();
 
         private Builder(Draft draft) {
             values = new MutableDraft(draft);
@@ -312,6 +326,16 @@ public final class Cluster implements JsonDocument {
 
         private Builder set(Consumer<MutableDraft> change) {
             return Given.changed(this, builder -> change.accept(builder.values));
+        }
+
+        /** Sets a list, and records a program's call that replaces its entries. */
+        private Builder set(Function<MutableDraft, List<?>> list, Consumer<MutableDraft> change) {
+            var before = list.apply(values);
+            change.accept(values);
+            if (SetterCalls.replaces(before, list.apply(values))) {
+                SetterCalls.running(Builder.class).ifPresent(replacing::add);
+            }
+            return this;
         }
 
         /** Sets the Kubernetes version, such as {@code 1.36.2}. Required. */
@@ -331,7 +355,7 @@ public final class Cluster implements JsonDocument {
 
         /** Sets the hosts of the control plane. At least one is required. */
         public Builder masters(Collection<Host> hosts) {
-            return set(v -> v.masters = Given.list("masters", hosts));
+            return set(v -> v.masters, v -> v.masters = Given.list("masters", hosts));
         }
 
         /** Sets the hosts that only run pods, by their addresses or DNS names, after which they are named. */
@@ -346,7 +370,7 @@ public final class Cluster implements JsonDocument {
 
         /** Sets the hosts that only run pods. To keep the present ones, use {@link #addWorkers(Collection)}. */
         public Builder workers(Collection<Host> hosts) {
-            return set(v -> v.workers = Given.list("workers", hosts));
+            return set(v -> v.workers, v -> v.workers = Given.list("workers", hosts));
         }
 
         /** Sets the pools: nodes with labels, taints and kubelet settings of their own. */
@@ -356,7 +380,7 @@ public final class Cluster implements JsonDocument {
 
         /** Sets the pools: nodes with labels, taints and kubelet settings of their own. */
         public Builder pools(Collection<Pool> pools) {
-            return set(v -> v.pools = Given.list("pools", pools));
+            return set(v -> v.pools, v -> v.pools = Given.list("pools", pools));
         }
 
         /** Lets the masters take ordinary pods and the traffic of load balancers. If it is switched off again, their pods run on, and no new ones come. */
@@ -369,12 +393,12 @@ public final class Cluster implements JsonDocument {
          * that is given by its name is {@linkplain #retire retired} from the other lists. {@code retire} also keeps those that are leaving already.
          */
         public Builder leaving(String... addresses) {
-            return set(v -> v.leaveByWords(Hosts.of(Objects.requireNonNull(addresses, "leaving"))));
+            return set(v -> v.leaving, v -> v.leaveByWords(Hosts.of(Objects.requireNonNull(addresses, "leaving"))));
         }
 
         /** The same for hosts that are in no other list. */
         public Builder leaving(Collection<Host> hosts) {
-            return set(v -> v.leaving = Given.list("leaving", hosts));
+            return set(v -> v.leaving, v -> v.leaving = Given.list("leaving", hosts));
         }
 
         /**
@@ -382,7 +406,9 @@ public final class Cluster implements JsonDocument {
          * them, and kha does not connect to them. A host that is no longer named here is brought up to date, and then uncordoned.
          */
         public Builder outForRepair(String... hosts) {
-            return set(v -> v.outForRepair = Given.names("outForRepair", Given.list("outForRepair", hosts)));
+            return set(
+                    v -> v.outForRepair,
+                    v -> v.outForRepair = Given.names("outForRepair", Given.list("outForRepair", hosts)));
         }
 
         /** Adds masters by their addresses or DNS names, after which they are named. */
@@ -626,7 +652,9 @@ public final class Cluster implements JsonDocument {
 
         /** The same, with this {@link Cluster#wording()}. */
         public Cluster build(Wording wording) {
-            return Resolution.checked(draft(), Map.of(), Objects.requireNonNull(wording, "wording"));
+            LostSettings.markUsed(values.draft());
+            return Resolution.checked(draft(), Map.of(), Objects.requireNonNull(wording, "wording"))
+                    .replacing(replacing);
         }
 
         /** Returns the settings so far, which may be invalid. */

@@ -324,11 +324,6 @@ public final class Cni extends Setting {
         return manifest.map(LateManifest::source).orElse("");
     }
 
-    /** Why a file could not be read; always empty in a {@link Cluster}. */
-    public String trouble() {
-        return readError();
-    }
-
     @Override
     void normalize() {
         nodePrefix = OptionalInt.of(nodePrefix());

@@ -2,45 +2,32 @@ package io.kha;
 
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.CheckReturnValue;
-import io.kha.internal.util.Copyable;
 import io.kha.internal.util.Fingerprints;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.LineEndings;
 import io.kha.transport.Content;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The content and mode of a file that a definition gives to {@linkplain Kubeadm#file the control plane} or to {@linkplain
  * OperatingSystem#file hosts}. The file belongs to root. Immutable. Values are checked when a {@link Cluster} is built.
  */
 @CheckReturnValue
-public final class ConfigFile {
-    private final Values values;
+public final class ConfigFile extends Setting {
+    private Content content = Content.of("");
+    private Optional<String> mode = Optional.empty();
+    private transient Optional<Path> source = Optional.empty();
+    private String readError = "";
+    private boolean privateCopy;
+    private boolean mastersOnly;
 
-    private static final class Values extends Copyable<Values> {
-        Content content = Content.of("");
-        Optional<String> mode = Optional.empty();
-        Optional<Path> source = Optional.empty();
-        String trouble = "";
-        boolean privateCopy;
-        boolean mastersOnly;
-    }
-
-    private ConfigFile(Values values) {
-        this.values = values;
-    }
+    private ConfigFile() {}
 
     private static ConfigFile of(Content content) {
-        return new ConfigFile(new Values().with(v -> v.content = content));
-    }
-
-    private ConfigFile with(Consumer<Values> change) {
-        return new ConfigFile(values.with(change));
+        return with(new ConfigFile(), v -> v.content = content);
     }
 
     /** Returns a file with a text that plans may show, and the mode 0644. CRLF becomes LF only if it ends a leading {@code #!} line. */
@@ -55,11 +42,11 @@ public final class ConfigFile {
     public static ConfigFile file(Path file) {
         var given = GivenFile.read(Objects.requireNonNull(file, "file")).asText(file);
         // A checkout that has failed leaves empty files, and all hosts would get one at once.
-        var trouble =
+        var error =
                 given.trouble().isEmpty() && given.bytes().length == 0 ? "the file is empty: " + file : given.trouble();
-        return copy(Secret.of(GivenText.of(given.bytes()))).with(v -> {
+        return with(copy(Secret.of(GivenText.of(given.bytes()))), v -> {
             v.source = Optional.of(file.toAbsolutePath());
-            v.trouble = trouble;
+            v.readError = error;
         });
     }
 
@@ -68,7 +55,7 @@ public final class ConfigFile {
      * give 0644 to certificates, public keys and system files that all users must read, and a file that a host already has stays readable.
      */
     public static ConfigFile copy(Secret text) {
-        return of(Content.of(text)).with(v -> v.privateCopy = true);
+        return with(of(Content.of(text)), v -> v.privateCopy = true);
     }
 
     /** Returns a file with bytes that no output shows, and the mode 0600. Only a script is converted, as by {@link #text}. */
@@ -89,7 +76,7 @@ public final class ConfigFile {
         if (!isPrivateCopy()) {
             throw new IllegalStateException("a secret cannot be public: use ConfigFile.file or ConfigFile.text");
         }
-        return with(v -> {
+        return with(this, v -> {
             v.content = Content.of(text.revealText());
             v.privateCopy = false;
         });
@@ -98,7 +85,7 @@ public final class ConfigFile {
     /** Sets the permissions, in octal: {@code 0755} or {@code 755}. */
     public ConfigFile mode(String mode) {
         var given = Given.word("mode", mode);
-        return with(v -> v.mode = Optional.of(given.matches("[0-7]{3}") ? "0" + given : given));
+        return with(this, v -> v.mode = Optional.of(given.matches("[0-7]{3}") ? "0" + given : given));
     }
 
     /**
@@ -106,42 +93,42 @@ public final class ConfigFile {
      * /etc/kubernetes/pki}. The default is false.
      */
     public ConfigFile mastersOnly(boolean only) {
-        return with(v -> v.mastersOnly = only);
+        return with(this, v -> v.mastersOnly = only);
     }
 
     /** Whether only the masters get the file. */
     public boolean isMastersOnly() {
-        return values.mastersOnly;
+        return mastersOnly;
     }
 
     /** Whether this is a {@link #file} or a {@link #copy} that was not declared public. */
     public boolean isPrivateCopy() {
-        return values.privateCopy;
+        return privateCopy;
     }
 
     /** The absolute path that {@link #file} has read. It does not count for {@link #equals}. */
     public Optional<Path> source() {
-        return values.source;
+        return source;
     }
 
     /** The content: {@link Content.Hidden} for a secret or a private copy, otherwise {@link Content.Text}. */
     public Content content() {
-        return values.content;
+        return content;
     }
 
     /** The permissions, such as {@code 0644}. */
     public String mode() {
-        return values.mode.orElse(content() instanceof Content.Hidden ? "0600" : "0644");
+        return mode.orElse(content() instanceof Content.Hidden ? "0600" : "0644");
     }
 
     /** Whether this is a private copy without a {@link #mode(String)}, which some hosts may keep readable, as {@link #copy} describes. */
     public boolean hasAutomaticMode() {
-        return values.privateCopy && values.mode.isEmpty();
+        return privateCopy && mode.isEmpty();
     }
 
     /** Why the file could not be read; empty if it could, and always empty in a {@link Cluster}. */
     public String trouble() {
-        return values.trouble;
+        return readError;
     }
 
     /**
@@ -158,18 +145,14 @@ public final class ConfigFile {
         return content() instanceof Content.Hidden && !isPrivateCopy();
     }
 
-    private List<Object> all() {
-        return List.of(content(), mode(), trouble(), isMastersOnly(), isPrivateCopy(), hasAutomaticMode());
+    @Override
+    void normalize() {
+        mode = privateCopy ? mode : Optional.of(mode()); // a copy without a mode has an automatic one
     }
 
     @Override
-    public boolean equals(Object o) {
-        return o instanceof ConfigFile f && all().equals(f.all());
-    }
-
-    @Override
-    public int hashCode() {
-        return all().hashCode();
+    String readError() {
+        return readError;
     }
 
     @Override

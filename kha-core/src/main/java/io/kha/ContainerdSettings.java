@@ -2,10 +2,9 @@ package io.kha;
 
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Settings that kha writes into containerd's configuration, and takes out again when a definition drops them. Others belong into a drop-in: a
@@ -30,19 +29,16 @@ public final class ContainerdSettings extends Setting {
     }
 
     /**
-     * Sets further runtimes by the names that a RuntimeClass has as its handler. Each is the path of a binary that works like runc, such as
+     * Adds runtimes by the names that a RuntimeClass has as its handler. Each is the path of a binary that works like runc, such as
      * {@code /usr/bin/nvidia-container-runtime}, or the type of a shim, such as {@code io.containerd.runsc.v1}. kha does not install them.
-     * Replaces what an earlier call has set; {@link #mergeRuntimes} keeps it.
      */
     public ContainerdSettings runtimes(Map<String, String> runtimes) {
-        return with(
-                this,
-                v -> v.runtimes = Collections.unmodifiableMap(new TreeMap<>(Given.strings("runtimes", runtimes))));
+        return with(this, v -> v.runtimes = Given.sortedPlus("runtimes", v.runtimes, runtimes));
     }
 
-    /** Sets these runtimes, and keeps the others. */
-    public ContainerdSettings mergeRuntimes(Map<String, String> runtimes) {
-        return runtimes(Given.plus(runtimes(), Given.strings("runtimes", runtimes)));
+    /** Removes the runtimes with these names. */
+    public ContainerdSettings withoutRuntimes(Collection<String> names) {
+        return with(this, v -> v.runtimes = Given.minus(runtimes, names));
     }
 
     /** Sets the runtime of pods without a RuntimeClass: one of {@link #runtimes()}, or {@code runc}. Pods that run keep theirs. */
@@ -52,11 +48,9 @@ public final class ContainerdSettings extends Setting {
 
     /** These settings with those of a pool on top. */
     ContainerdSettings under(ContainerdSettings pool) {
-        var both = new TreeMap<>(runtimes);
-        both.putAll(pool.runtimes());
-        return with(this, v -> {
+        return with(runtimes(pool.runtimes()), v -> {
             v.root = pool.root().or(() -> root);
-            v.runtimes = Collections.unmodifiableMap(both);
+
             v.defaultRuntime = pool.defaultRuntime().or(() -> defaultRuntime);
         });
     }

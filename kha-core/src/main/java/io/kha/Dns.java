@@ -2,12 +2,11 @@ package io.kha;
 
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Settings of CoreDNS, the cluster's DNS. What is set here wins over changes made in the cluster. What is taken out again goes back to its
@@ -35,30 +34,24 @@ public final class Dns extends Setting {
         return with(this, v -> v.replicas = Optional.of(pods));
     }
 
-    /**
-     * Sets what each pod requests of {@code cpu}, {@code memory} or {@code ephemeral-storage}. The defaults are 100m of CPU and 70Mi of memory.
-     * Replaces what an earlier call has set; {@link #mergeRequests} keeps it.
-     */
+    /** Sets what each pod requests of {@code cpu}, {@code memory} or {@code ephemeral-storage}, and keeps the other requests. The defaults are 100m of CPU and 70Mi of memory. */
     public Dns requests(Map<String, String> quantities) {
-        return with(this, v -> v.requests = sorted(Given.strings("requests", quantities)));
+        return with(this, v -> v.requests = Given.sortedPlus("requests", v.requests, quantities));
     }
 
-    /** Sets these requests, and keeps the others. */
-    public Dns mergeRequests(Map<String, String> quantities) {
-        return requests(Given.plus(requests(), Given.strings("requests", quantities)));
+    /** Removes the requests for these resources. */
+    public Dns withoutRequests(Collection<String> names) {
+        return with(this, v -> v.requests = Given.minus(requests, names));
     }
 
-    /**
-     * Sets the limits of each pod, with the names of {@link #requests(Map)}. The default is 170Mi of memory.
-     * Replaces what an earlier call has set; {@link #mergeLimits} keeps it.
-     */
+    /** Sets limits of each pod, with the names of {@link #requests(Map)}, and keeps the others. The default is 170Mi of memory. */
     public Dns limits(Map<String, String> quantities) {
-        return with(this, v -> v.limits = sorted(Given.strings("limits", quantities)));
+        return with(this, v -> v.limits = Given.sortedPlus("limits", v.limits, quantities));
     }
 
-    /** Sets these limits, and keeps the others. */
-    public Dns mergeLimits(Map<String, String> quantities) {
-        return limits(Given.plus(limits(), Given.strings("limits", quantities)));
+    /** Removes the limits of these resources. */
+    public Dns withoutLimits(Collection<String> names) {
+        return with(this, v -> v.limits = Given.minus(limits, names));
     }
 
     /**
@@ -72,15 +65,8 @@ public final class Dns extends Setting {
 
     /** Adds a zone, such as {@code corp.example}, whose names are asked of these servers instead of the {@link #upstream(String...) upstream} ones. */
     public Dns zone(String name, String... servers) {
-        var all = new TreeMap<>(zones);
-        all.put(
-                Given.word("zone", name).toLowerCase(Locale.ROOT).replaceFirst("(?<=[^.])\\.$", ""),
-                Given.names("servers", List.of(servers)));
-        return with(this, v -> v.zones = sorted(all));
-    }
-
-    private static <T> Map<String, T> sorted(Map<String, T> values) {
-        return Collections.unmodifiableMap(new TreeMap<>(values));
+        var zone = Given.word("zone", name).toLowerCase(Locale.ROOT).replaceFirst("(?<=[^.])\\.$", "");
+        return with(this, v -> v.zones = Given.plus(zones, zone, Given.names("servers", List.of(servers))));
     }
 
     /** The number of pods; empty if it is not set. */

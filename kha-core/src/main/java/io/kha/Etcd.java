@@ -137,18 +137,17 @@ public final class Etcd extends Setting {
     }
 
     /**
-     * Sets further flags of etcd, with names without dashes. Building the cluster fails for flags that kha sets itself, and for flags that
+     * Adds flags of etcd, with names without dashes. Building the cluster fails for flags that kha sets itself, and for flags that
      * would undo them ({@code config-file}, {@code wal-dir}, {@code force-new-cluster}).
      * With a stacked etcd, a URL after the first may have {@code {address}} for each master's own address.
-     * Replaces what an earlier call has set; {@link #mergeExtraArgs} keeps it.
      */
     public Etcd extraArgs(Map<String, String> extraArgs) {
-        return with(this, v -> v.extraArgs = Given.strings("extraArgs", extraArgs));
+        return with(this, v -> v.extraArgs = Given.plus("extraArgs", v.extraArgs, extraArgs));
     }
 
-    /** Sets these flags of etcd, and keeps the others. */
-    public Etcd mergeExtraArgs(Map<String, String> args) {
-        return extraArgs(Given.plus(extraArgs(), Given.strings("extraArgs", args)));
+    /** Removes these flags of etcd. */
+    public Etcd withoutExtraArgs(Collection<String> names) {
+        return with(this, v -> v.extraArgs = Given.minus(extraArgs, names));
     }
 
     /** The hosts that were set as members; empty if etcd runs on the masters. See {@link Cluster#etcdMembers()}. */

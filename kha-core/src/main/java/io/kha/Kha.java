@@ -717,8 +717,10 @@ public final class Kha implements AutoCloseable {
     }
 
     private Plan planned(String call, Cluster cluster, Calls.Work<Plan> planning) {
-        Calls.Work<Plan> work = setup.incomplete ? it -> MissingApi.addTo(planning.run(it)) : planning;
-        return calls.run(call, Calls.name(cluster), Kind.PLANNING, work);
+        return calls.run(call, Calls.name(cluster), Kind.PLANNING, it -> {
+            var plan = LostSettings.addTo(planning.run(it), cluster);
+            return setup.incomplete ? MissingApi.addTo(plan) : plan;
+        });
     }
 
     /**

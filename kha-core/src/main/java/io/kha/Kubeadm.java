@@ -7,6 +7,7 @@ import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -119,48 +120,43 @@ public final class Kubeadm extends Setting {
     }
 
     /**
-     * Sets further flags of a component, with names without dashes.
-     * Replaces all flags that were set for this component before; {@link #mergeExtraArgs} keeps them.
+     * Adds flags of a component, with names without dashes.
      * The {@code bind-address} of a control plane component may be {@code {address}}, for each master's own address.
      */
     public Kubeadm extraArgs(Component component, Map<String, String> args) {
-        Objects.requireNonNull(component, "component");
-        var all = new EnumMap<Component, Map<String, String>>(Component.class);
-        all.putAll(extraArgs);
-        all.put(component, Collections.unmodifiableMap(new TreeMap<>(Given.strings("extraArgs", args))));
+        return flags(component, Given.sortedPlus("extraArgs", extraArgs(component), args));
+    }
+
+    /** Removes these flags of a component. */
+    public Kubeadm withoutExtraArgs(Component component, Collection<String> names) {
+        return flags(component, Given.minus(extraArgs(component), names));
+    }
+
+    private Kubeadm flags(Component component, Map<String, String> flags) {
+        var all = new TreeMap<>(extraArgs);
+        all.put(component, flags);
         all.values().removeIf(Map::isEmpty);
         return with(this, v -> v.extraArgs = Collections.unmodifiableMap(all));
     }
 
-    /** Sets these flags of a component, and keeps its others. */
-    public Kubeadm mergeExtraArgs(Component component, Map<String, String> args) {
-        return extraArgs(component, Given.plus(extraArgs(component), Given.strings("extraArgs", args)));
-    }
-
-    /**
-     * Sets fields of the KubeletConfiguration, which override kha's own. Values are maps, lists, strings, numbers and booleans.
-     * Replaces what an earlier call has set; {@link #mergeKubelet} keeps it.
-     */
+    /** Adds fields of the KubeletConfiguration, which override kha's own. Values are maps, lists, strings, numbers and booleans. Maps are merged, and lists replaced. */
     public Kubeadm kubelet(Map<String, ?> fields) {
-        return with(this, v -> v.kubelet = Given.tree("kubelet", fields));
+        return with(this, v -> v.kubelet = Given.treePlus("kubelet", v.kubelet, fields));
     }
 
-    /** Sets these fields of the KubeletConfiguration, and keeps the others. Maps are merged, and lists replaced. */
-    public Kubeadm mergeKubelet(Map<String, ?> fields) {
-        return kubelet(Given.merged(kubelet(), Given.tree("kubelet", fields)));
+    /** Removes these fields of the KubeletConfiguration, such as {@code maxPods} or {@code evictionHard.memory.available}. */
+    public Kubeadm withoutKubeletFields(Collection<String> paths) {
+        return with(this, v -> v.kubelet = Given.treeMinus(kubelet, paths));
     }
 
-    /**
-     * Sets fields of the KubeProxyConfiguration, which override kha's own. Values are maps, lists, strings, numbers and booleans.
-     * Replaces what an earlier call has set; {@link #mergeKubeProxy} keeps it.
-     */
+    /** Adds fields of the KubeProxyConfiguration, which override kha's own. Values are maps, lists, strings, numbers and booleans. Maps are merged, and lists replaced. */
     public Kubeadm kubeProxy(Map<String, ?> fields) {
-        return with(this, v -> v.kubeProxy = Given.tree("kubeProxy", fields));
+        return with(this, v -> v.kubeProxy = Given.treePlus("kubeProxy", v.kubeProxy, fields));
     }
 
-    /** Sets these fields of the KubeProxyConfiguration, and keeps the others. Maps are merged, and lists replaced. */
-    public Kubeadm mergeKubeProxy(Map<String, ?> fields) {
-        return kubeProxy(Given.merged(kubeProxy(), Given.tree("kubeProxy", fields)));
+    /** Removes these fields of the KubeProxyConfiguration, such as {@code mode} or {@code ipvs.strictARP}. */
+    public Kubeadm withoutKubeProxyFields(Collection<String> paths) {
+        return with(this, v -> v.kubeProxy = Given.treeMinus(kubeProxy, paths));
     }
 
     /**
@@ -247,19 +243,18 @@ public final class Kubeadm extends Setting {
     }
 
     /**
-     * Sets kubeadm's patches of the control plane's static pods, as YAML or JSON. Each has the name of its file for kubeadm, such as {@code
+     * Adds kubeadm's patches of the control plane's static pods, as YAML or JSON. Each has the name of its file for kubeadm, such as {@code
      * kube-apiserver.yaml} or {@code etcd+json.yaml}. A change restarts the patched component, one master at a time. Needs Kubernetes 1.22.
-     * Replaces what an earlier call has set; {@link #mergePatches} keeps it.
      */
     public Kubeadm patches(Map<String, String> patches) {
         var all = new TreeMap<>(Given.strings("patches", patches));
         all.replaceAll((_, text) -> document("patches", text));
-        return with(this, v -> v.patches = Collections.unmodifiableMap(all));
+        return with(this, v -> v.patches = Given.sortedPlus("patches", v.patches, all));
     }
 
-    /** Sets these patches, and keeps the others. */
-    public Kubeadm mergePatches(Map<String, String> patches) {
-        return patches(Given.plus(patches(), Given.strings("patches", patches)));
+    /** Removes the patches with these names. */
+    public Kubeadm withoutPatches(Collection<String> names) {
+        return with(this, v -> v.patches = Given.minus(patches, names));
     }
 
     /**
@@ -362,7 +357,7 @@ public final class Kubeadm extends Setting {
 
     /** Further flags of a component. The default is none. */
     public Map<String, String> extraArgs(Component component) {
-        return extraArgs.getOrDefault(component, Map.of());
+        return extraArgs.getOrDefault(Objects.requireNonNull(component, "component"), Map.of());
     }
 
     /** Fields of the KubeletConfiguration that override kha's own. */

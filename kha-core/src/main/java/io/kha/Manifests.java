@@ -89,11 +89,6 @@ public final class Manifests extends Addon {
         return given.source();
     }
 
-    /** Why a file could not be read; always empty in a {@link Cluster}. */
-    public String trouble() {
-        return readError();
-    }
-
     @Override
     String readError() {
         return given.trouble();

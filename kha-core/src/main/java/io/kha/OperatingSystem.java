@@ -8,13 +8,13 @@ import io.kha.internal.util.GivenText;
 import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.Lists;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -154,18 +154,14 @@ public final class OperatingSystem extends Setting {
         return with(this, v -> v.modules = Given.list("modules", names));
     }
 
-    /**
-     * Sets kernel settings, now and at each boot. One that the definition drops gets the value back that kha found.
-     * Replaces what an earlier call has set; {@link #mergeSysctl} keeps it.
-     */
+    /** Adds kernel settings, now and at each boot. One that the definition drops gets the value back that kha found. */
     public OperatingSystem sysctl(Map<String, String> settings) {
-        return with(
-                this, v -> v.sysctl = Collections.unmodifiableMap(new TreeMap<>(Given.strings("sysctl", settings))));
+        return with(this, v -> v.sysctl = Given.sortedPlus("sysctl", v.sysctl, settings));
     }
 
-    /** Sets these kernel settings, and keeps the others. */
-    public OperatingSystem mergeSysctl(Map<String, String> settings) {
-        return sysctl(Given.plus(sysctl(), Given.strings("sysctl", settings)));
+    /** Removes these kernel settings. */
+    public OperatingSystem withoutSysctl(Collection<String> names) {
+        return with(this, v -> v.sysctl = Given.minus(sysctl, names));
     }
 
     /**
@@ -177,17 +173,16 @@ public final class OperatingSystem extends Setting {
     }
 
     /**
-     * Sets names that all hosts resolve by {@code /etc/hosts}, each with its IP address, such as an endpoint's name that DNS does not know.
-     * A line that gives such a name another address is commented out until the definition drops the name. Replaces what an earlier call has
-     * set; {@link #mergeHosts} keeps it.
+     * Adds names that all hosts resolve by {@code /etc/hosts}, each with its IP address, such as an endpoint's name that DNS does not know.
+     * A line that gives such a name another address is commented out until the definition drops the name.
      */
     public OperatingSystem hosts(Map<String, String> addresses) {
-        return with(this, v -> v.hosts = Collections.unmodifiableMap(new TreeMap<>(Given.strings("hosts", addresses))));
+        return with(this, v -> v.hosts = Given.sortedPlus("hosts", v.hosts, addresses));
     }
 
-    /** Sets these names for {@code /etc/hosts}, and keeps the others. */
-    public OperatingSystem mergeHosts(Map<String, String> addresses) {
-        return hosts(Given.plus(hosts(), Given.strings("hosts", addresses)));
+    /** Removes these names for {@code /etc/hosts}. */
+    public OperatingSystem withoutHosts(Collection<String> names) {
+        return with(this, v -> v.hosts = Given.minus(hosts, names));
     }
 
     /** The addresses in {@code /etc/hosts} beside those of the cluster's hosts, by their names. The default is none. */
@@ -212,15 +207,13 @@ public final class OperatingSystem extends Setting {
 
     /** These settings with those of a pool on top. */
     OperatingSystem under(OperatingSystem pool) {
-        var sysctl = new TreeMap<>(this.sysctl);
-        sysctl.putAll(pool.sysctl());
-        return with(this, v -> {
+        return with(sysctl(pool.sysctl()), v -> {
             v.packages = both(packages(), pool.packages());
             v.debianPackages = both(debianPackages(), pool.debianPackages());
             v.rhelPackages = both(rhelPackages(), pool.rhelPackages());
             v.services = both(services(), pool.services());
             v.modules = both(modules(), pool.modules());
-            v.sysctl = Collections.unmodifiableMap(sysctl);
+
             v.ports = both(ports(), pool.ports());
             v.containerd = containerd().under(pool.containerd());
         });

@@ -3,12 +3,10 @@ package io.kha;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -55,17 +53,14 @@ public final class Pool extends Setting {
         return with(this, v -> v.hosts = Given.list("hosts", hosts));
     }
 
-    /**
-     * Sets the labels of the nodes. An apply removes those that an earlier definition had, and keeps what others have set.
-     * Replaces what an earlier call has set; {@link #mergeLabels} keeps it.
-     */
+    /** Adds labels to the nodes. An apply removes those that an earlier definition had, and keeps what others have set. */
     public Pool labels(Map<String, String> labels) {
-        return with(this, v -> v.labels = Collections.unmodifiableMap(new TreeMap<>(Given.strings("labels", labels))));
+        return with(this, v -> v.labels = Given.sortedPlus("labels", v.labels, labels));
     }
 
-    /** Sets these labels, and keeps the others. */
-    public Pool mergeLabels(Map<String, String> labels) {
-        return labels(Given.plus(labels(), Given.strings("labels", labels)));
+    /** Removes the labels with these keys. */
+    public Pool withoutLabels(Collection<String> names) {
+        return with(this, v -> v.labels = Given.minus(labels, names));
     }
 
     /** Sets the taints of the nodes as kubectl takes them, such as {@code nvidia.com/gpu=true:NoSchedule}. */
@@ -79,32 +74,24 @@ public final class Pool extends Setting {
         return with(this, v -> v.taints = Given.list("taints", taints));
     }
 
-    /**
-     * Sets fields of the KubeletConfiguration, which override those of {@link Kubeadm#kubelet(Map)}. Maps are merged, and lists replaced.
-     * Replaces what an earlier call has set; {@link #mergeKubelet} keeps it.
-     */
+    /** Adds fields of the KubeletConfiguration, which override those of {@link Kubeadm#kubelet(Map)}. Maps are merged, and lists replaced. */
     public Pool kubelet(Map<String, ?> fields) {
-        return with(this, v -> v.kubelet = Given.tree("kubelet", fields));
+        return with(this, v -> v.kubelet = Given.treePlus("kubelet", v.kubelet, fields));
     }
 
-    /** Sets these fields of the KubeletConfiguration, and keeps the others. Maps are merged, and lists replaced. */
-    public Pool mergeKubelet(Map<String, ?> fields) {
-        return kubelet(Given.merged(kubelet(), Given.tree("kubelet", fields)));
+    /** Removes these fields of the KubeletConfiguration, such as {@code maxPods} or {@code evictionHard.memory.available}. */
+    public Pool withoutKubeletFields(Collection<String> paths) {
+        return with(this, v -> v.kubelet = Given.treeMinus(kubelet, paths));
     }
 
-    /**
-     * Sets flags of the kubelet, with names without dashes. They override the cluster's flags of the same name.
-     * Replaces what an earlier call has set; {@link #mergeKubeletArgs} keeps it.
-     */
+    /** Adds flags of the kubelet, with names without dashes. They override the cluster's flags of the same name. */
     public Pool kubeletArgs(Map<String, String> args) {
-        return with(
-                this,
-                v -> v.kubeletArgs = Collections.unmodifiableMap(new TreeMap<>(Given.strings("kubeletArgs", args))));
+        return with(this, v -> v.kubeletArgs = Given.sortedPlus("kubeletArgs", v.kubeletArgs, args));
     }
 
-    /** Sets these flags of the kubelet, and keeps the others. */
-    public Pool mergeKubeletArgs(Map<String, String> args) {
-        return kubeletArgs(Given.plus(kubeletArgs(), Given.strings("kubeletArgs", args)));
+    /** Removes these flags of the kubelet. */
+    public Pool withoutKubeletArgs(Collection<String> names) {
+        return with(this, v -> v.kubeletArgs = Given.minus(kubeletArgs, names));
     }
 
     /** Sets how many of the pool's workers may be out of service at once. The default is {@link Maintenance#maxUnavailable()}. */

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 /**
  * An immutable, thread-safe part of a definition. Every setter returns a new value, and leaves the one that it was called on as it is. Values
  * are checked when a {@link Cluster} is built. Two settings are equal if all their values are.
+ *
+ * <p>A setter that takes a map adds to the entries that are there, and a method such as {@link Pool#withoutLabels Pool.withoutLabels} removes
+ * entries. A setter that takes a list replaces the list. A plan warns of a dropped result of a setter, and of a list whose entries were replaced.
  */
 public abstract class Setting implements Cloneable {
     /** The fields that make up the value of a class, so that a new field cannot be left out of the comparison. */
@@ -33,12 +36,16 @@ public abstract class Setting implements Cloneable {
     /** While a caller's function runs: its argument, and each copy that was derived from it, with the copy's original. */
     private static final ScopedValue<Map<Setting, Setting>> ORIGINALS = ScopedValue.newInstance();
 
+    transient SetterCalls calls = new SetterCalls();
+
     Setting() {}
 
     /** Returns a changed copy. This is the only place where fields are written. The copy is shallow, so fields must hold immutable values. */
     static <S extends Setting> S with(S setting, Consumer<S> change) {
         var copy = copy(setting);
         change.accept(copy);
+        SetterCalls.running(Setting.class)
+                .ifPresent(call -> copy.calls = setting.calls.plus(call, fields(setting), fields(copy)));
         if (ORIGINALS.isBound() && ORIGINALS.get().containsKey(setting)) {
             ORIGINALS.get().put(copy, setting);
         }

@@ -36,8 +36,7 @@
  *
  * <h2>Defining a cluster</h2>
  *
- * <p>Each part of a definition is an immutable {@link Setting}. A setter that takes a list or a map replaces what an earlier call has set. Methods such as {@link Kubeadm#mergeExtraArgs Kubeadm.mergeExtraArgs} and
- * {@link Addons#add Addons.add} keep it, as do those that take one named entry, such as {@link Dns#zone Dns.zone}.
+ * <p>Each part of a definition is an immutable {@link Setting}.
  *
  * <dl>
  *   <dt>Hosts and nodes

@@ -3,6 +3,7 @@ package io.kha;
 import static io.kha.Kubeadm.Component.SCHEDULER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -28,53 +29,72 @@ class CommonMistakesTest {
     private static final Cluster CLUSTER =
             Cluster.of("prod", c -> c.kubernetes("1.36.2").masters("10.0.0.1").network(Cni.bridge(PODS)));
 
-    /** @param maps an earlier one, a later one, and both merged */
-    private static <T, M> void merges(List<M> maps, T empty, BiFunction<T, M, T> set, BiFunction<T, M, T> merge) {
-        var first = set.apply(empty, maps.get(0));
-        assertEquals(set.apply(empty, maps.get(2)), merge.apply(first, maps.get(1)));
-        assertEquals(set.apply(empty, maps.get(1)), set.apply(first, maps.get(1)), "the setter replaces");
-        assertEquals(first, merge.apply(empty, maps.get(0)));
+    /** @param maps an earlier one, a later one, and both merged. Only the earlier one has the key {@code kept} */
+    private static <T, M> void merges(
+            List<M> maps, T empty, BiFunction<T, M, T> set, BiFunction<T, List<String>, T> remove) {
+        var both = set.apply(set.apply(empty, maps.get(0)), maps.get(1));
+        assertEquals(set.apply(empty, maps.get(2)), both);
+        assertNotEquals(both, remove.apply(both, List.of("kept")));
+        assertEquals(both, remove.apply(both, List.of("unknown")));
+        assertEquals(empty, remove.apply(both, List.of("kept", "b", "c")));
     }
 
     @Test
-    void flagsAndLabelsAreMerged() {
-        var maps =
-                List.of(Map.of("a", "1", "b", "1"), Map.of("b", "2", "c", "2"), Map.of("a", "1", "b", "2", "c", "2"));
-        merges(maps, Kubeadm.defaults(), (k, m) -> k.extraArgs(SCHEDULER, m), (k, m) -> k.mergeExtraArgs(SCHEDULER, m));
-        merges(maps, Etcd.external(), Etcd::extraArgs, Etcd::mergeExtraArgs);
-        merges(maps, Pool.masters(), Pool::labels, Pool::mergeLabels);
-        merges(maps, Pool.masters(), Pool::kubeletArgs, Pool::mergeKubeletArgs);
-        merges(maps, Pool.masters().system(), OperatingSystem::sysctl, OperatingSystem::mergeSysctl);
-        merges(maps, Pool.masters().system(), OperatingSystem::hosts, OperatingSystem::mergeHosts);
-        merges(maps, Kubeadm.defaults(), Kubeadm::patches, Kubeadm::mergePatches);
-        merges(maps, Dns.defaults(), Dns::requests, Dns::mergeRequests);
-        merges(maps, Dns.defaults(), Dns::limits, Dns::mergeLimits);
-        merges(
-                maps,
-                OperatingSystem.asFound().containerd(),
-                ContainerdSettings::runtimes,
-                ContainerdSettings::mergeRuntimes);
+    void flagsAndLabelsAreMerged_andRemovedByName() {
+        var maps = List.of(
+                Map.of("kept", "1", "b", "1"), Map.of("b", "2", "c", "2"), Map.of("kept", "1", "b", "2", "c", "2"));
+        var kubeadm = Kubeadm.defaults();
+        merges(maps, kubeadm, (k, m) -> k.extraArgs(SCHEDULER, m), (k, names) -> k.withoutExtraArgs(SCHEDULER, names));
+        merges(maps, kubeadm, Kubeadm::patches, Kubeadm::withoutPatches);
+        merges(maps, Etcd.external(), Etcd::extraArgs, Etcd::withoutExtraArgs);
+        merges(maps, Pool.masters(), Pool::labels, Pool::withoutLabels);
+        merges(maps, Pool.masters(), Pool::kubeletArgs, Pool::withoutKubeletArgs);
+        merges(maps, OperatingSystem.asFound(), OperatingSystem::sysctl, OperatingSystem::withoutSysctl);
+        merges(maps, OperatingSystem.asFound(), OperatingSystem::hosts, OperatingSystem::withoutHosts);
+        merges(maps, Dns.defaults(), Dns::requests, Dns::withoutRequests);
+        merges(maps, Dns.defaults(), Dns::limits, Dns::withoutLimits);
+        merges(maps, ContainerdSettings.asFound(), ContainerdSettings::runtimes, ContainerdSettings::withoutRuntimes);
     }
 
     @Test
     void treesAreMergedKeyByKey_andTheirListsReplaced() {
         List<Map<String, Object>> maps = List.of(
-                Map.of("kept", 1, "map", Map.of("a", 1), "list", List.of(1)),
-                Map.of("map", Map.of("b", 2), "list", List.of(2)),
-                Map.of("kept", 1, "map", Map.of("a", 1, "b", 2), "list", List.of(2)));
-        merges(maps, Kubeadm.defaults(), Kubeadm::kubelet, Kubeadm::mergeKubelet);
-        merges(maps, Kubeadm.defaults(), Kubeadm::kubeProxy, Kubeadm::mergeKubeProxy);
-        merges(maps, Pool.masters(), Pool::kubelet, Pool::mergeKubelet);
-        merges(maps, CHART, Chart::values, Chart::mergeValues);
+                Map.of("kept", 1, "b", Map.of("x", 1), "c", List.of(1)),
+                Map.of("b", Map.of("y", 2), "c", List.of(2)),
+                Map.of("kept", 1, "b", Map.of("x", 1, "y", 2), "c", List.of(2)));
+        merges(maps, Kubeadm.defaults(), Kubeadm::kubelet, Kubeadm::withoutKubeletFields);
+        merges(maps, Kubeadm.defaults(), Kubeadm::kubeProxy, Kubeadm::withoutKubeProxyFields);
+        merges(maps, Pool.masters(), Pool::kubelet, Pool::withoutKubeletFields);
+        merges(maps, CHART, Chart::values, Chart::withoutValues);
+    }
+
+    @Test
+    void aNestedFieldIsRemovedByItsPath_andItsMapWithTheLastField() {
+        var pool = Pool.masters()
+                .kubelet(Map.of("evictionHard", Map.of("memory.available", "1Gi", "nodefs.available", "5%")))
+                .withoutKubeletFields(List.of("evictionHard.memory.available", "evictionHard.nodefs"));
+        assertEquals(Map.of("evictionHard", Map.of("nodefs.available", "5%")), pool.kubelet());
+        assertEquals(Pool.masters(), pool.withoutKubeletFields(List.of("evictionHard.nodefs.available")));
     }
 
     @Test
     void valuesAreLaidOverAFile_andDoNotHideThatItIsMissing(@TempDir Path folder) throws IOException {
         var file = folder.resolve("values.yaml");
         var later = Collections.singletonMap("b", null);
-        assertFalse(ReadErrors.of(CHART.values(file).mergeValues(later)).isEmpty());
+        assertFalse(ReadErrors.of(CHART.values(file).values(later)).isEmpty());
+        assertFalse(ReadErrors.of(CHART.values(later).values(file)).isEmpty());
         Files.writeString(file, "{a: 1, b: 2}");
-        assertEquals(CHART.values("{a: 1, b: null}"), CHART.values(file).mergeValues(later));
+        assertEquals(CHART.values("{a: 1, b: null}"), CHART.values(file).values(later));
+    }
+
+    @Test
+    void aSecondValuesFileIsAdded_andTheSameFileIsReadAgain(@TempDir Path directory) throws IOException {
+        var first = Files.writeString(directory.resolve("first.yaml"), "{a: 1, b: 1}");
+        var second = Files.writeString(directory.resolve("second.yaml"), "b: 2");
+        var chart = CHART.values(first);
+        assertEquals(CHART.values(List.of(first, second)), chart.values(second));
+        Files.writeString(first, "a: 3");
+        assertEquals(Map.of("a", 3), chart.values(first).values());
     }
 
     @Test
@@ -158,6 +178,12 @@ class CommonMistakesTest {
         assertEquals(
                 Dns.defaults().replicas(3).zone("a.example", "10.0.0.53").zone("b.example", "10.0.0.53"),
                 cluster.dns());
+    }
+
+    @Test
+    void aFunctionMayBuildOtherValuesOfItsType() {
+        var cluster = CLUSTER.with(c -> c.addons(a -> a.add(Addons.of(CHART).all())));
+        assertEquals(Addons.of(CHART), cluster.addons());
     }
 
     @ParameterizedTest

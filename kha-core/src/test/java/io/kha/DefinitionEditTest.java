@@ -469,7 +469,7 @@ class DefinitionEditTest {
                 folder.resolve("cluster.yaml"),
                 HEAD + "addons: {install: [{name: a, chart: " + SHOP + ", version: 1.0.0, values: values.yaml}]}\n");
         var cluster = Definition.read(file);
-        var chart = ((Chart) cluster.addons().all().getFirst()).mergeValues(Map.of("replicas", 2));
+        var chart = ((Chart) cluster.addons().all().getFirst()).values(Map.of("replicas", 2));
         refused(
                 "line 6: the chart's values come from a file",
                 () -> Definition.edit(file, cluster.with(c -> c.addons(Addons.of(chart)))));

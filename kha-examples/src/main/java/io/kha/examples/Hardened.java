@@ -14,7 +14,7 @@ final class Hardened {
     static Cluster set(Kha kha, Cluster cluster, String policy, Secret key) {
         // tag::settings[]
         var flags = Map.of("profiling", "false");
-        var changed = cluster.with(c -> c.kubeadm(k -> k.mergeExtraArgs(Kubeadm.Component.SCHEDULER, flags)
+        var changed = cluster.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.SCHEDULER, flags)
                 .auditPolicy(policy)
                 .encryptionKeys(key)));
         kha.apply(kha.plan(changed)).orThrow();

@@ -1,10 +1,10 @@
 package io.kha.k8s;
 
-import io.kha.Cni;
 import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.Kinds;
+import io.kha.internal.userfiles.GivenManifest;
 import io.kha.k8s.internal.application.Api;
 import io.kha.k8s.internal.application.ControllerRoll;
 import io.kha.k8s.internal.application.Deployed;
@@ -60,21 +60,21 @@ public final class Application {
      * @throws KhaException if the file is no manifest or the cluster refuses an object
      */
     public static Application deploy(ApiClient client, Path manifest) {
-        return deploy(client, Cni.manifest("", manifest), manifest.toString());
+        return deploy(client, GivenManifest.read(manifest), manifest.toString());
     }
 
     /** The same with the text of a manifest, in YAML or JSON. */
     public static Application deploy(ApiClient client, String manifest) {
-        return deploy(client, Cni.manifest("", manifest), "the text");
+        return deploy(client, GivenManifest.of(manifest), "the text");
     }
 
     /** An application's manifest is read like a network's: in the same encodings, and within the same limits. */
-    private static Application deploy(ApiClient client, Cni read, String name) {
+    private static Application deploy(ApiClient client, GivenManifest read, String name) {
         if (!read.trouble().isEmpty()) {
             throw ErrorCode.LOCAL_IO.exception("cannot read " + name + ": " + read.trouble());
         }
         var api = new Api(client);
-        var deployed = Deployed.of(api, read.manifest().orElseThrow());
+        var deployed = Deployed.of(api, read.text());
         Rollout.await(api, deployed.workloads(), RolloutFailedException::new);
         var deployments = deployed.workloads().stream()
                 .filter(workload -> Workload.ROLLING.contains(workload.kind()))

@@ -211,7 +211,7 @@ class ChartCasesTest extends OnTheLab {
         for (int i = 1; i <= 10; i++) {
             all.add(chart("many").name("m" + i));
         }
-        all.replaceAll(it -> upgraded.contains(it.name()) ? it.mergeValues(Map.of("next", true)) : it);
+        all.replaceAll(it -> upgraded.contains(it.name()) ? it.values(Map.of("next", true)) : it);
         return all;
     }
 

@@ -34,7 +34,7 @@ class CloudTest extends OnTheLab {
         return lab.cluster()
                 .with(c -> c.network(Cni.manifest("10.244.0.0/16", CloudStandIns.NETWORK))
                         .serviceProxy(ServiceProxy.none())
-                        .kubeadm(k -> k.kubeProxy(Map.of()))
+                        .kubeadm(k -> k.withoutKubeProxyFields(k.kubeProxy().keySet()))
                         .images(i -> i.archives(i.archives().stream()
                                 .filter(path -> !path.endsWith("kube-proxy.tar"))
                                 .toArray(Path[]::new)))

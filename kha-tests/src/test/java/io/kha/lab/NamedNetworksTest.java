@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -107,7 +106,8 @@ class NamedNetworksTest extends OnTheLab {
     }
 
     private Cluster withoutKubeProxy() {
-        return base.with(c -> c.serviceProxy(ServiceProxy.none()).kubeadm(k -> k.kubeProxy(Map.of())));
+        return base.with(c -> c.serviceProxy(ServiceProxy.none())
+                .kubeadm(k -> k.withoutKubeProxyFields(k.kubeProxy().keySet())));
     }
 
     private void change(Cni network) {

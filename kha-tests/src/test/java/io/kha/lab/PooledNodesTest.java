@@ -42,8 +42,8 @@ class PooledNodesTest extends OnTheLab {
             .hosts("worker-2")
             .labels(Map.of("example.org/tier", "web"))
             .kubelet(Map.of("maxPods", 50, "evictionHard", Map.of("memory.available", "50Mi"), "syncFrequency", "90s"));
-    private static final Pool OTHER_GPU = GPU.labels(
-                    Map.of("example.org/gpu", "h100", "node-role.kubernetes.io/gpu", ""))
+    private static final Pool OTHER_GPU = GPU.withoutLabels(List.of("example.org/old"))
+            .labels(Map.of("example.org/gpu", "h100"))
             .taints("gpu=h100:NoSchedule")
             .kubelet(Map.of("maxPods", 40));
     private static final Pool OTHER_WEB = WEB.taints("web:PreferNoSchedule").kubeletArgs(Map.of("pods-per-core", "99"));

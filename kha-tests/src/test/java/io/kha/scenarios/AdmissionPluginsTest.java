@@ -30,7 +30,8 @@ class AdmissionPluginsTest {
     }
 
     private static void apply(CrossingSite site, Map<String, String> flags) {
-        site.edit(c -> c.kubeadm(k -> k.extraArgs(Component.APISERVER, flags)));
+        site.edit(c -> c.kubeadm(
+                k -> k.withoutExtraArgs(Component.APISERVER, List.of(ENABLE)).extraArgs(Component.APISERVER, flags)));
         try (var kha = Built.kha(site.fleet)) {
             assertEquals(List.of(), Converged.to(kha, site.definition).destroys());
         }

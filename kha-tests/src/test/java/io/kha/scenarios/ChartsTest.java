@@ -492,7 +492,7 @@ class ChartsTest extends WithSnapshots {
         var stuck = shop.values(Map.of("nodes", "disk: none")).timeout(Duration.ofSeconds(3));
         var both = with(stuck, Chart.of("next", "https://charts.example.org", "next", "1.2.3"));
         var failed = assertInstanceOf(Outcome.Failed.class, kha.apply(kha.plan(both)));
-        says("shop/Deployment/shop: availableReplicas is 0 of 1; the pod", failed);
+        says("shop/Deployment/shop: availableReplicas is 0 of 2; the pod", failed);
         says("is not scheduled", failed);
         var findings = kha.verify(both).findings();
         says("the chart shop: shop/Deployment/shop", findings);

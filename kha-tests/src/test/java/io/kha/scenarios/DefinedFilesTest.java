@@ -133,8 +133,8 @@ class DefinedFilesTest {
         assertEquals(List.of("hidden-2,ci,1"), tokens.stream().map(master::text).toList());
         assertEquals("0600", master.file(tokens.getFirst()).mode());
 
-        changed = changed.with(
-                c -> c.kubeadm(k -> k.patches(Map.of("kube-apiserver.yaml", PATCH, "kube-scheduler.yaml", PATCH))));
+        changed = changed.with(c ->
+                c.kubeadm(k -> k.withoutPatches(List.of("etcd.yaml")).patches(Map.of("kube-scheduler.yaml", PATCH))));
         assertEquals(List.of("etcd", "kube-scheduler"), restarted(changed));
         changed = changed.with(c -> c.system(s -> s.file(RESOLVER, ConfigFile.text("nameserver 10.0.0.54\n"))));
         assertEquals(List.of("kubelet"), restarted(changed));
@@ -206,10 +206,10 @@ class DefinedFilesTest {
         running(FULL);
         var newer = FULL.with(c -> c.kubernetes("1.36.3"));
         refuses(
-                kha.plan(newer.with(c -> c.kubeadm(k -> k.patches(Map.of("etcd.yaml", PATCH))))),
+                kha.plan(newer.with(c -> c.kubeadm(k -> k.withoutPatches(List.of("kube-apiserver.yaml"))))),
                 "one after the other");
         refuses(
-                kha.plan(newer.with(c -> c.kubeadm(k -> k.patches(Map.of("kube-apiserver.yaml", PATCH))))),
+                kha.plan(newer.with(c -> c.kubeadm(k -> k.withoutPatches(List.of("etcd.yaml"))))),
                 "one after the other");
         Converged.to(kha, newer);
         Converged.to(kha, newer.with(c -> c.masters(MASTERS)));

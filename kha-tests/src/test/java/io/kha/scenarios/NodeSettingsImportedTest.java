@@ -167,7 +167,8 @@ class NodeSettingsImportedTest {
         says(worker.text(MIRRORS), "new.example.org");
         says(ids(plan), "images/mirrors-used");
 
-        apply(changed.with(c -> c.kubernetes("1.35.2").system(s -> s.hosts(Map.of()))));
+        apply(changed.with(
+                c -> c.kubernetes("1.35.2").system(s -> s.withoutHosts(s.hosts().keySet()))));
         says(worker.text(FIELDS), "podPidsLimit: 900");
         says(worker.text("/etc/hosts"), "\n10.0.0.5 registry.lan other\n");
     }

@@ -218,7 +218,7 @@ class NodesKeptTest {
     void aPlanWithoutTheApiMendsTheCluster_andLeavesWhatEndsPodsToTheNext() {
         pod("selecting", "", "nodeSelector: {role: db}");
         stopApi();
-        Converged.to(kha, CLUSTER.with(c -> c.pools(DB.labels(Map.of("role", "db")))));
+        Converged.to(kha, CLUSTER.with(c -> c.pools(DB.withoutLabels(List.of("cores")))));
 
         var withoutPools = CLUSTER.with(c -> c.pools().mastersRunPods(true));
         stopApi();
@@ -243,7 +243,8 @@ class NodesKeptTest {
     }
 
     private Plan labelled(Map<String, String> labels) {
-        return kha.plan(CLUSTER.with(c -> c.pools(DB.labels(labels))));
+        return kha.plan(
+                CLUSTER.with(c -> c.pools(DB.withoutLabels(DB.labels().keySet()).labels(labels))));
     }
 
     private static String daemonSet(String namespace, String name, String spec) {

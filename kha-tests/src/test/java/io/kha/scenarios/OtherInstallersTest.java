@@ -353,6 +353,7 @@ class OtherInstallersTest {
                 .workers(HOSTS.subList(1, 3))
                 .etcd(Etcd.stacked().extraArgs(Map.of("experimental-corrupt-check-time", "240m")))
                 .kubeadm(k -> k.certificatesDir("/etc/kubernetes/pki")
+                        .withoutKubeletFields(List.of("clusterDNS"))
                         .kubelet(Map.of("serverTLSBootstrap", true))
                         .extraArgs(
                                 Component.KUBELET,

@@ -139,7 +139,8 @@ class PoolsTest {
         addTaint(GPU, "foreign");
         patch(GPU, "{metadata: {labels: {foreign: x}}}");
 
-        var relabelled = GPUS.labels(Map.of("example.org/gpu", "h100"));
+        var relabelled =
+                GPUS.withoutLabels(List.of("node-role.kubernetes.io/gpu")).labels(Map.of("example.org/gpu", "h100"));
         var plan = Converged.to(kha, cluster.with(c -> c.pools(relabelled)));
         assertTrue(plan.steps().stream().allMatch(step -> step.host().equals(Fleet.API.name())), plan::diff);
         assertEquals("h100", labels(GPU).path("example.org/gpu").asString());
@@ -176,8 +177,9 @@ class PoolsTest {
     @Test
     void aSavedPlanThatRenamesFlagsIsResumedAfterItsScript() {
         var cluster = given(small(Layout.STACKED));
-        Converged.to(kha, cluster.with(c -> c.pools(GPUS.kubeletArgs(Map.of("event-qps", "7")), MASTERS)));
-        resumedAfterTheScript(cluster.with(c -> c.pools(GPUS.kubeletArgs(Map.of("event-burst", "9")), MASTERS)));
+        var quiet = GPUS.withoutKubeletArgs(List.of("v"));
+        Converged.to(kha, cluster.with(c -> c.pools(quiet.kubeletArgs(Map.of("event-qps", "7")), MASTERS)));
+        resumedAfterTheScript(cluster.with(c -> c.pools(quiet.kubeletArgs(Map.of("event-burst", "9")), MASTERS)));
         var flags = fleet.host(GPU.name()).text("/var/lib/kubelet/kubeadm-flags.env");
         assertTrue(flags.contains("--event-burst=9") && !flags.matches("(?s).*--(v|event-qps)=.*"), flags);
     }

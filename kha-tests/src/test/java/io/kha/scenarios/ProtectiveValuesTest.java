@@ -35,7 +35,8 @@ class ProtectiveValuesTest {
                     .etcd(Etcd.stacked().extraArgs(Map.of("feature-gates", "StopGRPCServiceOnDefrag=true"))));
 
     private static Cluster kubelet(Map<String, Object> fields) {
-        return CLUSTER.with(c -> c.kubeadm(k -> k.kubelet(fields)));
+        return CLUSTER.with(
+                c -> c.kubeadm(k -> k.withoutKubeletFields(PARTIAL.keySet()).kubelet(fields)));
     }
 
     private static String threshold(SimulatedFleet fleet, String signal) {

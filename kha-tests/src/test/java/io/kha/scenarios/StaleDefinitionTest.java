@@ -40,7 +40,7 @@ class StaleDefinitionTest extends WithSnapshots {
                 .network(Cni.bridge("10.100.0.0/16"))
                 .serviceSubnet("10.200.0.0/16")
                 .dnsDomain("old.example")
-                .kubeadm(k -> k.extraArgs(Kubeadm.Component.APISERVER, Map.of())
+                .kubeadm(k -> k.withoutExtraArgs(Kubeadm.Component.APISERVER, List.of("encryption-provider-config"))
                         .extraVolumes(Kubeadm.Component.APISERVER, List.of())));
         var backup = newFile();
         kha.backup(stale.with(c -> c.network(Cni.flannel("10.100.0.0/16"))), backup);

@@ -67,12 +67,13 @@ public final class Disagreements {
         var has = FoundChoices.asIn(
                 defined,
                 FoundDefinition.of(defined.name(), found, hosts(masters), List.of(), masters, defined.wording()));
-        var flags = new TreeMap<>(has.kubeadm().extraArgs(Component.APISERVER));
+        var flags = has.kubeadm().extraArgs(Component.APISERVER);
         // A cluster that has lost kha's state still reads kha's encryption file. Later steps compare its keys.
-        if (EncryptionConfig.isUsed(defined) && flags.remove(EncryptionConfig.FLAG, EncryptionConfig.PATH)) {
+        if (EncryptionConfig.isUsed(defined) && EncryptionConfig.PATH.equals(flags.get(EncryptionConfig.FLAG))) {
             var keys = defined.kubeadm().encryptionKeys().toArray(Secret[]::new);
-            return has.with(c -> c.kubeadm(k ->
-                    k.extraArgs(Component.APISERVER, flags).encryptSecrets(true).encryptionKeys(keys)));
+            return has.with(c -> c.kubeadm(k -> k.withoutExtraArgs(Component.APISERVER, List.of(EncryptionConfig.FLAG))
+                    .encryptSecrets(true)
+                    .encryptionKeys(keys)));
         }
         return has.with(c -> c.kubeadm(k -> k.encryptSecrets(false)));
     }

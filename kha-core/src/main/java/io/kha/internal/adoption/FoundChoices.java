@@ -9,9 +9,7 @@ import io.kha.ServiceProxy;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.render.CloudFlags;
 import io.kha.transport.Read;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.List;
 
 /** Finds out whether a cluster runs without kube-proxy, whether it has a cloud provider, and whether its kubelets have serving certificates of kha's. */
 public final class FoundChoices {
@@ -31,29 +29,30 @@ public final class FoundChoices {
 
     /** As plain fields and a flag, the certificates would be used and never renewed. */
     static Cluster withServingCertificates(Cluster cluster) {
-        var fields = new LinkedHashMap<>(cluster.kubeadm().kubelet());
-        if (!fields.entrySet().containsAll(KubeletServing.fields().entrySet())) {
+        var fields = KubeletServing.fields();
+        if (!cluster.kubeadm().kubelet().entrySet().containsAll(fields.entrySet())) {
             return cluster;
         }
-        fields.keySet().removeAll(KubeletServing.fields().keySet());
-        var flags = new TreeMap<>(cluster.kubeadm().extraArgs(Component.APISERVER));
-        flags.remove(KubeletServing.FLAG, KubeletServing.authority(cluster));
+        var ca = cluster.kubeadm().extraArgs(Component.APISERVER).get(KubeletServing.FLAG);
+        var flags = KubeletServing.authority(cluster).equals(ca) ? List.of(KubeletServing.FLAG) : List.<String>of();
         return cluster.with(c -> c.pki(p -> p.kubeletServingCertificates(true))
-                .kubeadm(k -> k.kubelet(fields).extraArgs(Component.APISERVER, flags)));
+                .kubeadm(k -> k.withoutKubeletFields(fields.keySet()).withoutExtraArgs(Component.APISERVER, flags)));
     }
 
     private static Cluster withoutKubeProxy(Cluster cluster) {
-        return cluster.with(c -> c.serviceProxy(ServiceProxy.none()).kubeadm(k -> k.kubeProxy(Map.of())));
+        return cluster.with(c -> c.serviceProxy(ServiceProxy.none())
+                .kubeadm(k -> k.withoutKubeProxyFields(k.kubeProxy().keySet())));
     }
 
     /** The controller stays the user's: kha has no manifest of it. */
     private static Cluster withCloud(Cluster cluster, FoundCluster found) {
-        var flags = new TreeMap<>(cluster.kubeadm().extraArgs(Component.KUBELET));
-        if (!flags.remove(CloudFlags.PROVIDER, CloudFlags.EXTERNAL)) {
+        var flags = cluster.kubeadm().extraArgs(Component.KUBELET);
+        if (!CloudFlags.EXTERNAL.equals(flags.get(CloudFlags.PROVIDER))) {
             return cluster;
         }
         var cloud = provider(found);
-        return cluster.with(c -> c.cloudProvider(cloud).kubeadm(k -> k.extraArgs(Component.KUBELET, flags)));
+        return cluster.with(c -> c.cloudProvider(cloud)
+                .kubeadm(k -> k.withoutExtraArgs(Component.KUBELET, List.of(CloudFlags.PROVIDER))));
     }
 
     private static CloudProvider provider(FoundCluster found) {

@@ -124,7 +124,8 @@ public final class FoundFiles {
     private Kubeadm settings() {
         var kubeadm = patched();
         for (var program : ControlPlaneFiles.PROGRAMS) {
-            kubeadm = withFiles(kubeadm.extraArgs(program, Map.of()), program);
+            kubeadm = withFiles(
+                    kubeadm.withoutExtraArgs(program, kubeadm.extraArgs(program).keySet()), program);
         }
         return kubeadm;
     }
@@ -175,7 +176,10 @@ public final class FoundFiles {
                             .proxy()
                             .filter(its -> its.password().isEmpty())
                             .isPresent();
-            all.add(found.kubeadm().patches(patches).apiserverProxy(proxy));
+            all.add(found.kubeadm()
+                    .withoutPatches(found.kubeadm().patches().keySet())
+                    .patches(patches)
+                    .apiserverProxy(proxy));
         }
         return all.stream()
                 .min(Comparator.comparingLong(this::otherwisePatched))

@@ -20,9 +20,12 @@ public final class FoundNodes {
     public static Cluster added(Cluster found, List<NodeFiles> nodes) {
         var cluster = found;
         if (nodes.size() == found.masters().size() + found.workers().size()) { // a silent node may have other fields
-            var fields = new TreeMap<>(found.kubeadm().kubelet());
-            fields.putAll(fields(nodes));
-            cluster = ifValid(cluster, c -> c.kubeadm(k -> k.kubelet(fields))).orElse(cluster);
+            var fields = fields(nodes);
+            cluster = ifValid(
+                            cluster,
+                            c -> c.kubeadm(
+                                    k -> k.withoutKubeletFields(fields.keySet()).kubelet(fields)))
+                    .orElse(cluster);
         }
         if (found.runtime().engine() == Engine.CONTAINERD) {
             for (var mirror : shared(nodes, node -> new HostSettings(node.seen()).mirrors())
@@ -46,7 +49,7 @@ public final class FoundNodes {
         for (var name : names.entrySet()) {
             var address = name.getValue().getFirst();
             if (name.getValue().size() == 1 && !Ip.isLoopback(address)) {
-                cluster = ifValid(cluster, c -> c.system(s -> s.mergeHosts(Map.of(name.getKey(), address))))
+                cluster = ifValid(cluster, c -> c.system(s -> s.hosts(Map.of(name.getKey(), address))))
                         .orElse(cluster);
             }
         }

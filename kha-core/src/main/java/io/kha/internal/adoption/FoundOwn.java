@@ -58,14 +58,14 @@ public final class FoundOwn {
 
     /** Turns the flag that names kha's encryption file into settings, so that new masters get that file. */
     public static Cluster withEncryption(Cluster found, Seen master, Consumer<Diagnostic> warnings) {
-        var flags = new TreeMap<>(found.kubeadm().extraArgs(Component.APISERVER));
+        var flags = found.kubeadm().extraArgs(Component.APISERVER);
         var file = Optional.ofNullable(master.get(KEYS).secret()).orElse(Secret.of(""));
         var keys = all("name: key-\\w+, secret: \"([^\"]+)", file.revealText());
         var names = EncryptionConfig.names(file);
-        if (names.isEmpty() || !flags.remove(EncryptionConfig.FLAG, EncryptionConfig.PATH)) {
+        if (names.isEmpty() || !EncryptionConfig.PATH.equals(flags.get(EncryptionConfig.FLAG))) {
             return found;
         }
-        var kubeadm = found.kubeadm().extraArgs(Component.APISERVER, flags);
+        var kubeadm = found.kubeadm().withoutExtraArgs(Component.APISERVER, List.of(EncryptionConfig.FLAG));
         if (keys.isEmpty()) {
             return found.with(
                     c -> c.kubeadm(_ -> kubeadm.encryptSecrets(names.getFirst().equals(EncryptionConfig.OWN))));

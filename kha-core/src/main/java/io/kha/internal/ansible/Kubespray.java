@@ -164,9 +164,9 @@ public final class Kubespray {
         Optional.ofNullable(values.get(UPSTREAM))
                 .ifPresent(servers -> cluster.dns(dns -> dns.upstream(servers.split(", ", -1))));
         Optional.ofNullable(values.get(PROXY_MODE))
-                .ifPresent(mode -> cluster.kubeadm(kubeadm -> kubeadm.mergeKubeProxy(Map.of("mode", mode))));
+                .ifPresent(mode -> cluster.kubeadm(kubeadm -> kubeadm.kubeProxy(Map.of("mode", mode))));
         if (YesNo.isYes(values.getOrDefault(STRICT_ARP, "false"))) {
-            cluster.kubeadm(kubeadm -> kubeadm.mergeKubeProxy(Map.of("ipvs", Map.of("strictARP", true))));
+            cluster.kubeadm(kubeadm -> kubeadm.kubeProxy(Map.of("ipvs", Map.of("strictARP", true))));
         }
         Optional.ofNullable(values.get(SERVICES)).ifPresent(cluster::serviceSubnet);
         Optional.ofNullable(values.get(VERSION))

@@ -9,6 +9,7 @@ import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.releases.Release;
+import io.kha.internal.userfiles.ReadErrors;
 import io.kha.internal.userfiles.SignedFolder;
 import io.kha.internal.util.Shown;
 import java.nio.file.Path;
@@ -86,9 +87,11 @@ final class PkiCheck implements Check {
             return;
         }
         Authority ca = given.get();
-        if (!ca.trouble().isEmpty()) {
+        if (!ReadErrors.of(ca).isEmpty()) {
             findings.error(
-                    where, Shown.plain(ca.trouble()), "give the paths of the CA's certificate and key in PEM form");
+                    where,
+                    Shown.plain(ReadErrors.of(ca)),
+                    "give the paths of the CA's certificate and key in PEM form");
             return;
         }
         try {
@@ -111,7 +114,8 @@ final class PkiCheck implements Check {
     private void outside(Path folder, Binaries binaries, Pki pki, Findings findings) {
         var where = "binaries.signedIn";
         findings.text(where, folder.toString());
-        binaries.troubles()
+        ReadErrors.of(binaries)
+                .lines()
                 .forEach(trouble ->
                         findings.error(where, Shown.plain(trouble), "make the file readable, or remove the file"));
         if (pki.clusterCa().or(pki::etcdCa).or(pki::frontProxyCa).isPresent()) {

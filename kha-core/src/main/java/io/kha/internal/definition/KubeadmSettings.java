@@ -174,7 +174,7 @@ final class KubeadmSettings {
     private static Kubeadm copied(Kubeadm from, Kubeadm to) {
         var with = to;
         for (var component : Component.values()) {
-            with = from.extraArgs(component).isEmpty() ? with : with.extraArgs(component, from.extraArgs(component));
+            with = with.extraArgs(component, from.extraArgs(component));
         }
         return with;
     }

@@ -3,7 +3,6 @@ package io.kha.internal.model;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** What hardening adds to the settings of Kubernetes' programs. What the definition says itself stays. */
 public final class HardenedSettings {
@@ -64,8 +63,6 @@ public final class HardenedSettings {
     }
 
     private static Kubeadm beneath(Kubeadm kubeadm, Component component, Map<String, String> flags) {
-        var all = new TreeMap<>(flags);
-        all.putAll(kubeadm.extraArgs(component));
-        return kubeadm.extraArgs(component, all);
+        return kubeadm.extraArgs(component, flags).extraArgs(component, kubeadm.extraArgs(component));
     }
 }

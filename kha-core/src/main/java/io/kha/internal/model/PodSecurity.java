@@ -8,6 +8,7 @@ import io.kha.Cni;
 import io.kha.Hardening;
 import io.kha.Manifests;
 import io.kha.internal.userfiles.ManifestSecrets;
+import io.kha.internal.userfiles.ReadErrors;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.NameForms;
@@ -91,16 +92,16 @@ public final class PodSecurity {
 
     /** Where the pods of the network and of the cloud's controller run. kha's own flannel has a label on its namespace instead. */
     public static SortedSet<String> ofInfrastructure(Draft draft) {
-        var network =
-                Optional.ofNullable(draft.network()).filter(cni -> cni.trouble().isEmpty());
+        var network = Optional.ofNullable(draft.network())
+                .filter(cni -> ReadErrors.of(cni).isEmpty());
         var cloud = Optional.ofNullable(draft.cloudProvider())
-                .filter(provider -> provider.trouble().isEmpty());
+                .filter(provider -> ReadErrors.of(provider).isEmpty());
         var names = new TreeSet<String>();
         cloud.flatMap(CloudProvider::controllerChart).map(Chart::namespace).ifPresent(names::add);
         for (var addon : network.map(Cni::addons).orElse(List.of())) {
             names.addAll(
                     addon instanceof Manifests given
-                            ? ofWorkloads(given.trouble().isEmpty() ? given.text() : "", given.namespace())
+                            ? ofWorkloads(ReadErrors.of(given).isEmpty() ? given.text() : "", given.namespace())
                             : Set.of(addon.namespace()));
         }
         Stream.concat(network.flatMap(Cni::manifest).stream(), cloud.flatMap(CloudProvider::controller).stream())

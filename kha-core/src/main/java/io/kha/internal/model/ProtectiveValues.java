@@ -41,7 +41,7 @@ public final class ProtectiveValues {
     public static Map<String, String> kubeletArgs(Cluster cluster, Map<String, String> given) {
         return evictionFlag(cluster, given)
                 .filter(_ -> SafeDefault.EVICTION_THRESHOLDS.isOn(cluster))
-                .map(all -> Given.plus(given, Map.of(EVICTION_FLAG, all)))
+                .map(all -> Given.plus(EVICTION_FLAG, given, Map.of(EVICTION_FLAG, all)))
                 .orElse(given);
     }
 

@@ -119,7 +119,7 @@ public final class Patches {
                             for (var component : OwnUrls.bound(cluster)) {
                                 k = k.extraArgs(component, OwnUrls.common(k.extraArgs(component)));
                             }
-                            return k.patches(Map.of()).apiserverProxy(false);
+                            return k.withoutPatches(k.patches().keySet()).apiserverProxy(false);
                         })
                         .etcd(cluster.etcd().extraArgs(OwnUrls.common(cluster))));
     }

@@ -2,6 +2,7 @@ package io.kha.internal.userfiles;
 
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
+import io.kha.internal.util.Lists;
 import io.kha.internal.util.NoBreakSpaces;
 import io.kha.internal.util.UnreadableYaml;
 import io.kha.internal.util.YamlDocuments;
@@ -76,9 +77,27 @@ public record GivenValues(List<String> sources, Map<String, Object> tree, String
         }
     }
 
-    /** These values with others laid over them. Values that could not be read stay so, to be reported. */
-    public GivenValues plus(Map<String, ?> later) {
-        return trouble.isEmpty() ? of(Given.merged(tree, of(later).tree)) : this;
+    /**
+     * These values with later ones merged into them. The result names files only if all its values come from files. Values that could not be
+     * read stay so, to be reported.
+     */
+    public GivenValues plus(GivenValues later) {
+        boolean readAgain = !sources.isEmpty() && later.sources.containsAll(sources);
+        if (equals(NONE) || readAgain) {
+            return later;
+        }
+        if (!trouble.isEmpty() || later.equals(NONE)) {
+            return this;
+        }
+        var files =
+                sources.isEmpty() || later.sources.isEmpty() ? List.<String>of() : Lists.concat(sources, later.sources);
+        return new GivenValues(files, mapping("values", Given.merged(tree, later.tree)), later.trouble);
+    }
+
+    /** These values without those at some paths. The result names no files if it differs from them, or is empty. */
+    public GivenValues minus(Collection<String> paths) {
+        var rest = Given.treeMinus(tree, paths);
+        return !trouble.isEmpty() || (rest.equals(tree) && !rest.isEmpty()) ? this : of(rest);
     }
 
     private static Map<String, Object> mapping(String name, Map<?, ?> given) {

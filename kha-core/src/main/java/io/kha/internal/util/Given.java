@@ -58,11 +58,40 @@ public final class Given {
         return Collections.unmodifiableMap(copy);
     }
 
-    /** A copy in which these keys have these values. New keys come last and sorted, so that the order is the same in each JVM. */
-    public static Map<String, String> plus(Map<String, String> earlier, Map<String, String> later) {
+    /** A copy with a caller's entries, which override those of the same names. New names come last, in the caller's order. */
+    public static Map<String, String> plus(String name, Map<String, String> earlier, Map<String, String> later) {
         var all = new LinkedHashMap<>(earlier);
-        all.putAll(new TreeMap<>(later));
-        return all;
+        all.putAll(strings(name, later));
+        return Collections.unmodifiableMap(all);
+    }
+
+    /** The same, sorted by name. */
+    public static Map<String, String> sortedPlus(String name, Map<String, String> earlier, Map<String, String> later) {
+        return Collections.unmodifiableMap(new TreeMap<>(plus(name, earlier, later)));
+    }
+
+    /** A copy of a tree with a caller's tree {@linkplain #merged merged} into it. */
+    public static Map<String, Object> treePlus(String name, Map<String, Object> earlier, Map<String, ?> later) {
+        return tree(name, merged(earlier, tree(name, later)));
+    }
+
+    /** A copy of a tree without the fields at these paths, whose keys are joined by dots. A map that loses its last field goes too. */
+    public static Map<String, Object> treeMinus(Map<?, ?> tree, Collection<String> paths) {
+        var given = list("paths", paths);
+        var rest = new TreeMap<String, Object>();
+        tree.forEach((key, value) -> rest.put(String.valueOf(key), value));
+        given.forEach(rest::remove);
+        for (var key : List.copyOf(rest.keySet())) {
+            var below = given.stream()
+                    .filter(path -> path.startsWith(key + "."))
+                    .map(path -> path.substring(key.length() + 1))
+                    .toList();
+            if (!below.isEmpty() && rest.get(key) instanceof Map<?, ?> map && !map.isEmpty()) {
+                var inner = treeMinus(map, below);
+                rest.compute(key, (_, _) -> inner.isEmpty() ? null : inner);
+            }
+        }
+        return Collections.unmodifiableMap(rest);
     }
 
     /** A copy without the entries of these names, in the same order. */

@@ -49,23 +49,9 @@ class SettingsTest {
             "Builder.bringBack", // outForRepair
             "Addons.add", // install
             "Addons.replace", // install
-            "Chart.mergeValues", // values
-            "ContainerdSettings.mergeRuntimes", // runtimes
             "OperatingSystem.file", // files
-            "OperatingSystem.mergeHosts", // hosts
-            "OperatingSystem.mergeSysctl", // sysctl
-            "Etcd.mergeExtraArgs", // extraArgs
-            "Kubeadm.mergeExtraArgs", // extraArgs
-            "Kubeadm.mergeKubelet", // kubelet
-            "Kubeadm.mergeKubeProxy", // kubeProxy
-            "Kubeadm.mergePatches", // patches
             "ConfigFile.asPublic", // public
             "ConfigFile.mastersOnly", // a key of each file in a map
-            "Dns.mergeLimits", // limits
-            "Dns.mergeRequests", // requests
-            "Pool.mergeKubelet", // kubelet
-            "Pool.mergeKubeletArgs", // kubeletArgs
-            "Pool.mergeLabels", // labels
             "SshLogin.forHost", // ssh of a host
             "Maintenance.noSnapshots", // snapshots: none
             "Dns.zone", // zones

@@ -69,23 +69,21 @@ class InjectionTest {
                     + " Builder.masters, Builder.masters address, Builder.masters name, Builder.outForRepair, Builder.serviceSubnet, Builder.workers,"
                     + " Builder.workers address, Builder.workers name, CloudProvider.controller, CloudProvider.providerId, Cluster.name, Cni.backend, Cni.bridge, Cni.calico, Cni.chart, Cni.cilium, Cni.flannel,"
                     + " Cni.image, Cni.install, Cni.manifest, Cni.none, Cni.pluginImage, Cni.podSubnet, Cni.policyImage,"
-                    + " ContainerdSettings.defaultRuntime, ContainerdSettings.mergeRuntimes key, ContainerdSettings.mergeRuntimes value, ContainerdSettings.root, ContainerdSettings.runtimes key, ContainerdSettings.runtimes value,"
-                    + " Dns.limits key, Dns.limits value, Dns.mergeLimits key, Dns.mergeLimits value, Dns.mergeRequests key, Dns.mergeRequests value, Dns.requests key, Dns.requests value, Dns.upstream, Dns.zone,"
+                    + " ContainerdSettings.defaultRuntime, ContainerdSettings.root, ContainerdSettings.runtimes key, ContainerdSettings.runtimes value,"
+                    + " Dns.limits key, Dns.limits value, Dns.requests key, Dns.requests value, Dns.upstream, Dns.zone,"
                     + " DualStack.address, DualStack.of, DualStack.podSubnet, DualStack.serviceSubnet, Endpoint.existing, Endpoint.vip, Etcd.dataDir, Etcd.external, Etcd.extraArgs key,"
-                    + " Etcd.extraArgs value, Etcd.image, Etcd.members, Etcd.members address, Etcd.members name, Etcd.mergeExtraArgs key, Etcd.mergeExtraArgs value,"
+                    + " Etcd.extraArgs value, Etcd.image, Etcd.members, Etcd.members address, Etcd.members name,"
                     + " ExistingEtcd.caFile, ExistingEtcd.certFile, ExistingEtcd.credentials, ExistingEtcd.endpoints, ExistingEtcd.keyFile,"
                     + " Hardening.exempt, Hardening.podSecurity, Images.login, Images.mirror, Images.repository, Kubeadm.admissionConfig, Kubeadm.auditPolicy, Kubeadm.authenticationConfig, Kubeadm.certSans, Kubeadm.certificatesDir, Kubeadm.extraArgs key, Kubeadm.extraArgs value,"
                     + " Kubeadm.file, Kubeadm.ignorePreflight, Kubeadm.kubeProxy key, Kubeadm.kubeProxy value, Kubeadm.kubectlUsers, Kubeadm.kubelet key,"
-                    + " Kubeadm.kubelet value, Kubeadm.mergeExtraArgs key, Kubeadm.mergeExtraArgs value, Kubeadm.mergeKubeProxy key, Kubeadm.mergeKubeProxy value, Kubeadm.mergeKubelet key, Kubeadm.mergeKubelet value,"
-                    + " Kubeadm.mergePatches key, Kubeadm.mergePatches value, Kubeadm.patches key, Kubeadm.patches value, Kubeadm.schedulerConfig, Nginx.image,"
+                    + " Kubeadm.kubelet value,"
+                    + " Kubeadm.patches key, Kubeadm.patches value, Kubeadm.schedulerConfig, Nginx.image,"
                     + " Oidc.ca, Oidc.clientId, Oidc.groupsClaim, Oidc.groupsPrefix, Oidc.issuer, Oidc.usernameClaim, Oidc.usernamePrefix,"
                     + " OperatingSystem.debianPackages, OperatingSystem.file, OperatingSystem.hosts key, OperatingSystem.hosts value,"
-                    + " OperatingSystem.mergeHosts key, OperatingSystem.mergeHosts value, OperatingSystem.mergeSysctl key, OperatingSystem.mergeSysctl value,"
                     + " OperatingSystem.modules, OperatingSystem.packages, OperatingSystem.ports, OperatingSystem.repository, OperatingSystem.rhelPackages, OperatingSystem.services, OperatingSystem.sysctl key, OperatingSystem.sysctl value,"
                     + " Pki.clusterCa, Pki.etcdCa, Pki.frontProxyCa,"
                     + " Pool.hosts, Pool.hosts address, Pool.hosts name, Pool.kubelet key, Pool.kubelet value, Pool.kubeletArgs key, Pool.kubeletArgs value,"
                     + " Pool.labels key, Pool.labels value, Pool.maxUnavailable,"
-                    + " Pool.mergeKubelet key, Pool.mergeKubelet value, Pool.mergeKubeletArgs key, Pool.mergeKubeletArgs value, Pool.mergeLabels key, Pool.mergeLabels value,"
                     + " Pool.named, Pool.taints, SnapshotTimer.folder, Vip.on]";
 
     /** Settings that take no text of these, hostile or harmless, or whose text goes into no file and no command, and why. */
@@ -108,8 +106,6 @@ class InjectionTest {
             Map.entry("Kubeadm.schedulerConfig", "the same"),
             Map.entry("Kubeadm.patches value", "the same"),
             Map.entry("Kubeadm.patches key", "it is refused unless kubeadm reads it: FilesDefinitionTest"),
-            Map.entry("Kubeadm.mergePatches key", "the same as for patches"),
-            Map.entry("Kubeadm.mergePatches value", "the same as for patches"),
             Map.entry("Oidc.ca", "certificates, which are a file of their own"),
             Map.entry("Kubeadm.kubectlUsers", "the name of a user whom the host is asked for: KubectlUsersTest"),
             Map.entry(
@@ -124,9 +120,7 @@ class InjectionTest {
             Map.entry("OperatingSystem.services", "the name of a unit that the host is asked for: SystemNamesTest"),
             Map.entry(
                     "OperatingSystem.sysctl value", "it needs the name of a kernel setting beside it: SystemNamesTest"),
-            Map.entry("OperatingSystem.mergeSysctl value", "the same"),
             Map.entry("OperatingSystem.hosts key", "it needs an address beside it: NodeSettingsImportedTest"),
-            Map.entry("OperatingSystem.mergeHosts key", "the same"),
             Map.entry("Addons.keep", "it is only compared with the names of add-ons"),
             Map.entry("Addons.purge", "it is only compared with the names of add-ons"),
             Map.entry("Pki.etcdCa", "the same"),
@@ -137,16 +131,10 @@ class InjectionTest {
             Map.entry("Dns.limits value", "only the API gets it, and it is checked as an amount: DnsDefinitionTest"),
             Map.entry("Dns.requests key", "the same as for limits"),
             Map.entry("Dns.requests value", "the same as for limits"),
-            Map.entry("Dns.mergeLimits key", "the same as for limits"),
-            Map.entry("Dns.mergeLimits value", "the same as for limits"),
-            Map.entry("Dns.mergeRequests key", "the same as for limits"),
-            Map.entry("Dns.mergeRequests value", "the same as for limits"),
             Map.entry("Dns.upstream", "only the API gets it, and it is checked as an address: DnsDefinitionTest"),
             Map.entry("Dns.zone", "a name and an address, which one text is not: DnsDefinitionTest"),
             Map.entry("Pool.labels key", "only the API gets it, and it is checked as a label"),
             Map.entry("Pool.labels value", "only the API gets it, and it is checked as a label"),
-            Map.entry("Pool.mergeLabels key", "the same"),
-            Map.entry("Pool.mergeLabels value", "the same"),
             Map.entry("Pool.maxUnavailable", "a number or a share, for the order of work"),
             Map.entry("Pool.named", "no file or command has the name of a pool"),
             Map.entry("Pool.taints", "it is checked and written in three parts: PoolTest"),

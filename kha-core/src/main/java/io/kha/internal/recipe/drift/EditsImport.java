@@ -20,7 +20,6 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.KubeadmSettings;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.SymptomCheck;
-import io.kha.internal.util.Given;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
 import io.kha.step.Fleet;
@@ -175,7 +174,7 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
         return FoundNodes.ifValid(cluster, c -> {
             settings.forEach(kept -> merge(kept, c));
             if (!etcd.isEmpty()) {
-                c.etcd(cluster.etcd().mergeExtraArgs(etcd));
+                c.etcd(cluster.etcd().extraArgs(etcd));
             }
         });
     }
@@ -189,7 +188,7 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
             var key = OwnAddresses.key(component);
             var flags = KubeadmSettings.arguments(kubeadm.path("extraArgs").path(key));
             if (!flags.isEmpty()) {
-                cluster.kubeadm(k -> k.mergeExtraArgs(component, flags));
+                cluster.kubeadm(k -> k.extraArgs(component, flags));
             }
             for (var volume : kubeadm.path("extraVolumes").path(key)) {
                 var path = asText(volume.path("mountPath"));
@@ -208,11 +207,11 @@ public final class EditsImport extends NamedCheck implements SymptomCheck {
                 .forEach(name -> cluster.kubeadm(
                         k -> k.certSans(Lists.with(k.certSans(), asText(name)).toArray(String[]::new))));
         if (kubeadm.has("patches")) {
-            cluster.kubeadm(k -> k.mergePatches(KubeadmSettings.arguments(kubeadm.path("patches"))));
+            cluster.kubeadm(k -> k.patches(KubeadmSettings.arguments(kubeadm.path("patches"))));
         }
         if (kubeadm.has("kubelet")) { // the file has the whole field
-            Documents.fields(kubeadm.path("kubelet").toString())
-                    .forEach((field, value) -> cluster.kubeadm(k -> k.kubelet(Given.plus(k.kubelet(), field, value))));
+            var fields = Documents.fields(kubeadm.path("kubelet").toString());
+            cluster.kubeadm(k -> k.withoutKubeletFields(fields.keySet()).kubelet(fields));
         }
     }
 }

@@ -237,9 +237,12 @@ record OwnFiles(Recipe recipe) implements Comparison {
                     .kubeadm(k -> {
                         for (var program : Kubeadm.Component.values()) {
                             var key = program.name().toLowerCase(Locale.ROOT).replace("_m", "M");
-                            k = k.extraArgs(program, KubeadmSettings.arguments(was.at("/kubeadm/extraArgs/" + key)));
+                            k = k.withoutExtraArgs(program, k.extraArgs(program).keySet())
+                                    .extraArgs(program, KubeadmSettings.arguments(was.at("/kubeadm/extraArgs/" + key)));
                         }
-                        return k.kubelet(Documents.fields(
+                        return k.withoutKubeletFields(k.kubelet().keySet())
+                                .withoutKubeProxyFields(k.kubeProxy().keySet())
+                                .kubelet(Documents.fields(
                                         was.at("/kubeadm/kubelet").toString()))
                                 .kubeProxy(Documents.fields(
                                         was.at("/kubeadm/kubeProxy").toString()));

@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -184,8 +183,7 @@ public record RotationNote(Set<Rotation.Key> keys, Rotation stage, boolean done)
                 || !master.file(RotationNote.SIGNER).exists()) {
             return cluster;
         }
-        var flags = new TreeMap<>(cluster.kubeadm().extraArgs(Kubeadm.Component.CONTROLLER_MANAGER));
-        flags.put("cluster-signing-cert-file", RotationNote.SIGNER);
+        var flags = Map.of("cluster-signing-cert-file", RotationNote.SIGNER);
         return cluster.with(c -> c.kubeadm(k -> k.extraArgs(Kubeadm.Component.CONTROLLER_MANAGER, flags)));
     }
 }
