@@ -6,6 +6,7 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -49,26 +50,37 @@ final class ProblemsText {
         var errors = Diagnostics.errors(plan.diagnostics()).stream()
                 .sorted(Comparator.comparing(it -> !it.code().equals(ErrorCode.ETCD_QUORUM)))
                 .toList();
-        return errors.stream().map(it -> withoutRepeatedHelp(it, errors)).toList();
+        return errors.stream().map(it -> withoutRepeatedRemedy(it, errors)).toList();
     }
 
-    /** Without a quorum, errors of several kinds have the same long way back. */
-    private static Diagnostic withoutRepeatedHelp(Diagnostic error, List<Diagnostic> all) {
+    /** Refers to an earlier error in place of a long remedy whose actions that error has too, as after a lost quorum. */
+    private static Diagnostic withoutRepeatedRemedy(Diagnostic error, List<Diagnostic> all) {
+        var actions = actions(error);
         boolean isLong = error.remedies().stream().anyMatch(fix -> fix.lines().size() > 2);
+        // Manual actions are all equal, whatever work they stand for.
+        if (!isLong || actions.stream().allMatch(it -> it.kind().equals(Fix.Action.MANUAL))) {
+            return error;
+        }
         return all.stream()
-                .takeWhile(it -> isLong && !it.code().equals(error.code()))
-                .filter(it -> it.remedy().contains(error.remedy()))
+                .takeWhile(it -> !it.code().equals(error.code()))
+                .filter(it -> Collections.indexOfSubList(actions(it), actions) >= 0)
                 .findFirst()
                 .map(first -> "see " + ProblemLayout.label(first) + " above")
                 .map(see -> error.withRemedies(see, List.of(Fix.of(see, List.of()))))
                 .orElse(error);
     }
 
+    private static List<Fix.Action> actions(Diagnostic problem) {
+        return problem.remedies().stream()
+                .flatMap(fix -> fix.actions().stream())
+                .toList();
+    }
+
     /** The root causes, with the number of steps that cannot be decided because of them. */
     static String causes(Plan plan) {
         long open = plan.steps().stream().filter(PlannedStep::open).count();
         var causes = plan.diagnostics().stream()
-                .filter(it -> isCause(it))
+                .filter(ProblemsText::isCause)
                 .map(cause -> ProblemLayout.block("cause", "", ProblemLayout.what(List.of(cause)), cause.remedies()))
                 .collect(Collectors.joining());
         return causes.isEmpty() || open == 0 || !plan.errors().isEmpty()
@@ -109,8 +121,7 @@ final class ProblemsText {
     /** The other warnings, by harm. */
     static String warnings(Plan plan) {
         var warnings = plan.diagnostics().stream()
-                .filter(it -> it.severity() == Diagnostic.Severity.WARNING)
-                .filter(it -> !isCause(it) && !isEffect(it, plan) && !repeatsDisk(it, plan))
+                .filter(it -> !it.isError() && !isCause(it) && !isEffect(it, plan) && !repeatsDisk(it, plan))
                 .map(it -> it.at("", 0, 0)) // its place already has the line
                 .distinct()
                 .sorted(Comparator.comparingInt(
@@ -132,12 +143,11 @@ final class ProblemsText {
 
     /** A bad disk is shown once: as an error, else with the work that waits for it, else as a warning. */
     private static boolean repeatsDisk(Diagnostic warning, Plan plan) {
-        return warning.remedies().stream().flatMap(it -> it.actions().stream()).anyMatch(Remedy.REPAIR_DISK::is)
+        return actions(warning).stream().anyMatch(Remedy.REPAIR_DISK::is)
                 && plan.diagnostics().stream()
-                        .filter(it -> !it.code().equals(warning.code())
-                                && it.remedies().equals(warning.remedies()))
-                        .anyMatch(it -> it.severity() == Diagnostic.Severity.ERROR
-                                || it.code().equals(ErrorCode.POSTPONED));
+                        .filter(it ->
+                                !it.code().equals(warning.code()) && actions(it).equals(actions(warning)))
+                        .anyMatch(it -> it.isError() || it.code().equals(ErrorCode.POSTPONED));
     }
 
     /** Warnings with one remedy, as for each workload of a drain, share a block if they share their place. */

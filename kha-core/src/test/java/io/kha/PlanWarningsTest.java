@@ -1,12 +1,15 @@
 package io.kha;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.fixtures.Plans;
 import io.kha.internal.document.PlanInternals;
+import io.kha.internal.model.RootCauses;
 import io.kha.internal.remedy.Remedy;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 class PlanWarningsTest {
@@ -54,6 +57,28 @@ class PlanWarningsTest {
         var read = Plan.read(CLUSTER, refused.toJson());
         assertEquals(refused.problems(), read.problems());
         assertTrue(read.summary().contains("old\n  by a day\n  help: run\n          kha renew\n"), read::summary);
+    }
+
+    @Test
+    void aHostNamedCauseIsNoRootCause() {
+        var warned = plan.plus(List.of(
+                Diagnostic.warning("cause", "old", "renew"),
+                Diagnostic.warning(RootCauses.IN_PLAN, "m1 is off", "start it")));
+        assertTrue(warned.summary().contains("warning: old\n  --> cause\n"), warned::summary);
+        assertTrue(warned.summary().contains("\ncause: m1 is off\n"), warned::summary);
+    }
+
+    @Test
+    void aLongRemedyIsKnownByItsActions_notByItsWords() {
+        var renew = Remedy.RENEW.run().fixes(Wording.COMMAND).getFirst().actions();
+        BiFunction<ErrorCode, List<Fix.Action>, Diagnostic> error = (code, actions) -> Diagnostic.error("", "bad", "")
+                .withCode(code)
+                .withRemedies(code.id(), List.of(Fix.of(code.id(), actions).withLines(List.of("a", "b", "c"))));
+        var alike = plan.plus(List.of(error.apply(ErrorCode.DRIFT, renew), error.apply(ErrorCode.NOT_BUILT, renew)));
+        assertTrue(alike.summary().contains("help: see error[drift] above"), alike::summary);
+        var manual = plan.plus(
+                List.of(error.apply(ErrorCode.DRIFT, List.of()), error.apply(ErrorCode.NOT_BUILT, List.of())));
+        assertFalse(manual.summary().contains("above"), manual::summary);
     }
 
     @Test

@@ -163,11 +163,13 @@ final class Facts {
         of(host).trouble = redactor.masked(trouble);
     }
 
-    /** The {@link #silence} with its details, unless masking has changed it. */
+    /** The {@link #silence}, with the details of its cause unless that is about another host, as it may be for the API. */
     Diagnostic whySilent(Host host) {
         var it = trouble(host).diagnostics().getFirst();
         var plain = Diagnostic.error(host.name(), String.valueOf(silence(host)), "");
-        return it.what().equals(silence(host)) ? plain.withText(it.what(), it.headline(), it.details()) : plain;
+        return it.where().equals(host.name()) && !it.details().isEmpty()
+                ? plain.withText(it.what(), it.headline(), it.details())
+                : plain;
     }
 
     /** The {@link #silence} as an exception. */

@@ -20,8 +20,8 @@ import java.util.stream.IntStream;
 
 /** The findings of a report as people read them: root causes first, consequences counted, and equal ones once. Immutable. */
 public final class RootCauses {
-    /** The place of a plan's warning that names a root cause. */
-    public static final String IN_PLAN = "cause";
+    /** The place of a plan's warning that names a root cause. It has a space, so it is no host's name. */
+    public static final String IN_PLAN = "root cause";
 
     private static final int SHORT = 150;
     private static final int LOGGED = 95;

@@ -80,6 +80,7 @@ public final class RemovedHosts {
         fleet.answering(cluster.masters())
                 .forEach(master -> dropped.addAll(HostNames.dropped(fleet.seen(master), cluster)));
         var names = new ArrayList<String>();
+        var shown = new ArrayList<String>();
         var joined = new ArrayList<String>();
         for (var node : ApiLists.items(fleet, ApiLists.NODES)) {
             var name = ApiLists.name(node);
@@ -87,25 +88,22 @@ public final class RemovedHosts {
             if (hosts.contains(name) || addresses.stream().anyMatch(hosts::contains)) {
                 continue;
             }
-            if (ApiLists.isMaster(node)) {
-                names.add(name + " (control plane)");
-            } else if (addresses.stream().anyMatch(dropped::contains)) {
+            if (ApiLists.isMaster(node) || addresses.stream().anyMatch(dropped::contains)) {
                 names.add(name);
+                shown.add(ApiLists.isMaster(node) ? name + " (control plane)" : name);
             } else {
                 joined.add(name);
             }
         }
         var warnings = new ArrayList<Diagnostic>();
         if (!names.isEmpty()) {
-            var bare = names.stream()
-                    .map(name -> name.replace(" (control plane)", ""))
-                    .toList();
+
             warnings.add(Reported.warning(
                     fleet,
                     cluster.name(),
-                    "these nodes are in the cluster but not in the definition: " + String.join(", ", names)
+                    "these nodes are in the cluster but not in the definition: " + String.join(", ", shown)
                             + (cluster.network().kind() == Cni.Kind.BRIDGE ? "; no route leads to their pods" : ""),
-                    wayOut(cluster, bare, ApiLists.withAddresses(fleet, bare))));
+                    wayOut(cluster, names, ApiLists.withAddresses(fleet, names))));
         }
         if (!joined.isEmpty() && Pending.upgrade(fleet)) {
             warnings.add(
