@@ -4,12 +4,11 @@ import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.internal.nodes.RunningPods;
 import io.kha.internal.render.EtcdUser;
+import io.kha.internal.util.TextDigest;
 import io.kha.internal.util.YamlTrees;
 import io.kha.testing.Daemon;
 import io.kha.testing.Launch;
 import io.kha.testing.SimulatedHost;
-import io.kha.transport.Digests;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -39,7 +38,7 @@ public final class StaticPods {
 
     /** The hash that names a pod. It stays when the manifest changes, because the API here never lags behind a kubelet. */
     public static String hash(String pod, String node) {
-        return Digests.sha256((pod + node).getBytes(StandardCharsets.UTF_8)).substring(0, 32);
+        return TextDigest.of(pod + node).substring(0, 32);
     }
 
     /** The programs of the control plane that run, each with its pod's folder. */

@@ -17,7 +17,6 @@ import io.kha.testing.Program;
 import io.kha.testing.SimulatedHost;
 import io.kha.transport.CommandAnswer;
 import java.util.List;
-import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code kubeadm join} over a discovery file, as a worker or, where the certificates are there, with a control plane. */
@@ -130,7 +129,7 @@ public final class KubeadmJoin implements Program {
 
     /** Whether the cluster has a Ready node with the host's name. */
     public static boolean isTaken(SimulatedHost host, ApiServer api) {
-        var there = api.etcd().objects.get(new ApiPath("v1", "", "nodes", host.name(), "", Map.of()));
+        var there = api.etcd().objects.get(new ApiPath("v1", "", "nodes", host.name()));
         return there != null && Selectors.has(there, "Ready");
     }
 

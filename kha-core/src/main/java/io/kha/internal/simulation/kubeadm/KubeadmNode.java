@@ -156,7 +156,7 @@ public record KubeadmNode(SimulatedHost host, String verb, ObjectNode cluster) {
 
     /** Keeps the taints that the node has. An empty list in the registration asks for no further one. */
     void markControlPlane(ApiServer api, JsonNode registration) {
-        var path = new ApiPath("v1", "", "nodes", host.name(), "", Map.of());
+        var path = new ApiPath("v1", "", "nodes", host.name());
         var there = api.etcd().objects.get(path);
         var node = there == null ? Json.object() : there.deepCopy();
         int minor = KubernetesPrograms.minor(asText(cluster.path("kubernetesVersion")));

@@ -80,14 +80,10 @@ public record KubeadmUpgrade(SimulatedHost host) {
     }
 
     public void forget(String line) {
-        var objects = ApiServers.objects(host);
-        var old = objects.get(KUBELETS);
-        if (old != null) {
-            var map = old.deepCopy();
-            map.withObject("/data")
-                    .put("kubelet", asText(old.at("/data/kubelet")).replaceAll("(?m)^" + line + "\n", ""));
-            objects.put(KUBELETS, map);
-        }
+        ApiServers.objects(host).edit(KUBELETS, map -> {
+            var text = asText(map.at("/data/kubelet"));
+            map.withObject("/data").put("kubelet", text.replaceAll("(?m)^" + line + "\n", ""));
+        });
     }
 
     public void storeValidity(String period) {
@@ -110,15 +106,12 @@ public record KubeadmUpgrade(SimulatedHost host) {
     }
 
     private void configure(Consumer<ObjectNode> change) {
-        var objects = ApiServers.objects(host);
         var path = ApiPath.of("/api/v1/namespaces/kube-system/configmaps/kubeadm-config");
-        var old = objects.get(path);
-        if (old != null) {
-            var cluster = Json.read(asText(old.at("/data/ClusterConfiguration")));
+        ApiServers.objects(host).edit(path, map -> {
+            var cluster = Json.read(asText(map.at("/data/ClusterConfiguration")));
             change.accept(cluster);
-            var map = old.deepCopy();
+
             map.withObject("/data").put("ClusterConfiguration", Json.yaml(cluster));
-            objects.put(path, map);
-        }
+        });
     }
 }

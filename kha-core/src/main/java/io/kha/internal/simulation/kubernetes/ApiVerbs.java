@@ -242,7 +242,7 @@ public record ApiVerbs(ApiObjects objects, String version) {
     }
 
     private static ApiPath namespace(ApiPath path) {
-        return new ApiPath("v1", "", "namespaces", path.namespace(), "", Map.of());
+        return new ApiPath("v1", "", "namespaces", path.namespace());
     }
 
     private static ApiAnswer absent(ApiPath path) {

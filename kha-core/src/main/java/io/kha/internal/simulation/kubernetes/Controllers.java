@@ -15,11 +15,10 @@ import io.kha.internal.simulation.objects.ApiKinds;
 import io.kha.internal.simulation.objects.ApiObjects;
 import io.kha.internal.simulation.objects.ApiPath;
 import io.kha.internal.simulation.objects.GarbageCollector;
+import io.kha.internal.util.TextDigest;
 import io.kha.testing.Launch;
 import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
-import io.kha.transport.Digests;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,7 +28,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ArrayNode;
-import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
@@ -123,7 +121,7 @@ public final class Controllers {
 
     private static ApiPath pod(String key) {
         int slash = key.indexOf('/');
-        return new ApiPath("v1", key.substring(0, slash), "pods", key.substring(slash + 1), "", Map.of());
+        return new ApiPath("v1", key.substring(0, slash), "pods", key.substring(slash + 1));
     }
 
     static String key(ObjectNode pod) {
@@ -211,7 +209,7 @@ public final class Controllers {
                 }
                 Kubelet.rotate(fleet.host(name));
             }
-            objects.put(new ApiPath("v1", "", "nodes", name, "", Map.of()), next);
+            objects.put(new ApiPath("v1", "", "nodes", name), next);
         }
     }
 
@@ -229,8 +227,7 @@ public final class Controllers {
     /** All fields that the official client requires. */
     private static ObjectNode nodeInfo(SimulatedHost host) {
         var version = "v" + KubernetesPrograms.version(host, "kubelet");
-        return JsonNodeFactory.instance
-                .objectNode()
+        return Json.object()
                 .put(
                         "architecture",
                         Stream.of(Architecture.values())
@@ -284,12 +281,7 @@ public final class Controllers {
 
     public static ApiPath path(String apiVersion, String resource, ObjectNode object) {
         return new ApiPath(
-                apiVersion,
-                asText(object.at("/metadata/namespace")),
-                resource,
-                asText(object.at("/metadata/name")),
-                "",
-                Map.of());
+                apiVersion, asText(object.at("/metadata/namespace")), resource, asText(object.at("/metadata/name")));
     }
 
     private static List<String> names(List<ObjectNode> list) {
@@ -297,7 +289,7 @@ public final class Controllers {
     }
 
     static String digest(String text, int length) {
-        return Digests.sha256(text.getBytes(StandardCharsets.UTF_8)).substring(0, length);
+        return TextDigest.of(text).substring(0, length);
     }
 
     /** Puts a pod on a node. */

@@ -258,7 +258,7 @@ public final class Kubelet implements Daemon {
 
     /** Makes the node appear, unless it is there. */
     public static void register(SimulatedHost host, ApiObjects objects) {
-        var path = new ApiPath("v1", "", "nodes", host.name(), "", Map.of());
+        var path = new ApiPath("v1", "", "nodes", host.name());
         if (objects.get(path) == null) {
             var values = Map.of("name", host.name(), "address", host.address());
             objects.put(

@@ -11,7 +11,6 @@ import io.kha.testing.SimulatedFleet;
 import io.kha.testing.SimulatedHost;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Map;
 
 /** The leases that processes of a cluster hold and renew. Called with the fleet's lock held. */
 record Leases(SimulatedFleet fleet, ApiObjects objects) {
@@ -19,7 +18,7 @@ record Leases(SimulatedFleet fleet, ApiObjects objects) {
 
     /** A kubelet says that it lives. */
     void beat(String node) {
-        hold(new ApiPath(GROUP, "kube-node-lease", "leases", node, "", Map.of()), node, 40, "", 0);
+        hold(new ApiPath(GROUP, "kube-node-lease", "leases", node), node, 40, "", 0);
     }
 
     /** Makes a running process the leader for as long as it runs; false when none runs. */
@@ -36,7 +35,7 @@ record Leases(SimulatedFleet fleet, ApiObjects objects) {
         if (running.isEmpty()) {
             return false;
         }
-        var path = new ApiPath(GROUP, "kube-system", "leases", component, "", Map.of());
+        var path = new ApiPath(GROUP, "kube-system", "leases", component);
         var old = objects.get(path);
         var holder = old == null ? "" : asText(old.at("/spec/holderIdentity"));
         var next = running.contains(holder) ? holder : running.getFirst();
@@ -81,7 +80,7 @@ record Leases(SimulatedFleet fleet, ApiObjects objects) {
                 .put("renewTime", now().toString());
         var endpoints = Json.object().put("apiVersion", "v1").put("kind", "Endpoints");
         endpoints.withObject("/metadata/annotations").put("control-plane.alpha.kubernetes.io/leader", said.toString());
-        objects.put(new ApiPath("v1", "kube-system", "endpoints", component, "", Map.of()), endpoints);
+        objects.put(new ApiPath("v1", "kube-system", "endpoints", component), endpoints);
     }
 
     private Instant now() {

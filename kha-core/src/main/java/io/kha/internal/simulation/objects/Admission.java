@@ -6,7 +6,6 @@ import io.kha.internal.recipe.workloads.Budgets;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -76,7 +75,6 @@ public record Admission(ApiObjects objects) {
     }
 
     private static ApiPath path(JsonNode service, String resource) {
-        return new ApiPath(
-                "v1", asText(service.path("namespace")), resource, asText(service.path("name")), "", Map.of());
+        return new ApiPath("v1", asText(service.path("namespace")), resource, asText(service.path("name")));
     }
 }

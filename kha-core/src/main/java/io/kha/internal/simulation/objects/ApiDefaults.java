@@ -7,7 +7,6 @@ import io.kha.internal.util.Lists;
 import io.kha.testing.SimulatedFleet;
 import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import tools.jackson.databind.node.ObjectNode;
 
 /** What the simulated API adds to objects: new kinds are established, and services of type NodePort get a port. */
@@ -61,6 +60,6 @@ public final class ApiDefaults {
     private static void put(ApiObjects objects, String version, String resource, ObjectNode object) {
         var metadata = object.path("metadata");
         var namespace = asText(metadata.path("namespace"));
-        objects.put(new ApiPath(version, namespace, resource, asText(metadata.path("name")), "", Map.of()), object);
+        objects.put(new ApiPath(version, namespace, resource, asText(metadata.path("name"))), object);
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -145,5 +146,15 @@ public final class ApiObjects {
     public List<ObjectNode> list(String resource, String namespace) {
         var prefix = namespace.isEmpty() ? resource + "|" : resource + "|" + namespace + "|";
         return List.copyOf(objects.subMap(prefix, prefix + Character.MAX_VALUE).values());
+    }
+
+    /** Replaces an object with a changed copy. Does nothing if there is no such object. */
+    public void edit(ApiPath path, Consumer<ObjectNode> change) {
+        var old = get(path);
+        if (old != null) {
+            var next = old.deepCopy();
+            change.accept(next);
+            put(path, next);
+        }
     }
 }

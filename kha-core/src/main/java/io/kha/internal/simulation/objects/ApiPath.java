@@ -18,6 +18,10 @@ import java.util.Map;
  */
 public record ApiPath(
         String apiVersion, String namespace, String resource, String name, String sub, Map<String, String> query) {
+    /** The path of one object, without a subresource or a query. */
+    public ApiPath(String apiVersion, String namespace, String resource, String name) {
+        this(apiVersion, namespace, resource, name, "", Map.of());
+    }
 
     public static ApiPath of(String path) {
         int question = path.indexOf('?');

@@ -4,7 +4,6 @@ import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.internal.util.Lists;
 import java.util.List;
-import java.util.Map;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -62,7 +61,6 @@ public record GarbageCollector(ApiObjects objects) {
 
     private static ApiPath path(String resource, JsonNode object) {
         var metadata = object.path("metadata");
-        return new ApiPath(
-                "v1", asText(metadata.path("namespace")), resource, asText(metadata.path("name")), "", Map.of());
+        return new ApiPath("v1", asText(metadata.path("namespace")), resource, asText(metadata.path("name")));
     }
 }

@@ -224,11 +224,10 @@ record ChangeScripts(SimulatedHost host) {
         if (host.file("/etc/kubernetes/admin.conf").exists()) {
             var objects = ApiServers.objects(host);
             var path = ApiPath.of("/api/v1/namespaces/kube-public/configmaps/cluster-info");
-            Optional.ofNullable(objects.get(path)).map(ObjectNode::deepCopy).ifPresent(info -> {
+            objects.edit(path, info -> {
                 var text = asText(info.at("/data/kubeconfig"));
                 info.withObject("/data")
                         .put("kubeconfig", text.replaceFirst("https://[^\\s\"]+", "https://" + hostPort));
-                objects.put(path, info);
             });
         }
     }

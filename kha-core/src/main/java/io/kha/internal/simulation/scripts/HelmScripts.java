@@ -111,19 +111,18 @@ final class HelmScripts {
         for (var argument : arguments.subList(give ? 2 : 1, arguments.size())) {
             var parts = argument.split("/", 4);
             var path = path(parts[1].replaceFirst("\\..*", ""), parts[0], parts[2]);
-            var object = objects.get(path);
             if (arguments.get(0).equals("delete")) {
                 objects.remove(path);
-            } else if (object != null) {
-                var kept = object.deepCopy();
-                marks.forEach(kept.withObject("/metadata/annotations")::put);
-                if (parts.length == 4) {
-                    kept.withObject("/metadata/annotations").put("io.kha/found", "true");
-                } else if (give) {
-                    kept.withObject("/metadata/annotations").remove("io.kha/digest");
-                    kept.withObject("/metadata/labels").put("app.kubernetes.io/managed-by", "Helm");
-                }
-                objects.put(path, kept);
+            } else {
+                objects.edit(path, kept -> {
+                    marks.forEach(kept.withObject("/metadata/annotations")::put);
+                    if (parts.length == 4) {
+                        kept.withObject("/metadata/annotations").put("io.kha/found", "true");
+                    } else if (give) {
+                        kept.withObject("/metadata/annotations").remove("io.kha/digest");
+                        kept.withObject("/metadata/labels").put("app.kubernetes.io/managed-by", "Helm");
+                    }
+                });
             }
         }
     }
@@ -311,7 +310,6 @@ final class HelmScripts {
     }
 
     private static ApiPath path(String kind, String namespace, String name) {
-        return new ApiPath(
-                "v1", ApiKinds.isOfNoNamespace(kind) ? "" : namespace, ApiKinds.plural(kind), name, "", Map.of());
+        return new ApiPath("v1", ApiKinds.isOfNoNamespace(kind) ? "" : namespace, ApiKinds.plural(kind), name);
     }
 }
