@@ -228,11 +228,6 @@ public final class Chart extends Addon {
         return values.tree();
     }
 
-    /** The file that the values were read from, or the first of several; empty if there is none. */
-    public String valuesSource() {
-        return valuesSources().stream().findFirst().orElse("");
-    }
-
     /** All files that the values were read from, in their order. */
     public List<String> valuesSources() {
         return values.sources();

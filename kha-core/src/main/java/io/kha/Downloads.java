@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -34,17 +33,12 @@ public final class Downloads extends Setting {
     }
 
     /** Sets a mirror that has a directory for each site: {@code MIRROR/dl.k8s.io/release/..}, {@code MIRROR/github.com/etcd-io/..}, {@code MIRROR/get.helm.sh/..}. */
-    public Downloads mirror(URI address) {
-        return mirror(Objects.requireNonNull(address, "mirror").toString());
-    }
-
-    /** The same as {@link #mirror(URI)}. */
     public Downloads mirror(String address) {
         return with(this, v -> v.mirror = Optional.of(Given.path("mirror", address)));
     }
 
     /**
-     * Sets the mirror of one site. It goes before {@link #mirror(URI)}.
+     * Sets the mirror of one site. It goes before {@link #mirror(String)}.
      *
      * @param site {@code dl.k8s.io}, {@code github.com}, {@code get.helm.sh} or {@code helm.cilium.io}
      * @param address what takes the place of {@code https://SITE}

@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.util.Ip;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 
 /** The address at which nodes and users reach the Kubernetes API. Immutable. Values are checked when a {@link Cluster} is built. */
 public sealed interface Endpoint permits Vip, NodeProxy, ExistingEndpoint {
@@ -15,16 +14,6 @@ public sealed interface Endpoint permits Vip, NodeProxy, ExistingEndpoint {
      */
     static Vip vip(String address) {
         return Vip.at(address);
-    }
-
-    /**
-     * Returns a virtual IP address that kha manages, with changed settings.
-     *
-     * @param address the address, with a prefix length ({@code 10.0.0.10/24}) or without
-     * @param change changes the default settings, for example {@code vip -> vip.port(6444)}
-     */
-    static Vip vip(String address, UnaryOperator<Vip> change) {
-        return Setting.changed("vip", vip(address), change);
     }
 
     /** Returns a proxy on every node, which kha manages. It needs no address that moves, so it works in clouds and routed networks. */

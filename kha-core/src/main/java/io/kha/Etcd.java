@@ -67,11 +67,6 @@ public final class Etcd extends Setting {
         return external().members(members);
     }
 
-    /** Returns the default settings with changes. */
-    public static Etcd external(UnaryOperator<Etcd> change) {
-        return changed("external", external(), change);
-    }
-
     /** Sets the hosts that run etcd members, by their addresses. The hosts can be masters, workers or separate hosts. */
     public Etcd members(String... members) {
         Objects.requireNonNull(members, "members");

@@ -118,21 +118,11 @@ public final class Maintenance extends Setting {
 
     /** Sets the gates that have to pass, in this order, before each node is drained. */
     public Maintenance beforeDrain(Gate... gates) {
-        return beforeDrain(List.of(gates));
-    }
-
-    /** The same for a list, which may be empty. */
-    public Maintenance beforeDrain(List<Gate> gates) {
         return with(this, v -> v.beforeDrain = Given.list("beforeDrain", gates));
     }
 
     /** Sets the gates that have to pass, in this order, when a drained node is Ready and uncordoned. Until then it counts as unavailable. */
     public Maintenance afterReturn(Gate... gates) {
-        return afterReturn(List.of(gates));
-    }
-
-    /** The same for a list, which may be empty. */
-    public Maintenance afterReturn(List<Gate> gates) {
         return with(this, v -> v.afterReturn = Given.list("afterReturn", gates));
     }
 

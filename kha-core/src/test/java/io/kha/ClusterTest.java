@@ -72,8 +72,8 @@ class ClusterTest {
             c.kubernetes("v1.36.2");
             c.masters("192.168.60.71", "192.168.60.72", "192.168.60.73");
             c.workers(Hosts.range("192.168.60.81", 8));
-            c.etcd(Etcd.external(e -> e));
-            c.endpoint(Endpoint.vip("192.168.60.80", v -> v.on("eth0").port(8443)));
+            c.etcd(Etcd.external());
+            c.endpoint(Endpoint.vip("192.168.60.80").on("eth0").port(8443));
             c.network(Cni.flannel("10.244.0.0/16"));
             c.programs(Programs.present());
         });

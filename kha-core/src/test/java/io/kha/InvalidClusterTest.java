@@ -144,8 +144,7 @@ class InvalidClusterTest {
                         c -> c.workers(Host.of("w1", "10.0.0.4"), Host.of("w1", "10.0.0.5")),
                         "workers[1]: w1 is also the name of workers[0]"),
                 say(
-                        c -> c.etcd(
-                                Etcd.external(e -> e.members(Host.of("10.0.0.1").port(2222)))),
+                        c -> c.etcd(Etcd.external().members(Host.of("10.0.0.1").port(2222))),
                         "etcd.members[0]: 10.0.0.1 is also the address of masters[0]"),
 
                 // etcd.
@@ -153,38 +152,36 @@ class InvalidClusterTest {
                         c -> c.masters("10.0.0.1", "10.0.0.2"),
                         "masters: etcd with two members loses its quorum whenever one restarts"),
                 say(
-                        c -> c.etcd(Etcd.external(e -> e.dataDir("var/lib/etcd"))),
+                        c -> c.etcd(Etcd.external().dataDir("var/lib/etcd")),
                         "etcd.dataDir: \"var/lib/etcd\" is not an absolute path of letters, digits, ., _ and -"),
                 say(
-                        c -> c.etcd(Etcd.external(e -> e.dataDir("/"))),
+                        c -> c.etcd(Etcd.external().dataDir("/")),
                         "etcd.dataDir: \"/\" is not an absolute path of letters, digits, ., _ and -"),
                 say(
-                        c -> c.etcd(Etcd.external(e -> e.dataDir("/var/lib/../etcd"))),
+                        c -> c.etcd(Etcd.external().dataDir("/var/lib/../etcd")),
                         "etcd.dataDir: \"/var/lib/../etcd\" is not an absolute path of letters, digits, ., _ and -"),
+                say(c -> c.etcd(Etcd.external().dataDir("/var/lib")), "etcd.dataDir: /var/lib is used for other files"),
                 say(
-                        c -> c.etcd(Etcd.external(e -> e.dataDir("/var/lib"))),
-                        "etcd.dataDir: /var/lib is used for other files"),
-                say(
-                        c -> c.etcd(Etcd.external(e -> e.dataDir("/run/etcd"))),
+                        c -> c.etcd(Etcd.external().dataDir("/run/etcd")),
                         "etcd.dataDir: /run/etcd does not survive a reboot"),
                 say(
-                        c -> c.etcd(Etcd.external(e -> e.extraArgs(Map.of("--v", "1")))),
+                        c -> c.etcd(Etcd.external().extraArgs(Map.of("--v", "1"))),
                         "etcd.extraArgs: \"--v\" is not a flag name"),
                 say(
-                        c -> c.etcd(Etcd.external(e -> e.extraArgs(Map.of("data-dir", "/data/etcd")))),
+                        c -> c.etcd(Etcd.external().extraArgs(Map.of("data-dir", "/data/etcd"))),
                         "etcd.extraArgs: data-dir cannot be set here, because kha controls this flag"),
                 say(
-                        c -> c.etcd(Etcd.external(e -> e.image("quay.io/coreos/etcd"))),
+                        c -> c.etcd(Etcd.external().image("quay.io/coreos/etcd")),
                         "etcd.image: \"quay.io/coreos/etcd\" is not an image name with a tag",
                         "etcd.image: etcd runs as a systemd unit, which uses no image"),
                 say(
-                        c -> c.etcd(Etcd.external(e -> e.image("quay.io/coreos/etcd:v3.5.24"))),
+                        c -> c.etcd(Etcd.external().image("quay.io/coreos/etcd:v3.5.24")),
                         "etcd.image: etcd runs as a systemd unit, which uses no image"),
                 say(
                         c -> c.endpoint(Endpoint.vip("10.0.0.10").on("eth0").nginx(n -> n.image("nginx:1.29"))),
                         "endpoint.nginx.image: nginx runs from the distribution's package, which uses no image"),
                 say(
-                        c -> c.etcd(Etcd.external(e -> e.container())),
+                        c -> c.etcd(Etcd.external().container()),
                         "etcd: etcd in a container needs Docker, but the runtime is containerd"),
 
                 // Endpoint.
@@ -428,7 +425,7 @@ class InvalidClusterTest {
                 say(c -> c.masters("10.0.0.1"), "endpoint: a VIP has no second master to move to"),
                 say(c -> c.workers("127.0.0.1"), "workers[0]: 127.0.0.1 is a loopback address"),
                 say(
-                        c -> c.etcd(Etcd.external(e -> e.members(Hosts.range("10.0.0.31", 9)))),
+                        c -> c.etcd(Etcd.external().members(Hosts.range("10.0.0.31", 9))),
                         "etcd.members: 9 etcd members make each write slow"),
                 say(
                         c -> c.etcd(Etcd.external("10.0.0.31", "10.0.0.32", "10.0.0.33", "10.0.0.34")),
@@ -464,7 +461,9 @@ class InvalidClusterTest {
                 c -> c.endpoint(Endpoint.existing("10.0.0.99", 6443)),
                 c -> c.endpoint(Endpoint.vip("10.0.0.10/16").on("eth0.100").routerId(255)),
                 c -> c.kubernetes("1.37.0-rc.1"),
-                c -> c.kubernetes("1.15.12").programs(Programs.present()).etcd(Etcd.external(e -> e.container())),
+                c -> c.kubernetes("1.15.12")
+                        .programs(Programs.present())
+                        .etcd(Etcd.external().container()),
                 c -> c.images(i -> i.repository("registry.k8s.io")),
                 c -> c.images(i -> i.repository("localhost:5000/a/b__c")),
                 c -> c.network(

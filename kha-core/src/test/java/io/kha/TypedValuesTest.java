@@ -39,10 +39,10 @@ class TypedValuesTest {
     void aPathOrTheNameOfAnImageHasNoBlanksAroundNorASlashAtItsEnd() {
         var images = Images.pulled().repository("registry.example.org/k8s/ ");
         assertEquals("registry.example.org/k8s", images.repository().orElseThrow());
-        var etcd = Etcd.external(e -> e.dataDir("/mnt/etcd/\n").image(" r.example.org/etcd:v3.5.36"));
+        var etcd = Etcd.external().dataDir("/mnt/etcd/\n").image(" r.example.org/etcd:v3.5.36");
         assertEquals("/mnt/etcd", etcd.dataDir());
         assertEquals("r.example.org/etcd:v3.5.36", etcd.image().orElseThrow());
-        assertEquals("/", Etcd.external(e -> e.dataDir("/")).dataDir(), "refused as what it is");
+        assertEquals("/", Etcd.external().dataDir("/").dataDir(), "refused as what it is");
     }
 
     @Test

@@ -56,7 +56,7 @@ class FullDatabaseTest {
                 case "container" -> c.kubernetes("1.20.2");
                 case "stacked" -> c.etcd(Etcd.stacked());
                 case "stacked, v1beta3" -> c.etcd(Etcd.stacked()).kubernetes("1.30.9");
-                case "apart" -> c.etcd(Etcd.external(e -> e.members("10.0.0.21", "10.0.0.22", "10.0.0.23")));
+                case "apart" -> c.etcd(Etcd.external().members("10.0.0.21", "10.0.0.22", "10.0.0.23"));
                 case "binaries" -> c.programs(Programs.folder(programs())).binaries(Binaries.units());
                 case "single" -> c.masters("10.0.0.1");
                 default -> {}

@@ -35,7 +35,7 @@ class StoppedDockerTest {
         var cluster = Site.cluster(1, "h1", "").with(c -> c.kubernetes("1.20.2").runtime(ContainerRuntime.docker()));
         site.apply(cluster);
         site.fleet.host("h1").stop("docker.service");
-        var asUnit = cluster.with(c -> c.etcd(Etcd.external(Etcd::unit)));
+        var asUnit = cluster.with(c -> c.etcd(Etcd.external().unit()));
 
         for (var plan : List.of(site.plan(cluster), site.plan(asUnit), site.with(kha -> kha.planReset(cluster)))) {
             var errors = plan.errors().toString();

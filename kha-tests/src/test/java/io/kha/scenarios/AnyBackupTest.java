@@ -246,7 +246,7 @@ class AnyBackupTest {
 
     @Test
     void aRollBackWithoutAQuorumWarnsIfNoMasterHasTheData() {
-        define(c -> c.masters(hosts("m1")).etcd(Etcd.external(e -> e.members(hosts("m5")))));
+        define(c -> c.masters(hosts("m1")).etcd(Etcd.external().members(hosts("m5"))));
         build();
         var backup = backUp();
         apply(c -> c.kubernetes(NEW));
@@ -387,7 +387,7 @@ class AnyBackupTest {
     @Test
     void anExternalEtcdGoesBackByAMinorVersion() {
         define(c -> c.masters(hosts("m1"))
-                .etcd(Etcd.external(e -> e.members(hosts("m5"))))
+                .etcd(Etcd.external().members(hosts("m5")))
                 .downloads(d -> d.version("etcd", "3.5.36")));
         var then = cluster;
         build();
@@ -400,7 +400,7 @@ class AnyBackupTest {
 
     @Test
     void aRollBackIsGivenUpAfterAWorkersFailedWipe_butNotWithTheOldVersionOnWipedMasters() {
-        define(c -> c.masters(hosts("m1")).etcd(Etcd.external(e -> e.members(hosts("m5")))));
+        define(c -> c.masters(hosts("m1")).etcd(Etcd.external().members(hosts("m5"))));
         var then = cluster;
         build();
         var backup = backUp();
@@ -571,11 +571,11 @@ class AnyBackupTest {
                 .network(Cni.bridge("10.244.0.0/16"))
                 .endpoint(Endpoint.vip("10.0.0.80"))
                 .runtime(ContainerRuntime.docker())
-                .etcd(Etcd.external(e -> e.members(hosts("m2 m3 m4")))));
+                .etcd(Etcd.external().members(hosts("m2 m3 m4"))));
         build();
         var backup = backUp();
         fleet.host("m4").stop("docker.service");
-        define(c -> c.etcd(Etcd.external(e -> e.members(hosts("m2 m3 m5")))).leaving(hosts("m4")));
+        define(c -> c.etcd(Etcd.external().members(hosts("m2 m3 m5"))).leaving(hosts("m4")));
         says(kha.planRestore(cluster, backup).errors(), "m4: Docker does not run");
     }
 

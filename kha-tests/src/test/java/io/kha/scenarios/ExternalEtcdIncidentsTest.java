@@ -167,8 +167,8 @@ class ExternalEtcdIncidentsTest {
 
     @Test
     void aSurvivingDedicatedMemberIsNotReset() {
-        var dedicated = CLUSTER.with(c ->
-                c.masters(HOSTS.subList(0, 1)).etcd(Etcd.external(e -> e.members(HOSTS.subList(0, 3)))));
+        var dedicated = CLUSTER.with(
+                c -> c.masters(HOSTS.subList(0, 1)).etcd(Etcd.external().members(HOSTS.subList(0, 3))));
         var hosts = Built.fleet(dedicated);
         Stream.of("h1", "h2").forEach(it -> hosts.crash(hosts.host(it)));
         try (var other = Built.kha(hosts)) {

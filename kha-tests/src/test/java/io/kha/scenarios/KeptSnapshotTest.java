@@ -91,8 +91,7 @@ class KeptSnapshotTest extends WithSnapshots {
         for (var name : List.of("etcd", "etcdctl")) {
             Files.writeString(folder.resolve(name), "#!/bin/sh\n");
         }
-        cluster = cluster.with(
-                c -> c.etcd(Etcd.external(e -> e.members("10.0.0.5").programs(folder))));
+        cluster = cluster.with(c -> c.etcd(Etcd.external().members("10.0.0.5").programs(folder)));
         build("units");
         Files.writeString(folder.resolve("etcd"), "#!/bin/sh\n# newer\n");
         fleet.forget();
@@ -112,8 +111,7 @@ class KeptSnapshotTest extends WithSnapshots {
         for (var name : List.of("etcd", "etcdctl")) {
             Files.writeString(folder.resolve(name), "#!/bin/sh\n# 3.5.36\n");
         }
-        cluster = cluster.with(
-                c -> c.etcd(Etcd.external(e -> e.members("10.0.0.5").programs(folder))));
+        cluster = cluster.with(c -> c.etcd(Etcd.external().members("10.0.0.5").programs(folder)));
         build("units");
         Files.writeString(folder.resolve("etcd"), "#!/bin/sh\n# 3.7.0\n");
         says("etcd 3.7.0 cannot use the data of etcd 3.5.36", kha.apply(kha.plan(cluster)));

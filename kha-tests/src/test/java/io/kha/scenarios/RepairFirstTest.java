@@ -404,12 +404,12 @@ class RepairFirstTest {
 
     @Test
     void anEditOfEtcdIsRefusedIfItWouldWaitForARemovalThatWaitsForIt() {
-        var external = OLD.with(
-                c -> c.masters(hosts("m1")).workers(List.of()).etcd(Etcd.external(e -> e.members(hosts("m1 m2 m3")))));
+        var external = OLD.with(c ->
+                c.masters(hosts("m1")).workers(List.of()).etcd(Etcd.external().members(hosts("m1 m2 m3"))));
         on(SimulatedFleet.of(List.of(hosts("m1 m2 m3 m4 w1"))));
         kha.apply(kha.plan(external)).orThrow();
         var moved = external.with(c -> c.workers(hosts("w1"))
-                .etcd(Etcd.external(e -> e.members(hosts("m1 m2 m4"))))
+                .etcd(Etcd.external().members(hosts("m1 m2 m4")))
                 .leaving(List.of(hosts("m3"))));
         var edited = moved.with(c -> c.etcd(moved.etcd().extraArgs(Map.of("snapshot-count", "5000"))));
         var wanted = edited.with(c -> c.kubernetes("1.37.2"));

@@ -125,14 +125,14 @@ final class MaintenanceSettings {
                     "Gates (your own checks) that must pass before each node is drained. Default: none.",
                     GATES,
                     m -> m.beforeDrain(),
-                    Maintenance::beforeDrain)
+                    (maintenance, gates) -> maintenance.beforeDrain(gates.toArray(Gate[]::new)))
             .key(
                     "afterReturn",
                     "[{command: mountpoint /data}]",
                     "Gates (your own checks) that must pass after a drained node is back in service. Default: none.",
                     GATES,
                     m -> m.afterReturn(),
-                    Maintenance::afterReturn)
+                    (maintenance, gates) -> maintenance.afterReturn(gates.toArray(Gate[]::new)))
             .optional(
                     "hostUpdate",
                     "2026-12",

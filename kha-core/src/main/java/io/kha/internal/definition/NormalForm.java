@@ -159,7 +159,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
             Optional.ofNullable(inventory.charts().get(chart.name()))
                     .filter(_ -> chart.path().isPresent())
                     .ifPresent(archive -> all.put("addons." + chart.name(), digest(archive.file())));
-            if (!chart.values().isEmpty() || !chart.valuesSource().isEmpty()) {
+            if (!chart.values().isEmpty() || !chart.valuesSources().isEmpty()) {
                 Object values = masked
                         ? ChartValues.masked(JSON.valueToTree(chart.values()), WITHHELD, _ -> false)
                         : chart.values();

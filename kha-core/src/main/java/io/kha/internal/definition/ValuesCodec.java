@@ -26,7 +26,7 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
     record Values(Map<String, Object> mapping, List<Path> files, Optional<String> text) {}
 
     static Optional<Values> of(Chart chart) {
-        if (!chart.valuesSource().isEmpty()) {
+        if (!chart.valuesSources().isEmpty()) {
             return Optional.of(new Values(
                     Map.of(), chart.valuesSources().stream().map(Path::of).toList(), Optional.empty()));
         }

@@ -143,7 +143,7 @@ public final class ChartValues {
     }
 
     public static boolean hidesInline(Chart chart) {
-        return chart.valuesSource().isEmpty() && !hidden(chart).isEmpty();
+        return chart.valuesSources().isEmpty() && !hidden(chart).isEmpty();
     }
 
     /** The values that are no mappings, or empty ones, by the paths of their keys. */

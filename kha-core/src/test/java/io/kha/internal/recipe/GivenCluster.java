@@ -86,10 +86,9 @@ final class GivenCluster {
                 c.endpoint(
                         text.equals("existing")
                                 ? Endpoint.existing("10.0.0.99", 6443)
-                                : Endpoint.vip(
-                                        "10.0.0.80",
-                                        v -> v.on("eth0")
-                                                .nginx(n -> text.equals("packaged") ? n.packaged() : n.container())));
+                                : Endpoint.vip("10.0.0.80")
+                                        .on("eth0")
+                                        .nginx(n -> text.equals("packaged") ? n.packaged() : n.container()));
             case "proxy" -> c.endpoint(Endpoint.nodeProxy().port(node.asInt()));
             case "vip" -> c.endpoint(Endpoint.vip(text).on("eth0"));
             case "vip-anywhere" -> c.endpoint(Endpoint.vip(text));

@@ -162,7 +162,7 @@ class ReleaseFileTest {
     @Test
     void mirrorsVersionsAndDigestsAreTheDefinitions() {
         var etcd = "github.com/etcd-io/etcd/releases/download/v3.5.33/etcd-v3.5.33-linux-arm64.tar.gz";
-        var cluster = PLAIN.with(c -> c.downloads(d -> d.mirror(URI.create("https://files.example.org/all/"))
+        var cluster = PLAIN.with(c -> c.downloads(d -> d.mirror("https://files.example.org/all/")
                 .site("dl.k8s.io", "https://k8s.example.org")
                 .version("etcd", "v3.5.33")
                 .digest("https://" + etcd, "sha256:" + "A".repeat(64))));

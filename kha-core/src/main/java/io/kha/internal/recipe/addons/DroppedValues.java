@@ -18,7 +18,7 @@ final class DroppedValues {
         if (before.isEmpty()) {
             return List.of();
         }
-        boolean emptied = !chart.valuesSource().isEmpty() && chart.values().isEmpty();
+        boolean emptied = !chart.valuesSources().isEmpty() && chart.values().isEmpty();
         var keys = emptied ? ChartValues.leaves(before.get().values()).keySet() : ChartState.secretKeys(before.get());
         var wanted = ChartValues.of(chart, now.cluster());
         var lost = keys.stream()
