@@ -47,6 +47,8 @@ module io.kha.core {
             io.kha.k8s,
             io.kha.ssh;
 
+    opens io.kha to
+            tools.jackson.databind;
     opens io.kha.internal.recipe.identity to
             tools.jackson.databind;
     opens io.kha.internal.step to

@@ -5,7 +5,6 @@ import io.kha.internal.bundle.BundleText;
 import io.kha.internal.bundle.Entry;
 import io.kha.internal.bundle.Index;
 import io.kha.internal.bundle.Wishes;
-import io.kha.internal.document.Forms;
 import io.kha.internal.operations.BundleRun;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.Libraries;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One file with the binaries, images, charts and manifests that a definition would download, for an air-gapped site. There, {@link
@@ -159,11 +157,6 @@ public final class Bundle implements JsonDocument {
     @Override
     public String toJson() {
         return index.json();
-    }
-
-    @Override
-    public Map<String, @Nullable Object> toMap() {
-        return Forms.parsed(toJson());
     }
 
     /** Returns its content, the packages and the warnings, for a person. */

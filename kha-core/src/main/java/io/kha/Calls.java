@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -187,7 +188,7 @@ final class Calls {
         var code = code(result);
         boolean stopped = result instanceof Outcome.Postponed || (code != null && STOPPED.contains(code));
         var word = code == null ? "done" : stopped ? "cancelled" : "failed";
-        return new Event.CallEnded(call, Duration.between(start, source.now()), word, code);
+        return new Event.CallEnded(call, Duration.between(start, source.now()), word, Optional.ofNullable(code));
     }
 
     private static @Nullable ErrorCode code(Object result) {

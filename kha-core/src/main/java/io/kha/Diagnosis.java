@@ -1,5 +1,6 @@
 package io.kha;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -13,6 +14,11 @@ import java.util.List;
 public record Diagnosis(Path file, Report report, List<String> missing) implements JsonDocument {
     public Diagnosis {
         missing = List.copyOf(missing);
+    }
+
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    private List<Report.Finding> findings() {
+        return report.briefFindings();
     }
 
     /** Returns the archive's path, what it lacks, and the findings. */

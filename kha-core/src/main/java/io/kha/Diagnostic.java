@@ -1,7 +1,9 @@
 package io.kha;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
-import io.kha.internal.document.Stored;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.transport.CommandAnswer;
@@ -14,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One problem: a mistake in a definition, a plan's error or warning, a check's finding, or the failure of a step. Programs act on its
@@ -50,11 +53,11 @@ public record Diagnostic(
         List<String> details,
         List<String> hosts,
         List<Fix> remedies,
-        String check,
-        String step,
-        String operation,
-        int exit,
-        String output)
+        @OptionalKey String check,
+        @JsonIgnore String step,
+        @JsonIgnore String operation,
+        @JsonIgnore int exit,
+        @JsonIgnore String output)
         implements JsonDocument {
     /** How bad a problem is. */
     public enum Severity {
@@ -114,38 +117,27 @@ public record Diagnostic(
      * @throws KhaException if the text is not a diagnostic; the message says where
      */
     public static Diagnostic read(String json) {
-        return from(Stored.parse("diagnostic", json));
+        return StoredDiagnostic.read(StoredJson.parse("diagnostic", json));
     }
 
     /** The same as {@link #read} for the result of {@link #toMap()}, or for what a JSON library has parsed. Jackson calls this. */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public static Diagnostic fromMap(Map<String, ?> map) {
-        return from(Stored.of("diagnostic", map));
+        return StoredDiagnostic.read(StoredJson.of("diagnostic", map));
     }
 
-    static Diagnostic from(Stored json) {
-        var said = json.optional("said", Stored::text);
-        var plain = of(
-                said.isPresent() ? Severity.ERROR : json.at("severity").among(Severity.values()),
-                json.optional("host", Stored::text).orElseGet(json.at("where")::text),
-                said.orElseGet(json.at("what")::text),
-                json.at("remedy").text());
-        UnaryOperator<String> text = key -> json.optional(key, Stored::text).orElse("");
-        return plain.with(it -> {
-            it.code = ErrorCode.of(text.apply("code"));
-            it.source = json.optional("source", Stored::text);
-            it.line = json.at("line").count();
-            it.column = json.at("column").count();
-            it.headline = json.optional("headline", Stored::text).orElse(it.what);
-            it.details = json.at("details").listOrEmpty(Stored::text);
-            it.hosts = json.at("hosts").listOrEmpty(Stored::text);
-            it.remedies = json.optional("remedies", all -> all.list(Fix::from)).orElse(it.remedies);
-            it.check = text.apply("check");
-            it.step = text.apply("step");
-            it.operation = text.apply("operation");
-            it.exit = json.at("exit").count().orElse(-1);
-            it.output = said.orElse(text.apply("output"));
-        });
+    @JsonProperty
+    private boolean retryable() {
+        return code.retryable();
+    }
+
+    /** The keys that only the failure of a step has. */
+    private record FailureKeys(String step, String operation, int exit, String output) {}
+
+    @JsonProperty
+    @JsonUnwrapped
+    private @Nullable FailureKeys failureKeys() {
+        return step.isEmpty() ? null : new FailureKeys(step, operation, exit, output);
     }
 
     /** The host of a finding or a failure, or else the first of {@link #hosts()}; empty if there is none. */

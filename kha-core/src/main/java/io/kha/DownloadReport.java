@@ -1,52 +1,36 @@
 package io.kha;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kha.internal.bundle.BundleText;
-import io.kha.internal.document.Forms;
 import java.util.List;
 
-/** What {@link Bundle#probe(Cluster)} has found. Its texts are for people, and have no secret. Immutable. */
-public final class DownloadReport implements JsonDocument {
-    private final List<String> found;
-    private final List<String> failures;
-    private final List<Diagnostic> diagnostics;
-
-    DownloadReport(List<String> found, List<String> failures, List<Diagnostic> diagnostics) {
-        this.found = found;
-        this.failures = failures;
-        this.diagnostics = diagnostics;
+/**
+ * What {@link Bundle#probe(Cluster)} has found. Its texts are for people, and have no secret.
+ *
+ * @param found a line for each binary, image, chart and manifest that is available
+ * @param failures what is not available, each with the reason and what to do
+ * @param diagnostics the failures and then the warnings, with their codes
+ */
+public record DownloadReport(List<String> found, List<String> failures, List<Diagnostic> diagnostics)
+        implements JsonDocument {
+    public DownloadReport {
+        found = List.copyOf(found);
+        failures = List.copyOf(failures);
+        diagnostics = List.copyOf(diagnostics);
     }
 
     /** Returns whether nothing has failed. */
+    @JsonProperty
     public boolean passed() {
         return failures.isEmpty();
     }
 
-    /** A line for each binary, image, chart and manifest that can be had. */
-    public List<String> found() {
-        return found;
-    }
-
-    /** What cannot be had, each with the reason and what to do. */
-    public List<String> failures() {
-        return failures;
-    }
-
     /** What could not be tried or is odd, and does not stop a build. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public List<Diagnostic> warnings() {
         return diagnostics.stream()
                 .filter(it -> it.severity() == Diagnostic.Severity.WARNING)
                 .toList();
-    }
-
-    /** The failures and then the warnings, with their codes. */
-    public List<Diagnostic> diagnostics() {
-        return diagnostics;
-    }
-
-    /** Returns this report as JSON. */
-    @Override
-    public String toJson() {
-        return Forms.indented(this) + "\n";
     }
 
     /** Returns the report for a person. */

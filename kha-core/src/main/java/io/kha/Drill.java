@@ -1,6 +1,6 @@
 package io.kha;
 
-import io.kha.internal.document.DrillText;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kha.internal.util.Shown;
 import java.util.Arrays;
 import java.util.Collections;
@@ -90,7 +90,7 @@ public final class Drill implements JsonDocument {
         if (part.equals(ETCD)) {
             return cluster.etcd().existing().isPresent()
                     ? "the cluster uses an etcd that kha does not manage (etcd.existing), so kha stops none of its members"
-                    : "etcd has " + Plan.counted(cluster.etcdMembers().size(), "member")
+                    : "etcd has " + Shown.counted(cluster.etcdMembers().size(), "member")
                             + ", and would lose its quorum";
         }
         return exists(part, cluster) ? "no second host could take over" : "the cluster has no VIP";
@@ -160,12 +160,19 @@ public final class Drill implements JsonDocument {
         return cluster;
     }
 
+    @JsonProperty("cluster")
+    private String clusterName() {
+        return cluster.name();
+    }
+
     /** The parts that are stopped, in order. */
+    @JsonProperty
     public List<String> parts() {
         return parts;
     }
 
     /** The parts of this cluster that are not stopped, each with the reason. */
+    @JsonProperty
     public Map<String, String> skipped() {
         var skipped = new LinkedHashMap<String, String>();
         for (var part : PARTS) {

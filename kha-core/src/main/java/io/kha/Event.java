@@ -131,48 +131,27 @@ public interface Event extends JsonDocument {
         }
     }
 
-    /** A call has done its work, but has seen something that needs attention, such as an alarm of etcd during a backup. */
-    final class Warned implements JsonDocument, Event {
-        private final String host;
-        private final String step;
-        private final String what;
-
-        /** Creates a warning. */
-        public Warned(String host, String step, String what) {
-            this.host = host;
-            this.step = step;
-            this.what = what;
-        }
-
-        @Override
-        public String host() {
-            return host;
-        }
-
-        @Override
-        public String step() {
-            return step;
-        }
-
-        /** What was seen, and what to do. */
-        public String what() {
-            return what;
-        }
-
+    /**
+     * A call has done its work, but has seen something that needs attention, such as an alarm of etcd during a backup.
+     *
+     * @param what what was seen, and what to do
+     */
+    record Warned(String host, String step, String what) implements JsonDocument, Event {
         @Override
         public String toString() {
             return host + ": " + step + ": WARNING: " + what;
         }
     }
 
-    /** A method of {@link Kha} was called; it may still wait for another call. Only {@link Kha.Builder#listener} gets this. */
-    final class CallStarted implements JsonDocument, Event {
-        private final String call;
-
-        /** Creates the event. */
-        public CallStarted(String call) {
-            this.call = call;
-        }
+    /**
+     * A method of {@link Kha} was called; it may still wait for another call. Only {@link Kha.Builder#listener} gets this.
+     *
+     * @param call the name of the method, such as {@code apply}
+     */
+    record CallStarted(String call) implements JsonDocument, Event {
+        /** Without the annotation, Jackson would take the only component for the whole JSON value. */
+        @JsonCreator(mode = JsonCreator.Mode.PROPERTIES)
+        public CallStarted {}
 
         @Override
         public String host() {
@@ -182,11 +161,6 @@ public interface Event extends JsonDocument {
         @Override
         public String step() {
             return "";
-        }
-
-        /** The name of the method, such as {@code apply}. */
-        public String call() {
-            return call;
         }
 
         @Override
@@ -195,21 +169,16 @@ public interface Event extends JsonDocument {
         }
     }
 
-    /** A method of {@link Kha} returns or throws. Only {@link Kha.Builder#listener} gets this. */
-    final class CallEnded implements JsonDocument, Event {
-        private final String call;
-        private final Duration took;
-        private final String result;
-        private final @Nullable ErrorCode code;
-
-        /** Creates the event. */
-        public CallEnded(String call, Duration took, String result, @Nullable ErrorCode code) {
-            this.call = call;
-            this.took = took;
-            this.result = result;
-            this.code = code;
-        }
-
+    /**
+     * A method of {@link Kha} returns or throws. Only {@link Kha.Builder#listener} gets this.
+     *
+     * @param call the name of the method, such as {@code apply}
+     * @param took the time since the call started
+     * @param result one of {@code done}, {@code cancelled} and {@code failed}. A plan with errors has failed; a report with findings is done
+     * @param code why the call failed or was cancelled
+     */
+    record CallEnded(String call, Duration took, String result, Optional<ErrorCode> code)
+            implements JsonDocument, Event {
         @Override
         public String host() {
             return "";
@@ -220,29 +189,9 @@ public interface Event extends JsonDocument {
             return "";
         }
 
-        /** The name of the method, such as {@code apply}. */
-        public String call() {
-            return call;
-        }
-
-        /** The time since the call started. */
-        public Duration took() {
-            return took;
-        }
-
-        /** One of {@code done}, {@code cancelled} and {@code failed}. A plan with errors has failed; a report with findings is done. */
-        public String result() {
-            return result;
-        }
-
-        /** Why the call failed or was cancelled. */
-        public Optional<ErrorCode> code() {
-            return Optional.ofNullable(code);
-        }
-
         @Override
         public String toString() {
-            return call + " " + result + (code == null ? "" : " (" + code + ")") + " in " + took.toMillis() + " ms";
+            return call + " " + result + code.map(it -> " (" + it + ")").orElse("") + " in " + took.toMillis() + " ms";
         }
     }
 

@@ -1,7 +1,6 @@
 package io.kha;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
-import io.kha.internal.document.Stored;
 import io.kha.internal.util.Shown;
 import java.util.Collections;
 import java.util.List;
@@ -11,24 +10,25 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** One way to solve a problem: actions to take in order. See {@link Diagnostic#remedies()}. Immutable. */
-public final class Fix implements JsonDocument {
-    private final String text;
-    private final List<String> lines;
-    private final List<Action> actions;
-
-    private Fix(String text, List<String> lines, List<Action> actions) {
-        this.lines = lines.stream().map(Shown::visible).toList();
-        this.text = Shown.visible(text);
-        this.actions = List.copyOf(actions);
+/**
+ * One way to solve a problem: actions to take in order. See {@link Diagnostic#remedies()}.
+ *
+ * @param text the fix in words, with the conditions under which it applies
+ * @param lines the text for display; by default one line. A command or a setting to type is indented by two spaces. Equality ignores this
+ * @param actions what to do, in order; by default the one action {@code manual}
+ */
+public record Fix(String text, @OptionalKey List<String> lines, List<Action> actions) implements JsonDocument {
+    public Fix {
+        text = Shown.visible(text);
+        lines = lines.isEmpty() ? List.of(text) : Shown.allVisible(lines);
+        actions = actions.isEmpty()
+                ? List.of(Action.of(Action.MANUAL, "manual", List.of(), Map.of()))
+                : List.copyOf(actions);
     }
 
-    /** Returns a fix with these actions. Without any, it gets the one action {@code manual}. */
+    /** Returns a fix of one line. */
     public static Fix of(String text, List<Action> actions) {
-        return new Fix(
-                text,
-                List.of(text),
-                actions.isEmpty() ? List.of(Action.of(Action.MANUAL, "manual", List.of(), Map.of())) : actions);
+        return new Fix(text, List.of(), actions);
     }
 
     /**
@@ -38,32 +38,12 @@ public final class Fix implements JsonDocument {
      */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public static Fix fromMap(Map<String, ?> map) {
-        return from(Stored.of("fix", map));
-    }
-
-    static Fix from(Stored json) {
-        return of(json.at("text").text(), json.at("actions").list(Action::from))
-                .withLines(json.at("lines").listOrEmpty(Stored::text));
+        return StoredJson.of("fix", map).as(Fix.class);
     }
 
     /** Returns this fix with other {@link #lines()}. Without any, its text is the only line. */
     public Fix withLines(List<String> lines) {
-        return new Fix(text, lines.isEmpty() ? List.of(text) : lines, actions);
-    }
-
-    /** The {@link #text()} for display. A line that is a command or a setting to type is indented by two spaces. Equality ignores this. */
-    public List<String> lines() {
-        return lines;
-    }
-
-    /** The fix in words, with the conditions under which it applies. */
-    public String text() {
-        return text;
-    }
-
-    /** What to do, in order; at least one action. */
-    public List<Action> actions() {
-        return actions;
+        return new Fix(text, lines, actions);
     }
 
     /** Gives hosts to advice that is only text. */
@@ -100,8 +80,16 @@ public final class Fix implements JsonDocument {
         return text;
     }
 
-    /** One thing to do. It is the same for each {@link Wording}. Later versions may add kinds, ids and arguments. Immutable. */
-    public static final class Action implements JsonDocument {
+    /**
+     * One thing to do. It is the same for each {@link Wording}. Later versions may add kinds, ids and arguments.
+     *
+     * @param kind {@link #CALL}, {@link #EDIT}, {@link #COMMAND} or {@link #MANUAL}
+     * @param id which action this is. Ids are stable; the manual's reference of JSON lists them with their arguments
+     * @param hosts the names of the hosts that the action takes, such as those to reset or to leave out
+     * @param arguments the arguments by name. One that only the user can choose is missing
+     */
+    public record Action(String kind, String id, List<String> hosts, Map<String, String> arguments)
+            implements JsonDocument {
         /** The kind of a call of kha, such as {@code apply} or {@code restore}. */
         public static final String CALL = "call";
 
@@ -114,16 +102,11 @@ public final class Fix implements JsonDocument {
         /** The kind of work for a person. */
         public static final String MANUAL = "manual";
 
-        private final String kind;
-        private final String id;
-        private final List<String> hosts;
-        private final Map<String, String> arguments;
-
-        private Action(String kind, String id, List<String> hosts, Map<String, String> arguments) {
-            this.kind = Objects.requireNonNull(kind, "kind");
-            this.id = Objects.requireNonNull(id, "id");
-            this.hosts = List.copyOf(hosts);
-            this.arguments = Collections.unmodifiableMap(new TreeMap<>(arguments));
+        public Action {
+            Objects.requireNonNull(kind, "kind");
+            Objects.requireNonNull(id, "id");
+            hosts = List.copyOf(hosts);
+            arguments = Collections.unmodifiableMap(new TreeMap<>(arguments));
         }
 
         /** Returns an action. */
@@ -138,35 +121,7 @@ public final class Fix implements JsonDocument {
          */
         @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
         public static Action fromMap(Map<String, ?> map) {
-            return from(Stored.of("action", map));
-        }
-
-        private static Action from(Stored json) {
-            return of(
-                    json.at("kind").text(),
-                    json.at("id").text(),
-                    json.at("hosts").list(Stored::text),
-                    json.at("arguments").map(Stored::text));
-        }
-
-        /** {@link #CALL}, {@link #EDIT}, {@link #COMMAND} or {@link #MANUAL}. */
-        public String kind() {
-            return kind;
-        }
-
-        /** Which action this is. Ids are stable; the manual's reference of JSON lists them with their arguments. */
-        public String id() {
-            return id;
-        }
-
-        /** The names of the hosts that the action takes, such as those to reset or to leave out. */
-        public List<String> hosts() {
-            return hosts;
-        }
-
-        /** The arguments by name. One that only the user can choose is missing. */
-        public Map<String, String> arguments() {
-            return arguments;
+            return StoredJson.of("action", map).as(Action.class);
         }
 
         /** An argument with a secret is dropped, so that no program writes asterisks into a definition. */
@@ -174,20 +129,6 @@ public final class Fix implements JsonDocument {
             var kept = new TreeMap<>(arguments);
             kept.values().removeIf(it -> secret.test(it) || secret.test(it.replaceAll("^\"|\"$", "")));
             return new Action(kind, id, hosts, kept);
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Action it
-                    && kind.equals(it.kind)
-                    && id.equals(it.id)
-                    && hosts.equals(it.hosts)
-                    && arguments.equals(it.arguments);
-        }
-
-        @Override
-        public int hashCode() {
-            return Objects.hash(kind, id, hosts, arguments);
         }
 
         /** Returns the kind, the id, the hosts and the arguments in one line. */

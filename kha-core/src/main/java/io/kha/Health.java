@@ -1,6 +1,6 @@
 package io.kha;
 
-import io.kha.internal.document.Stored;
+import io.kha.internal.util.Shown;
 import java.util.OptionalInt;
 
 /**
@@ -30,14 +30,7 @@ public record Health(State state, OptionalInt failuresTolerated, String reason, 
 
     public Health {
         state = state == State.HEALTHY && differs ? State.DIFFERS : state;
-    }
-
-    static Health from(Stored json) {
-        return new Health(
-                json.at("state").among(State.values()),
-                json.at("failuresTolerated").count(),
-                json.at("reason").shown(),
-                json.at("differs").flag());
+        reason = Shown.visible(reason);
     }
 
     /** Returns one line, such as {@code DEGRADED, can take no failure: 2 of 3 etcd members work}. */
@@ -47,7 +40,7 @@ public record Health(State state, OptionalInt failuresTolerated, String reason, 
         var risk = "can take "
                 + (count < 0
                         ? "an unknown number of failures"
-                        : count == 0 ? "no failure" : Plan.counted(count, "failure"));
+                        : count == 0 ? "no failure" : Shown.counted(count, "failure"));
         var fact = switch (state) {
             case DOWN -> "API DOWN";
             case UNKNOWN -> "state UNKNOWN";

@@ -2,14 +2,35 @@ package io.kha;
 
 import io.kha.internal.util.Shown;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One statement at the beginning of a plan: what changes in the definition, what is found on the hosts, or what users will feel. It only
- * informs; an apply is bound by the plan's steps. Immutable. It has no secret, and control characters are escaped. Later versions can add
- * kinds.
+ * informs; an apply is bound by the plan's steps. It has no secret, and control characters are escaped. Later versions can add kinds.
+ *
+ * @param kind one of the constants of this record
+ * @param subject what it is about, in the form that its kind describes
+ * @param before for an edit, the former value, or the entry that a list loses; empty if there was none. {@code ...} stands for a secret or
+ *     a long text
+ * @param after for an edit, the new value or entry, in the same form; empty if the default holds
+ * @param hosts the names of the hosts with the drift, the work or the effect. An edit of a host names that host, and an edit of a pool names
+ *     the pool's hosts. Empty for other kinds, and for the whole cluster
+ * @param action what happens: {@code add}, {@code remove} or {@code change} for an edit, and a word such as {@code restart} or {@code
+ *     drain} for an effect. The manual's page {@code reference/json.md} lists them; later versions may add more. Empty for other kinds, and
+ *     in plans that were saved before {@linkplain Plan#format() format} 5
+ * @param components what the action is done to, such as {@code kube-apiserver}, {@code etcd} or the name of an add-on. For an edit, the
+ *     component or add-on in whose section of the definition it is. Empty if the action is about whole hosts or the whole cluster
+ * @param text the statement in one line for a person, such as {@code kubernetes 1.35.8 -> 1.36.4}
  */
-public final class Highlight implements JsonDocument {
+public record Highlight(
+        String kind,
+        String subject,
+        String before,
+        String after,
+        List<String> hosts,
+        String action,
+        List<String> components,
+        String text)
+        implements JsonDocument {
     /** What the plan is for, unless it changes a running cluster: the subject is build, adopt, reset, rotate or restore. */
     public static final String PURPOSE = "purpose";
 
@@ -35,105 +56,29 @@ public final class Highlight implements JsonDocument {
      */
     public static final String EFFECT = "effect";
 
-    private final String kind;
-    private final String subject;
-    private final String before;
-    private final String after;
-    private final List<String> hosts;
-    private final String text;
-    private final String action;
-    private final List<String> components;
-
-    private Highlight(
-            String kind,
-            String subject,
-            String before,
-            String after,
-            List<String> hosts,
-            String text,
-            String action,
-            List<String> components) {
-        this.kind = Shown.visible(kind);
-        this.subject = Shown.visible(subject);
-        this.before = Shown.visible(before);
-        this.after = Shown.visible(after);
-        this.hosts = hosts.stream().map(Shown::visible).toList();
-        this.text = Shown.visible(text);
-        this.action = Shown.visible(action);
-        this.components = components.stream().map(Shown::visible).toList();
+    public Highlight {
+        kind = Shown.visible(kind);
+        subject = Shown.visible(subject);
+        before = Shown.visible(before);
+        after = Shown.visible(after);
+        hosts = Shown.allVisible(hosts);
+        action = Shown.visible(action);
+        components = Shown.allVisible(components);
+        text = Shown.visible(text);
     }
 
-    /** Creates a highlight from its parts, which the methods of the same names describe. */
+    /** Returns a highlight without an action. */
     public static Highlight of(
             String kind, String subject, String before, String after, List<String> hosts, String text) {
-        return new Highlight(kind, subject, before, after, hosts, text, "", List.of());
+        return new Highlight(kind, subject, before, after, hosts, "", List.of(), text);
     }
 
     /** Returns this highlight with another {@link #action()} and other {@link #components()}. */
     public Highlight withAction(String action, List<String> components) {
-        return new Highlight(kind, subject, before, after, hosts, text, action, components);
+        return new Highlight(kind, subject, before, after, hosts, action, components, text);
     }
 
-    /** One of the constants of this class. */
-    public String kind() {
-        return kind;
-    }
-
-    /** What it is about, in the form that its kind describes. */
-    public String subject() {
-        return subject;
-    }
-
-    /** For an edit, the former value, or the entry that a list loses; empty if there was none. {@code ...} stands for a secret or a long text. */
-    public String before() {
-        return before;
-    }
-
-    /** For an edit, the new value or entry, in the same form; empty if the default holds. */
-    public String after() {
-        return after;
-    }
-
-    /**
-     * The names of the hosts with the drift, the work or the effect. An edit of a host names that host, and an edit of a pool names the
-     * pool's hosts. Empty for other kinds, and for the whole cluster.
-     */
-    public List<String> hosts() {
-        return hosts;
-    }
-
-    /**
-     * What happens: {@code add}, {@code remove} or {@code change} for an edit, and a word such as {@code restart} or {@code drain} for an
-     * effect. The manual's page {@code reference/json.md} lists them; later versions may add more. Empty for other kinds, and in plans that
-     * were saved before {@linkplain Plan#format() format} 5.
-     */
-    public String action() {
-        return action;
-    }
-
-    /**
-     * What the {@link #action()} is done to, such as {@code kube-apiserver}, {@code etcd} or the name of an add-on. For an edit, the
-     * component or add-on in whose section of the definition it is. Empty if the action is about whole hosts or the whole cluster.
-     */
-    public List<String> components() {
-        return components;
-    }
-
-    private List<Object> parts() {
-        return List.of(kind, subject, before, after, hosts, text, action, components);
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof Highlight highlight && parts().equals(highlight.parts());
-    }
-
-    @Override
-    public int hashCode() {
-        return parts().hashCode();
-    }
-
-    /** Returns the statement in one line for a person, such as {@code kubernetes 1.35.8 -> 1.36.4}. */
+    /** Returns the {@link #text()}. */
     @Override
     public String toString() {
         return text;

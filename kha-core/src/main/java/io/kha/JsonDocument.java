@@ -2,8 +2,7 @@ package io.kha;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.kha.internal.document.Forms;
-import io.kha.internal.util.JsonTrees;
+import io.kha.internal.document.ResultJson;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -16,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 public interface JsonDocument {
     /** Returns the document as text. That of an event, an outcome or an exception is one line. */
     default String toJson() {
-        return JsonTrees.JSON.valueToTree(toMap()).toString();
+        return ResultJson.text(this);
     }
 
     /** Returns the document as a new map of strings, numbers, booleans, nulls, lists and maps, which any JSON library can write. */
     @JsonValue
     default Map<String, @Nullable Object> toMap() {
-        return Forms.of(this);
+        return ResultJson.map(this);
     }
 }

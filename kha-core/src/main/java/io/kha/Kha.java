@@ -8,6 +8,7 @@ import io.kha.internal.operations.HostCheckRun;
 import io.kha.internal.operations.HostNames;
 import io.kha.internal.operations.TakeOver;
 import io.kha.internal.progress.Meter;
+import io.kha.internal.recipe.backup.SnapshotName;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.step.Check;
@@ -305,7 +306,7 @@ public final class Kha implements AutoCloseable {
 
     /** The same, with this wording of remedies. */
     public static List<Revision> history(Backup backup, Wording wording) {
-        return Revision.of(Histories.of(backup, wording));
+        return Histories.revisions(Histories.of(backup, wording));
     }
 
     /** Applies a plan without reporting progress. See {@link #apply(Plan, Consumer, Cancellation, Absent)}. */
@@ -539,7 +540,7 @@ public final class Kha implements AutoCloseable {
         return calls.work("joinCommand", cluster, it -> {
             var credentials = it.credentials(cluster);
             setup.requireApi();
-            return JoinCommand.of(credentials.cluster(), credentials.admin(), credentials.joinToken(life));
+            return credentials.joinCommand(life);
         });
     }
 
@@ -631,7 +632,8 @@ public final class Kha implements AutoCloseable {
 
     /** The same for a kept snapshot. */
     public Rehearsal rehearse(Cluster cluster, KeptSnapshot snapshot) {
-        return calls.work("rehearse", cluster, it -> it.rehearsal(cluster).of(snapshot.master(), snapshot.folder()));
+        return calls.work(
+                "rehearse", cluster, it -> it.rehearsal(cluster).of(snapshot.master(), SnapshotName.of(snapshot)));
     }
 
     /** Checks a kept snapshot, and returns a plan that <b>rolls the cluster back</b> to it, as {@link #planRestore(Cluster, Backup, Absent)} does. */

@@ -4,11 +4,12 @@ import io.kha.internal.operations.DrillTarget;
 import io.kha.internal.pki.PkiProbe;
 import io.kha.internal.recipe.StandardChecks;
 import io.kha.internal.recipe.node.PoolsCheck;
+import io.kha.internal.step.StatusPart;
+import io.kha.internal.step.StatusParts;
 import io.kha.internal.util.Libraries;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Recipe;
-import io.kha.step.StatusPart;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,9 @@ final class KhaSetup {
         if (api != null) {
             checks.addAll(api.checks());
             checks.add(new PoolsCheck());
-            parts.addAll(api.statusParts());
+        }
+        if (api instanceof StatusParts it) {
+            parts.addAll(it.statusParts());
         }
         checks.addAll(options.checks);
     }

@@ -1,21 +1,32 @@
 package io.kha;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-import io.kha.internal.document.Stored;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing that applying a plan destroys; see {@link Plan#destroys()}. Control characters in the texts are escaped. Immutable. Later
- * versions of kha may add kinds.
+ * One thing that applying a plan destroys; see {@link Plan#destroys()}. Control characters in the texts are escaped. Later versions of kha
+ * may add kinds.
+ *
+ * @param kind what kind of thing is destroyed: one of the constants of this record
+ * @param host the name of the host that has the thing
+ * @param name the name of the thing, in the form that its kind describes
+ * @param step the id of the step that destroys it
+ * @param what what happens to it, in a sentence for a person
+ * @param addon the add-on whose removal destroys the thing, so that a {@linkplain Addons#purge purge} of it accepts the loss. Otherwise
+ *     empty. Equality ignores this, since earlier saved plans lack it
  */
-public final class Loss implements JsonDocument {
+public record Loss(
+        String kind,
+        String host,
+        String name,
+        String step,
+        String what,
+        @OptionalKey String addon) implements JsonDocument {
     /** A host is wiped: the cluster's keys, files and pods on it are deleted. The name is the host's. */
     public static final String HOST = "host";
 
@@ -94,38 +105,18 @@ public final class Loss implements JsonDocument {
     private static final Pattern HOLDS_DATA =
             Pattern.compile("([^/]*/)?(PersistentVolume(Claim)?|Namespace|CustomResourceDefinition|\\?)/.*");
 
-    private final String kind;
-    private final String host;
-    private final String name;
-    private final String step;
-    private final String what;
-    private final String addon;
-
-    private Loss(String kind, String host, String name, String step, String what, String addon) {
-        this.kind = Shown.visible(kind);
-        this.host = Shown.visible(host);
-        this.name = Shown.visible(name);
-        this.step = Shown.visible(step);
-        this.what = Shown.visible(what);
-        this.addon = Shown.visible(addon);
+    public Loss {
+        kind = Shown.visible(kind);
+        host = Shown.visible(host);
+        name = Shown.visible(name);
+        step = Shown.visible(step);
+        what = Shown.visible(what);
+        addon = Shown.visible(addon);
     }
 
-    /** Creates a loss from its parts, which the methods of the same names describe. */
+    /** Returns a loss that belongs to no add-on. */
     public static Loss of(String kind, String host, String name, String step, String what) {
         return new Loss(kind, host, name, step, what, "");
-    }
-
-    /** Reads the result of {@link #toMap()}. Jackson calls this. */
-    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
-    public static Loss fromMap(Map<String, ?> map) {
-        var json = Stored.of("loss", map);
-        return new Loss(
-                json.at("kind").text(),
-                json.at("host").text(),
-                json.at("name").text(),
-                json.at("step").text(),
-                json.at("what").text(),
-                json.optional("addon", Stored::text).orElse(""));
     }
 
     /** Returns this loss with that {@link #addon()}. */
@@ -161,36 +152,6 @@ public final class Loss implements JsonDocument {
         return ACCEPTABLE.contains(kind)
                 && !(List.of(OBJECT, OBJECT_DATA, CHANGE_BY_HAND).contains(kind)
                         && HOLDS_DATA.matcher(name).matches());
-    }
-
-    /** What kind of thing is destroyed: one of the constants of this class. */
-    public String kind() {
-        return kind;
-    }
-
-    /** The name of the host that has the thing. */
-    public String host() {
-        return host;
-    }
-
-    /** The name of the thing, in the form that its kind describes. */
-    public String name() {
-        return name;
-    }
-
-    /** The id of the step that destroys it. */
-    public String step() {
-        return step;
-    }
-
-    /** What happens to it, in a sentence for a person. */
-    public String what() {
-        return what;
-    }
-
-    /** The add-on whose removal destroys the thing, so that a {@linkplain Addons#purge purge} of it accepts the loss. Otherwise empty. */
-    public String addon() {
-        return addon;
     }
 
     /** The name, and the host if that is another and not the API. */

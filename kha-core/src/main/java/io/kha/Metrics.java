@@ -2,7 +2,7 @@ package io.kha;
 
 import static java.util.stream.Collectors.joining;
 
-import io.kha.internal.document.MetricFamily;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.NewFile;
 import java.io.IOException;
@@ -81,6 +81,7 @@ public final class Metrics implements JsonDocument {
     }
 
     /** All values, in the order of {@link #toString()}. */
+    @JsonProperty
     public List<Sample> samples() {
         return new Gauges()
                 .all.values().stream()

@@ -1,8 +1,11 @@
 package io.kha;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Diagnostics;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** How an apply ended: {@link Applied}, {@link Postponed}, {@link Cancelled} or {@link Failed}. */
 public sealed interface Outcome extends JsonDocument {
@@ -10,6 +13,7 @@ public sealed interface Outcome extends JsonDocument {
     int changes();
 
     /** Why the plan was not fully applied: at least one diagnostic, or none for {@link Applied}. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     List<Diagnostic> diagnostics();
 
     /**
@@ -42,16 +46,29 @@ public sealed interface Outcome extends JsonDocument {
         List<String> changedHosts();
 
         /** The remaining steps that may be partly or fully applied: they were sent, but not verified. */
+        @JsonIgnore
         List<PlannedStep> unverifiedSteps();
 
         /** The number of {@link #unverifiedSteps()}. */
+        @JsonProperty
         default int unverified() {
             return unverifiedSteps().size();
         }
 
         /** Why the apply has stopped, which tells whether a retry can help. */
+        @JsonProperty
         default ErrorCode code() {
             return Diagnostics.code(diagnostics());
+        }
+
+        @JsonProperty
+        private boolean retryable() {
+            return code().retryable();
+        }
+
+        @JsonProperty("remaining")
+        private int remainingChanges() {
+            return remaining().changes();
         }
     }
 
@@ -68,6 +85,13 @@ public sealed interface Outcome extends JsonDocument {
             return diagnostics.getFirst();
         }
 
+        @JsonProperty("failure")
+        private StoredDiagnostic.Failure failureKeys() {
+            var it = failure();
+            return new StoredDiagnostic.Failure(
+                    it.where(), it.step(), it.operation(), it.exit(), it.output(), it.remedy());
+        }
+
         @Override
         public String toString() {
             return failure().message() + "\n  " + OutcomeText.counts(this);
@@ -81,7 +105,7 @@ public sealed interface Outcome extends JsonDocument {
      * @param reason says that the window is closed and which nodes remain, or else why work is postponed
      */
     record Postponed(
-            Diagnostic reason,
+            @JsonIgnore Diagnostic reason,
             int changes,
             Plan remaining,
             List<String> changedHosts,
@@ -90,6 +114,13 @@ public sealed interface Outcome extends JsonDocument {
         @Override
         public List<Diagnostic> diagnostics() {
             return List.of(reason);
+        }
+
+        @JsonProperty
+        private List<Diagnostic> problems() {
+            return Stream.concat(Stream.of(reason), remaining.postponed().stream())
+                    .distinct()
+                    .toList();
         }
 
         @Override

@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.document.Estimate;
-import io.kha.internal.document.Forms;
 import io.kha.internal.document.HighlightsText;
 import io.kha.internal.document.PlanDigest;
 import io.kha.internal.document.PlanDocument;
@@ -18,13 +17,11 @@ import io.kha.internal.util.Shown;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The changes that an apply will make. {@link Kha#plan} reads the hosts to create a plan, and changes none of them. Immutable. */
 public final class Plan implements JsonDocument {
@@ -111,11 +108,6 @@ public final class Plan implements JsonDocument {
                         diagnostics().stream().map(SavedProblem::of).toList(),
                         parts.steps)
                 .write();
-    }
-
-    @Override
-    public Map<String, @Nullable Object> toMap() {
-        return Forms.parsed(toJson());
     }
 
     /** Returns this plan with more problems, such as those of a program's own policy. An error prevents the apply. */

@@ -1,5 +1,6 @@
 package io.kha;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kha.internal.util.Diagnostics;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,8 +29,8 @@ import java.util.stream.Stream;
  * @param warnings what was not tried, and what a restore would need
  */
 public record Rehearsal(
-        Optional<String> host,
-        Optional<Instant> taken,
+        @OptionalKey Optional<String> host,
+        @OptionalKey Optional<Instant> taken,
         Instant begun,
         Duration took,
         int kinds,
@@ -46,11 +47,13 @@ public record Rehearsal(
     }
 
     /** Whether nothing is wrong with the backup. */
+    @JsonProperty
     public boolean passed() {
         return failures.isEmpty();
     }
 
     /** The failures and then the warnings, all with the code {@link ErrorCode#BACKUP_PROBLEM}. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
     public List<Diagnostic> diagnostics() {
         var code = ErrorCode.BACKUP_PROBLEM;
         return Stream.concat(
@@ -63,6 +66,17 @@ public record Rehearsal(
     /** How old the backup was when the rehearsal began. */
     public Optional<Duration> age() {
         return taken.map(time -> Duration.between(time, begun));
+    }
+
+    @JsonProperty
+    private long seconds() {
+        return took.toSeconds();
+    }
+
+    @JsonProperty
+    @OptionalKey
+    private Optional<Long> ageSeconds() {
+        return age().map(Duration::toSeconds);
     }
 
     @Override

@@ -1,8 +1,9 @@
 package io.kha;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
-import io.kha.internal.document.Stored;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +23,9 @@ import java.util.Optional;
 public record Report(
         List<String> checks,
         List<Diagnostic> findings,
-        Optional<Health> health,
-        Optional<Diagnostic> rootCause,
-        List<Group> groups,
+        @OptionalKey Optional<Health> health,
+        @OptionalKey Optional<Diagnostic> rootCause,
+        @OptionalKey List<Group> groups,
         String leaders)
         implements JsonDocument {
     private static final int NAMED_HOSTS = 10;
@@ -42,11 +43,6 @@ public record Report(
             findings = withHostsOfRemedies(findings);
         }
 
-        private static Group from(Stored json) {
-            return new Group(json.at("findings").list(Diagnostic::from), (int)
-                    json.at("consequences").number());
-        }
-
         /** Returns the first finding with the hosts of all, and counts the consequences. */
         @Override
         public String toString() {
@@ -61,7 +57,7 @@ public record Report(
             boolean isLong = what.length() > LONG_PROBLEM || first.remedy().length() > LONG_REMEDY;
             return first.severity() + " " + (first.check() + " " + where).strip() + ": " + what
                     + (isLong ? ":\n    " : ": ") + first.remedy()
-                    + (consequences == 0 ? "" : " (and " + Plan.counted(consequences, "consequence") + ")");
+                    + (consequences == 0 ? "" : " (and " + Shown.counted(consequences, "consequence") + ")");
         }
     }
 
@@ -74,22 +70,37 @@ public record Report(
     /** Reads the result of {@link #toMap()}, also that of an earlier version of kha. Jackson calls this. */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public static Report fromMap(Map<String, ?> map) {
-        var json = Stored.of("report", map);
-        var findings = new ArrayList<>(json.at("findings").list(Diagnostic::from));
-        var whole = json.at("diagnostics").listOrEmpty(Diagnostic::from);
-        for (int i = 0; i < Math.min(findings.size(), whole.size()); i++) {
-            findings.set(i, whole.get(i).withCheck(findings.get(i).check()));
+        return StoredJson.of("report", map).as(Stored.class).report();
+    }
+
+    /** A report in the JSON of any version of kha. Earlier versions had a finding's check only in {@code findings}. */
+    private record Stored(
+            List<String> checks,
+            List<Diagnostic> findings,
+            @OptionalKey List<Diagnostic> diagnostics,
+            Optional<Health> health,
+            Optional<Diagnostic> rootCause,
+            Optional<List<Group>> groups,
+            @OptionalKey String leaders) {
+        Report report() {
+            var whole = new ArrayList<>(findings);
+            for (int i = 0; i < Math.min(whole.size(), diagnostics.size()); i++) {
+                whole.set(i, diagnostics.get(i).withCheck(findings.get(i).check()));
+            }
+            var single = whole.stream().map(it -> new Group(List.of(it), 0));
+            return new Report(
+                    checks, whole, health, rootCause, groups.orElseGet(single::toList), Shown.visible(leaders));
         }
-        return new Report(
-                json.at("checks").list(Stored::text),
-                findings,
-                json.optional("health", Health::from),
-                json.optional("rootCause", Diagnostic::from),
-                json.optional("groups", all -> all.list(Group::from))
-                        .orElseGet(() -> findings.stream()
-                                .map(it -> new Group(List.of(it), 0))
-                                .toList()),
-                json.optional("leaders", Stored::shown).orElse(""));
+    }
+
+    /** An entry of the key {@code findings}. */
+    record Finding(Diagnostic.Severity severity, String check, String host, String what, String remedy) {}
+
+    @JsonProperty("findings")
+    List<Finding> briefFindings() {
+        return findings.stream()
+                .map(it -> new Finding(it.severity(), it.check(), it.where(), it.what(), it.remedy()))
+                .toList();
     }
 
     private static List<Diagnostic> withHostsOfRemedies(List<Diagnostic> findings) {
@@ -101,13 +112,14 @@ public record Report(
     }
 
     /** The same as {@link #findings()}, by the name that every result has for its problems. */
+    @JsonProperty
     public List<Diagnostic> diagnostics() {
         return findings;
     }
 
     String counts() {
-        return (healthy() ? "healthy: " : "NOT healthy: ") + Plan.counted(checks.size(), "check") + ", "
-                + Plan.counted(findings.size(), "finding");
+        return (healthy() ? "healthy: " : "NOT healthy: ") + Shown.counted(checks.size(), "check") + ", "
+                + Shown.counted(findings.size(), "finding");
     }
 
     String verdict() {
@@ -115,6 +127,7 @@ public record Report(
     }
 
     /** Returns whether no finding is an error. Warnings do not count. */
+    @JsonProperty
     public boolean healthy() {
         return findings.stream().noneMatch(Diagnostic::isError);
     }

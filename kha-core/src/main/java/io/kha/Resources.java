@@ -21,17 +21,18 @@ import io.kha.internal.operations.RehearsalRun;
 import io.kha.internal.operations.Restores;
 import io.kha.internal.progress.Meter;
 import io.kha.internal.progress.Screen;
+import io.kha.internal.recipe.backup.SnapshotName;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.step.Providers;
+import io.kha.internal.step.StatusPart;
 import io.kha.internal.util.DaemonThreads;
 import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Inventory;
 import io.kha.step.Recipe;
 import io.kha.step.Source;
-import io.kha.step.StatusPart;
 import io.kha.transport.Transport;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -257,11 +258,11 @@ final class Resources implements AutoCloseable {
     }
 
     List<Revision> history(Cluster cluster) throws InterruptedException {
-        return Revision.of(Histories.of(engine, resolved(cluster)));
+        return Histories.revisions(Histories.of(engine, resolved(cluster)));
     }
 
     List<Revision> history(Host master, Wording wording) throws InterruptedException {
-        return Revision.of(Histories.ofMaster(engine, master, host -> entry(host, wording), listener));
+        return Histories.revisions(Histories.ofMaster(engine, master, host -> entry(host, wording), listener));
     }
 
     Plan plan(Cluster cluster, Recipe recipe, Consumer<? super Event> progress, String... absent)
@@ -323,7 +324,7 @@ final class Resources implements AutoCloseable {
     long copy(Cluster cluster, KeptSnapshot snapshot, Backup backup) throws InterruptedException {
         backup.requireProtection(cluster.wording());
         return new BackupRun(engine, resolved(cluster), Inventory.EMPTY, backup)
-                .copy(snapshot.master(), snapshot.folder());
+                .copy(snapshot.master(), SnapshotName.of(snapshot));
     }
 
     Plan undoRestore(Cluster cluster, Recipe recipe, String... absent) throws InterruptedException {
@@ -339,7 +340,8 @@ final class Resources implements AutoCloseable {
     Plan restore(Cluster cluster, Recipe recipe, KeptSnapshot snapshot, String... absent) throws InterruptedException {
         var resolved = addressed(cluster);
         var apply = job(resolved, recipe, HostNames.of(resolved, absent));
-        return new KeptSnapshots(engine, resolved).restore(snapshot.master(), snapshot.folder(), restores, apply);
+        return new KeptSnapshots(engine, resolved)
+                .restore(snapshot.master(), SnapshotName.of(snapshot), restores, apply);
     }
 
     RehearsalRun rehearsal(Cluster cluster) throws InterruptedException {
@@ -349,7 +351,7 @@ final class Resources implements AutoCloseable {
     /** The newest first. */
     List<KeptSnapshot> snapshots(Cluster cluster) throws InterruptedException {
         return new KeptSnapshots(engine, resolved(cluster))
-                .list(KeptSnapshot::new, listener).stream()
+                .list(listener).stream()
                         .sorted(Comparator.comparing(KeptSnapshot::taken).reversed())
                         .toList();
     }

@@ -1,6 +1,7 @@
 package io.kha;
 
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import java.util.List;
 
 /**
@@ -14,7 +15,10 @@ import java.util.List;
  */
 public record UnfinishedWork(String kind, List<String> hosts, String what, String remedy) {
     public UnfinishedWork {
-        hosts = List.copyOf(hosts);
+        kind = Shown.visible(kind);
+        hosts = Shown.allVisible(hosts);
+        what = Shown.visible(what);
+        remedy = Shown.visible(remedy);
     }
 
     @Override

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.kha.ClusterStatus;
 import io.kha.Definition;
 import io.kha.Diagnostic;
 import io.kha.Kha;
 import io.kha.Metrics;
 import io.kha.Report;
+import io.kha.internal.engine.Statuses;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,8 +57,10 @@ class AlertsTest {
             fires(healthy, now);
             fires(healthy, now.plus(Duration.ofHours(3)), "KhaMetricsStale");
             fires(healthy, now.plus(Duration.ofDays(350)), "KhaMetricsStale", "KhaCertificatesEnd");
-            var unsaved = ClusterStatus.of(
-                    cluster, now, it -> it.member("ip-10-0-0-11").snapshot(now.minus(Duration.ofDays(2))));
+            var unsaved = Statuses.of(
+                    cluster,
+                    now,
+                    it -> it.member("ip-10-0-0-11").snapshot = Optional.of(now.minus(Duration.ofDays(2))));
             fires(Metrics.of(unsaved), now, "KhaSnapshotsOld");
             var stamp = "kha_status_timestamp_seconds{cluster='%s'}";
             fires(

@@ -34,11 +34,6 @@ public interface ClusterApi {
     /** The checks that {@link io.kha.Kha#verify} makes through the API. */
     List<Check> checks();
 
-    /** The parts of {@link io.kha.Kha#status} that read the API: nodes, apiservers and the leaders of the control plane. */
-    default List<StatusPart> statusParts() {
-        return List.of();
-    }
-
     /**
      * Connects to the API. The connection executes {@code Read.Api} and {@code Op.Api}.
      *

@@ -3,6 +3,8 @@ package io.kha.k8s;
 import io.kha.Cluster;
 import io.kha.Manifests;
 import io.kha.Secret;
+import io.kha.internal.step.StatusPart;
+import io.kha.internal.step.StatusParts;
 import io.kha.k8s.internal.client.ApiConnection;
 import io.kha.k8s.internal.client.Deadlines;
 import io.kha.k8s.internal.client.Direct;
@@ -19,7 +21,6 @@ import io.kha.step.Check;
 import io.kha.step.ClusterApi;
 import io.kha.step.Fleet;
 import io.kha.step.Placement;
-import io.kha.step.StatusPart;
 import io.kha.step.Step;
 import io.kha.transport.Connection;
 import io.kha.transport.TransportException;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An answer may have 64 MiB, which thousands of nodes or pods fit in; what is larger is not kept, and the error says what was asked.
  */
-public final class KubernetesApi implements ClusterApi {
+public final class KubernetesApi implements ClusterApi, StatusParts {
     private final @Nullable ApiClient callers;
     private final Deadlines deadlines;
     private final ApiRecipe recipe = new ApiRecipe();
@@ -107,6 +108,7 @@ public final class KubernetesApi implements ClusterApi {
         return recipe.checks();
     }
 
+    /** @hidden */
     @Override
     public List<StatusPart> statusParts() {
         return ApiRecipe.statusParts();

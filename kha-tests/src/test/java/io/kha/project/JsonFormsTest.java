@@ -14,18 +14,21 @@ import io.kha.Backup;
 import io.kha.Bundle;
 import io.kha.Cancellation;
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.Definition;
 import io.kha.Diagnostic;
 import io.kha.DownloadReport;
 import io.kha.Drill;
+import io.kha.DrillAct;
 import io.kha.DrillReport;
 import io.kha.ErrorCode;
 import io.kha.Event;
+import io.kha.Failover;
+import io.kha.Fix;
 import io.kha.Images;
 import io.kha.InvalidClusterException;
 import io.kha.JoinCommand;
 import io.kha.JsonDocument;
+import io.kha.KeptSnapshot;
 import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Metrics;
@@ -34,6 +37,7 @@ import io.kha.Plan;
 import io.kha.RegistryLogin;
 import io.kha.Rehearsal;
 import io.kha.Report;
+import io.kha.Revision;
 import io.kha.Run;
 import io.kha.RunEvent;
 import io.kha.RunFailedException;
@@ -42,6 +46,7 @@ import io.kha.UnfinishedWork;
 import io.kha.Version;
 import io.kha.examples.Simulated;
 import io.kha.internal.bundle.Index;
+import io.kha.internal.engine.Statuses;
 import io.kha.step.Recipe;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -82,7 +87,8 @@ class JsonFormsTest {
     private static final String PASSWORD = "swordfish";
     private static final String DEFINITION =
             "{name: prod, kubernetes: 1.36.2, masters: [10.0.0.11], network: {bridge: 10.244.0.0/16}}";
-    private static final Set<Class<?>> NO_RESULTS = Set.of(Kha.class, Run.class, Recipe.class, Drill.Power.class);
+    private static final Set<Class<?>> NO_RESULTS = Set.of(
+            Kha.class, Run.class, Recipe.class, Drill.Power.class, DrillReport.Request.class, DrillReport.Term.class);
     private static final Set<Class<?>> TEXTS = Set.of(Secret.class, Version.class, ErrorCode.class);
     private static final List<Object> SAMPLES = new ArrayList<>();
 
@@ -116,11 +122,8 @@ class JsonFormsTest {
         ofDrill.setAccessible(true);
         all.add(ofDrill.invoke(null, Simulated.cluster(), (Consumer<Object>) _ -> {}));
         var warnings = List.of(Diagnostic.warning("images", "some are unknown", "name them"));
-        all.add(constructed(
-                DownloadReport.class,
-                List.of("kubeadm"),
-                List.of(),
-                List.of(warnings.getFirst().withCode(ErrorCode.ADDON_PROBLEM))));
+        all.add(new DownloadReport(
+                List.of("kubeadm"), List.of(), List.of(warnings.getFirst().withCode(ErrorCode.ADDON_PROBLEM))));
         var index = new Index(cluster.kubernetes(), List.of(), List.of(), List.of(), Map.of(), warnings);
         all.add(constructed(Bundle.class, folder, index));
         addWithParts(all, Collections.newSetFromMap(new IdentityHashMap<>()));
@@ -148,11 +151,24 @@ class JsonFormsTest {
                 new UnfinishedWork("apply", List.of("m1"), "it stopped", "apply"),
                 new Rehearsal(
                         Optional.empty(), Optional.empty(), at, took, 0, 0, Map.of(), false, List.of(), List.of()),
-                DrillReport.of("prod", at, at, it -> it.act("etcd", at, at, act -> act.failover("m1", at, "m2", took))),
+                drill(took),
                 new Access(Secret.of(PASSWORD)),
                 new KhaException(ErrorCode.LOCAL_IO, "two\nlines", new IllegalStateException(PASSWORD)),
                 new TransportException(TransportException.Kind.UNREACHABLE, "m1", "no route"),
                 assertThrows(InvalidClusterException.class, () -> Definition.parse("name: prod")));
+    }
+
+    private static DrillReport drill(Duration took) {
+        var at = Instant.EPOCH;
+        var ended = at.plusSeconds(9);
+        var sent = List.of(new DrillReport.Request(at, took, true), new DrillReport.Request(at.plus(took), took, true));
+        var failovers = List.of(
+                new Failover("m1", at, Optional.of("m2"), Optional.of(took)),
+                new Failover("m2", at, Optional.empty(), Optional.empty()));
+        var error = Diagnostic.error("etcd", "nobody took over", "").withCode(ErrorCode.CONTROL_PLANE_PROBLEM);
+        var act = new DrillAct("etcd", at, ended, failovers, List.of(error), sent);
+        return new DrillReport(
+                "prod", at, ended, 2, 1, List.of(act), Map.of(), Optional.empty(), false, List.of(), sent, List.of());
     }
 
     private static Object constructed(Class<?> type, Object... arguments) throws ReflectiveOperationException {
@@ -295,22 +311,7 @@ class JsonFormsTest {
 
     @Test
     void aDrillHasMillisecondsAndCodes() {
-        var at = Instant.EPOCH;
-        var took = Duration.ofNanos(1_234_567_891);
-        var json = JSON.valueToTree(DrillReport.of(
-                "prod",
-                at,
-                at.plusSeconds(9),
-                it -> it.request(at, took, true)
-                        .request(at.plus(took), took, true)
-                        .writes(2, 1)
-                        .act(
-                                "etcd",
-                                at,
-                                at.plusSeconds(9),
-                                act -> act.failover("m1", at, "m2", took)
-                                        .stopped("m2", at)
-                                        .problem("nobody took over"))));
+        var json = JSON.valueToTree(drill(Duration.ofNanos(1_234_567_891)));
         Stream.of("/p99", "/longestOutage", "/acts/0/longestOutage", "/acts/0/slowest", "/acts/0/failovers/0/after")
                 .forEach(key -> assertEquals("1.234", json.at(key).asString(), key));
         assertTrue(json.at("/acts/0/failovers/1/after").isNull());
@@ -368,9 +369,17 @@ class JsonFormsTest {
     void recordsAreReadBack() throws Exception {
         var records = new ArrayList<>(SAMPLES);
         records.add(new Own("m1", "step", "its own", ErrorCode.LOCKED, Version.parse("1.36.2")));
-        var withPlanOrSecret =
-                Set.of(Access.class, Outcome.Failed.class, Outcome.Postponed.class, Outcome.Cancelled.class);
-        records.removeIf(it -> !(it instanceof Record) || withPlanOrSecret.contains(it.getClass()));
+        // Their JSON masks a secret, or lacks a component.
+        var partial = List.of(
+                Access.class,
+                JoinCommand.class,
+                Outcome.Stopped.class,
+                RunEvent.class,
+                DrillReport.class,
+                DrillAct.class,
+                Revision.class,
+                KeptSnapshot.class);
+        records.removeIf(it -> !(it instanceof Record) || partial.stream().anyMatch(type -> type.isInstance(it)));
         var temporal = new Jackson(JacksonJsonPayloadConverter.newDefaultObjectMapper());
         for (var jackson : List.of(temporal, Jackson.of("tools.jackson"))) {
             for (var each : records) {
@@ -417,8 +426,10 @@ class JsonFormsTest {
                     assertEquals(JSON.readTree(own), JSON.readTree(jackson.write(value)));
                 }
                 assertEquals(began, jackson.read(jackson.write(began), Event.Began.class));
-                var status = ClusterStatus.of(
-                        Definition.parse(DEFINITION), Instant.EPOCH, it -> it.unfinished("a", List.of(), "b", "c"));
+                var status = Statuses.of(
+                        Definition.parse(DEFINITION),
+                        Instant.EPOCH,
+                        it -> it.unfinished("a", List.of(), "b", "c", List.of(Fix.of("c", List.of()))));
                 var warning = status.diagnostics().getFirst();
                 var fix = warning.remedies().getFirst();
                 for (var value : List.of(status, warning, fix, fix.actions().getFirst())) {

@@ -23,6 +23,7 @@ import io.kha.Leader;
 import io.kha.Metrics;
 import io.kha.Plan;
 import io.kha.examples.Simulated;
+import io.kha.internal.engine.Statuses;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Op;
@@ -34,6 +35,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -243,7 +245,10 @@ class StoredJsonTest {
 
     @Test
     void whatALaterReleaseOrADatabaseMayChange() throws Exception {
-        var status = ClusterStatus.of(CLUSTER, Instant.EPOCH, it -> it.unfinished("apply", List.of(), "half", "apply"));
+        var status = Statuses.of(
+                CLUSTER,
+                Instant.EPOCH,
+                it -> it.unfinished("apply", List.of(), "half", "apply", List.of(Fix.of("apply", List.of()))));
         var tree = JSON.readTree(status.toJson());
         var leaders = (ObjectNode) tree.get("leaders");
         leaders.set(Leader.SCHEDULER, leaders.remove(Leader.SCHEDULER));
@@ -287,8 +292,25 @@ class StoredJsonTest {
                     .getMessage();
             assertTrue(said.contains("/certificates/0/pem is not a certificate in PEM"), said);
         }
-        var e = assertThrows(KhaException.class, () -> Diagnostic.read(EARLIER));
+        var e = assertThrows(KhaException.class, () -> Diagnostic.read("{\"outcome\": \"error\"}"));
         assertTrue(e.getMessage().startsWith("the diagnostic cannot be read: /severity is missing"), e::getMessage);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            /hosts/0/name         | null        | is missing
+            /hosts/0/name         | 1           | is not a string
+            /hosts/0/roles        | "master"    | is not a list
+            /etcd/0/size          | true        | is not a number
+            /leaders/etcd/changes | 99999999999 | is too large
+            /leaders/etcd         | []          | is not an object
+            """)
+    void anErrorNamesTheExpectedType(String pointer, String value, String fault) {
+        var tree = JSON.readTree(EARLIER);
+        int key = pointer.lastIndexOf('/');
+        ((ObjectNode) tree.at(pointer.substring(0, key))).set(pointer.substring(key + 1), JSON.readTree(value));
+        var e = assertThrows(KhaException.class, () -> ClusterStatus.read(tree.toString()));
+        assertTrue(e.getMessage().contains(pointer + " " + fault), e::getMessage);
     }
 
     private record Dice(Random random) {
@@ -306,6 +328,10 @@ class StoredJsonTest {
 
         String text() {
             return String.join("", some(() -> among(PIECES)));
+        }
+
+        Optional<Boolean> flag() {
+            return Optional.of(random.nextBoolean());
         }
 
         Instant time() {
@@ -328,21 +354,29 @@ class StoredJsonTest {
 
         ClusterStatus status() {
             var cluster = random.nextBoolean() ? CLUSTER : IN_MAINTENANCE;
-            return ClusterStatus.of(cluster, time(), it -> {
+            return Statuses.of(cluster, time(), it -> {
                 for (var name : List.of("master-1", "master-2", "master-3", "worker-1", "gone", text())) {
                     var host = it.host(name);
                     var member = it.member(name);
                     var component = among(List.of(Leader.CONTROLLER_MANAGER, Leader.ETCD, Leader.VIP, "novel"));
                     maybe(
-                            () -> host.unreachable(text()),
-                            () -> host.os(text()).kubelet(text()).runtime(text()),
-                            () -> host.node(text(), random.nextBoolean(), random.nextBoolean()),
-                            () -> host.pressure(some(this::text)),
-                            () -> host.apiserver(random.nextBoolean()).apiserverVersion(text()),
-                            () -> member.healthy(random.nextBoolean()).leader(random.nextBoolean()),
-                            () -> member.learner(random.nextBoolean()).version(text()),
-                            () -> member.size(random.nextLong()).alarm(text()),
-                            () -> member.snapshot(time()),
+                            () -> host.unreachable = Optional.of(text()),
+                            () -> host.os = text(),
+                            () -> host.kubelet = text(),
+                            () -> host.runtime = text(),
+                            () -> host.node = Optional.of(text()),
+                            () -> host.ready = flag(),
+                            () -> host.cordoned = flag(),
+                            () -> host.pressure = some(this::text),
+                            () -> host.apiserver = flag(),
+                            () -> host.apiserverVersion = text(),
+                            () -> member.healthy = flag(),
+                            () -> member.leader = flag(),
+                            () -> member.learner = flag(),
+                            () -> member.version = text(),
+                            () -> member.size = random.nextLong(),
+                            () -> member.alarms.add(text()),
+                            () -> member.snapshot = Optional.of(time()),
                             () -> it.nobodyLeads(component, text()),
                             () -> it.leads(component, name, time()),
                             () -> it.leaderChanged(component, random.nextInt(9)),

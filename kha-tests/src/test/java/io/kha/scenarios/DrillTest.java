@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Cancellation;
 import io.kha.Cluster;
 import io.kha.Cni;
+import io.kha.Diagnostic;
 import io.kha.Drill;
 import io.kha.DrillAct;
 import io.kha.DrillReport;
 import io.kha.Endpoint;
 import io.kha.ErrorCode;
+import io.kha.Failover;
 import io.kha.Host;
 import io.kha.Kha;
 import io.kha.KhaException;
@@ -23,6 +25,8 @@ import io.kha.testing.SimulatedFleet;
 import io.kha.transport.Op;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -161,16 +165,27 @@ class DrillTest {
     @Test
     void textOfUsersStaysTextOnThePage() {
         var now = fleet.clock().instant();
-        var report = DrillReport.of(
+        var stop = new Failover("<i>", now, Optional.empty(), Optional.empty());
+        var act = new DrillAct(
+                Drill.ETCD,
+                now,
+                now.plusSeconds(9),
+                List.of(stop),
+                List.of(Diagnostic.error("", "<u>", "")),
+                List.of());
+        var report = new DrillReport(
                 "<b>",
                 now,
                 now.plusSeconds(60),
-                r -> r.problem("<script>")
-                        .act(
-                                Drill.ETCD,
-                                now,
-                                now.plusSeconds(9),
-                                act -> act.stopped("<i>", now).problem("<u>")));
+                0,
+                0,
+                List.of(act),
+                Map.of(),
+                Optional.empty(),
+                false,
+                List.of(Diagnostic.error("", "<script>", "")),
+                List.of(),
+                List.of());
         for (var given : List.of("<b>passed", "<script>", "<i>", "<u>")) {
             assertFalse(report.toHtml().contains(given), given);
         }

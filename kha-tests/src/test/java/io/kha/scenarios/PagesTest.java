@@ -2,14 +2,12 @@ package io.kha.scenarios;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.kha.Cluster;
-import io.kha.ClusterStatus;
-import io.kha.Cni;
 import io.kha.Drill;
+import io.kha.DrillAct;
 import io.kha.DrillReport;
 import io.kha.Event;
+import io.kha.Failover;
 import io.kha.Leader;
-import io.kha.Programs;
 import io.kha.RunEvent;
 import io.kha.Timeline;
 import io.kha.fixtures.Needs;
@@ -18,7 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,12 +52,6 @@ class PagesTest {
 
     @Test
     void ofADrill() throws Exception {
-        var cluster = Cluster.of(
-                "prod",
-                c -> c.kubernetes("1.36.2")
-                        .masters("10.0.0.1")
-                        .network(Cni.flannel("10.244.0.0/16"))
-                        .programs(Programs.present()));
         var parts = List.of(
                 Drill.CONTROLLER_MANAGER,
                 Drill.SCHEDULER,
@@ -65,22 +60,35 @@ class PagesTest {
                 Drill.KEEPALIVED,
                 Drill.ETCD,
                 Drill.HOST);
-        var report = DrillReport.of("prod", NOW, NOW.plusSeconds(300), r -> {
-            var began = NOW;
-            for (var part : parts) {
-                var at = began;
-                began = at.plusSeconds(parts.indexOf(part) < 3 ? 60 : 5); // a load balancer is back at once
-                r.act(part, at, began, act -> act.failover("a", at, "b", Duration.ofSeconds(3)));
+        var acts = new ArrayList<DrillAct>();
+        for (var part : parts) {
+            var at = acts.isEmpty() ? NOW : acts.getLast().ended();
+            var ended = at.plusSeconds(acts.size() < 3 ? 60 : 5); // a load balancer is back at once
+            var failover = new Failover("a", at, Optional.of("b"), Optional.of(Duration.ofSeconds(3)));
+            acts.add(new DrillAct(part, at, ended, List.of(failover), List.of(), List.of()));
+        }
+        var sent = new ArrayList<DrillReport.Request>();
+        var terms = new ArrayList<DrillReport.Term>();
+        for (int second = 0; second < 300; second++) {
+            var at = NOW.plusSeconds(second);
+            sent.add(new DrillReport.Request(at, Duration.ofMillis(second * 5L), second != 150));
+            for (var component : second % 50 == 0 ? List.of(Leader.VIP, Leader.ETCD) : List.<String>of()) {
+                terms.add(new DrillReport.Term(component, second % 100 == 0 ? "a" : "b", at, at.plusSeconds(49)));
             }
-            for (int second = 0; second < 300; second++) {
-                var host = second % 100 < 50 ? "a" : "b";
-                r.request(NOW.plusSeconds(second), Duration.ofMillis(second * 5L), second != 150)
-                        .leaders(ClusterStatus.of(
-                                cluster,
-                                NOW.plusSeconds(second),
-                                s -> s.leads(Leader.VIP, host, null).leads(Leader.ETCD, host, null)));
-            }
-        });
+        }
+        var report = new DrillReport(
+                "prod",
+                NOW,
+                NOW.plusSeconds(300),
+                0,
+                0,
+                acts,
+                Map.of(),
+                Optional.empty(),
+                false,
+                List.of(),
+                sent,
+                terms);
         assertEquals("nothing", wrong(report.toHtml()));
     }
 

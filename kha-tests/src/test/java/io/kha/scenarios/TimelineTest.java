@@ -50,7 +50,7 @@ class TimelineTest {
             kha.apply(kha.plan(cluster)).orThrow();
         }
         for (var event : events) {
-            event.waitedFor().ifPresent(before -> assertTrue(ended(before.event()), () -> event + " <- " + before));
+            event.waitedFor().ifPresent(before -> assertTrue(ended(before), () -> event + " <- " + before));
         }
         assertEquals("ip-10-0-0-1 kubeadm/init", before(events, "ip-10-0-0-11", "kubeadm/join"));
         var page = timeline.toHtml();
@@ -116,7 +116,7 @@ class TimelineTest {
                         && event.event().step().equals(step))
                 .findFirst()
                 .flatMap(RunEvent::waitedFor)
-                .map(before -> before.event().host() + " " + before.event().step())
+                .map(before -> before.host() + " " + before.step())
                 .orElse("nothing");
     }
 

@@ -127,8 +127,8 @@ public final class ApplyPage {
         }
         var busy = chain.stream().map(Work::took).reduce(Duration.ZERO, Duration::plus);
         return all.size() + " steps on " + WorkText.places(rows.keySet()) + " in "
-                + DrillText.seconds(Duration.between(axis.began(), axis.ended()))
-                + ". The critical path took " + DrillText.seconds(busy) + ". Started "
+                + Shown.seconds(Duration.between(axis.began(), axis.ended()))
+                + ". The critical path took " + Shown.seconds(busy) + ". Started "
                 + axis
                 + ", run " + event.run();
     }
@@ -151,7 +151,7 @@ public final class ApplyPage {
                 x,
                 axis.width(work.began(), work.ended()),
                 work.step(),
-                work.step() + (timed ? ": " + DrillText.seconds(work.took()) : ""));
+                work.step() + (timed ? ": " + Shown.seconds(work.took()) : ""));
     }
 
     /** From host to host along the longest chain. */
@@ -191,9 +191,9 @@ public final class ApplyPage {
             lines.add(line(
                     work.step(),
                     work.host(),
-                    DrillText.seconds(Duration.between(axis.began(), work.began())),
-                    DrillText.seconds(waited),
-                    DrillText.seconds(work.took())));
+                    Shown.seconds(Duration.between(axis.began(), work.began())),
+                    Shown.seconds(waited),
+                    Shown.seconds(work.took())));
         }
         if (brief > 0) {
             lines.add(line(brief + (brief == 1 ? " shorter step" : " shorter steps"), "", "", "", ""));

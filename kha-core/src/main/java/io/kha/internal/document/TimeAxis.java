@@ -10,18 +10,18 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Where times are on a page's time line. */
-record TimeAxis(Instant began, Instant ended) {
+public record TimeAxis(Instant began, Instant ended) {
     private static final double LEFT = 130;
     private static final double RIGHT = 975;
     private static final int MARKS = 12;
     private static final List<Integer> STEPS = List.of(1, 2, 5, 10, 30, 60, 120, 300, 600, 1800, 3600);
 
-    double x(Instant at) {
+    public double x(Instant at) {
         var whole = Math.max(1, Duration.between(began, ended).toMillis());
         return LEFT + (RIGHT - LEFT) * Duration.between(began, at).toMillis() / whole;
     }
 
-    double width(Instant from, Instant until) {
+    public double width(Instant from, Instant until) {
         return Math.max(1, x(until) - x(from));
     }
 
@@ -34,7 +34,7 @@ record TimeAxis(Instant began, Instant ended) {
     }
 
     /** Marks at round times, as minutes and seconds since the beginning. */
-    List<Map<String, ?>> marks() {
+    public List<Map<String, ?>> marks() {
         var whole = Duration.between(began, ended).toSeconds();
         var step = STEPS.stream().filter(s -> whole / s <= MARKS).findFirst().orElse((int) (whole / MARKS) + 1);
         var marks = new ArrayList<Map<String, ?>>();

@@ -24,7 +24,7 @@ record Work(String host, String step, Instant began, Instant ended, String failu
                 .filter(event -> !event.event().step().isEmpty())
                 .filter(event ->
                         !(event.event() instanceof Event.Proven)) // comes for a whole batch of steps, after the last
-                .forEach(event -> all.merge(place(event), first(event), Work::with));
+                .forEach(event -> all.merge(place(event.event()), first(event), Work::with));
         return all;
     }
 
@@ -45,8 +45,8 @@ record Work(String host, String step, Instant began, Instant ended, String failu
         return turns;
     }
 
-    private static List<String> place(RunEvent event) {
-        return List.of(event.event().host(), event.event().step());
+    private static List<String> place(Event event) {
+        return List.of(event.host(), event.step());
     }
 
     private static Work first(RunEvent event) {

@@ -8,12 +8,12 @@ import io.kha.Drill;
 import io.kha.DrillAct;
 import io.kha.DrillReport;
 import io.kha.ErrorCode;
+import io.kha.Failover;
 import io.kha.Health;
 import io.kha.Host;
 import io.kha.KhaException;
 import io.kha.Leader;
 import io.kha.Report;
-import io.kha.internal.document.DrillText;
 import io.kha.internal.document.Unhealthy;
 import io.kha.internal.operations.DrillTarget;
 import io.kha.internal.recipe.base.Where;
@@ -99,7 +99,7 @@ public final class DrillRun {
         health = requireHealthy(target).health();
         var cluster = drill.cluster();
         var began = target.now();
-        var acts = new ArrayList<Consumer<DrillReport.Builder>>();
+        var acts = new ArrayList<Act>();
         var users = new Users(target, vantage(cluster));
         try {
             for (var part : drill.parts()) {
@@ -120,17 +120,54 @@ public final class DrillRun {
             }
         }
         problems.remove("");
-        return DrillReport.of(cluster.name(), began, target.now(), report -> {
-            acts.forEach(act -> act.accept(report));
-            leaders.forEach(report::leaders);
-            users.sent().forEach(r -> report.request(r.at(), r.took(), r.answered()));
-            report.writes(users.counter().confirmed(), users.counter().lost());
-            problems.forEach((what, code) -> report.problem(code, what));
-            health.ifPresent(report::health);
-            report.simulated(target.simulated());
-            drill.parts().stream().skip(acts.size()).forEach(part -> report.skipped(part, "the drill stopped early"));
-            drill.skipped().forEach(report::skipped);
-        });
+        var skipped = new LinkedHashMap<String, String>();
+        drill.parts().stream().skip(acts.size()).forEach(part -> skipped.put(part, "the drill stopped early"));
+        skipped.putAll(drill.skipped());
+        var errors = problems.entrySet().stream()
+                .map(it -> Diagnostic.error("", it.getKey(), "").withCode(it.getValue()));
+        var sent = users.sent();
+        return new DrillReport(
+                cluster.name(),
+                began,
+                target.now(),
+                users.counter().confirmed(),
+                users.counter().lost(),
+                acts.stream().map(act -> act.with(sent)).toList(),
+                skipped,
+                health,
+                target.simulated(),
+                errors.toList(),
+                sent,
+                Terms.of(leaders));
+    }
+
+    /** Collects what happens while one part is stopped. */
+    private final class Act {
+        final String part;
+        final Instant began = target.now();
+        final List<Failover> failovers = new ArrayList<>();
+        final List<Diagnostic> errors = new ArrayList<>();
+        Instant ended = began;
+
+        Act(String part) {
+            this.part = part;
+        }
+
+        /** Adds a host where the part was stopped, and for which no single host took over. */
+        void stopped(String from, Instant at) {
+            failovers.add(new Failover(from, at, Optional.empty(), Optional.empty()));
+        }
+
+        void error(ErrorCode code, String what) {
+            errors.add(Diagnostic.error(part, what, "").withCode(code));
+        }
+
+        /** Slow requests end after their act, so these are known only when the drill ends. */
+        DrillAct with(List<DrillReport.Request> all) {
+            var sent = all.stream()
+                    .filter(it -> !it.at().isBefore(began) && it.at().isBefore(ended));
+            return new DrillAct(part, began, ended, failovers, errors, sent.toList());
+        }
     }
 
     /** The host from which the endpoint is used: a worker, as most users are outside of the control plane. */
@@ -140,15 +177,14 @@ public final class DrillRun {
                 : cluster.workers().getFirst();
     }
 
-    private Consumer<DrillReport.Builder> act(String part, Users users) throws InterruptedException {
-        var began = target.now();
-        var events = new ArrayList<Consumer<DrillAct.Builder>>();
+    private Act act(String part, Users users) throws InterruptedException {
+        var act = new Act(part);
         try {
-            stop(part, Stoppable.of(part, drill.cluster()), users, events);
+            stop(part, Stoppable.of(part, drill.cluster()), users, act);
         } catch (KhaException e) {
-            events.add(act -> act.problem(e.code(), String.valueOf(e.getMessage())));
+            act.error(e.code(), String.valueOf(e.getMessage()));
         } finally {
-            switches.putBack().forEach((failure, code) -> events.add(act -> act.problem(code, failure)));
+            switches.putBack().forEach((failure, code) -> act.error(code, failure));
         }
         listener.accept(part + ": started again");
         var recovery = part.equals(Drill.HOST) ? BOOT : RECOVERY;
@@ -160,27 +196,26 @@ public final class DrillRun {
                 })
                 .isPresent();
         if (!healthy && cancellation.isCancelled()) {
-            events.add(act -> act.problem(
+            act.error(
                     whyCancelled.get(),
-                    "the drill was cancelled before kha could confirm that the cluster is healthy again"));
+                    "the drill was cancelled before kha could confirm that the cluster is healthy again");
         } else if (!healthy) {
             var last = target.verify();
             var code = last.healthy() ? ErrorCode.WAIT_TIMED_OUT : Diagnostics.code(last.diagnostics());
             var findings = errors(last).map(Diagnostic::toString).collect(Collectors.joining("; "));
-            events.add(act -> act.problem(
+            act.error(
                     code,
                     "the cluster is not healthy " + recovery.toMinutes()
-                            + " minutes after all components were started again, so the drill stopped: " + findings));
+                            + " minutes after all components were started again, so the drill stopped: " + findings);
         }
-        var ended = target.now();
-        return report -> report.act(part, began, ended, act -> events.forEach(event -> event.accept(act)));
+        act.ended = target.now();
+        return act;
     }
 
-    private void stop(String part, Stoppable what, Users users, List<Consumer<DrillAct.Builder>> events)
-            throws InterruptedException {
+    private void stop(String part, Stoppable what, Users users, Act act) throws InterruptedException {
         if (part.equals(Drill.APISERVER)
                 || part.equals(Drill.HOST) && drill.cluster().endpoint().vip().isEmpty()) {
-            stopApiserver(part, what, users, events);
+            stopApiserver(part, what, users, act);
             return;
         }
         var gone = new HashSet<String>();
@@ -195,17 +230,19 @@ public final class DrillRun {
             gone.add(from);
             var next = await(users, TAKE_OVER, () -> leader(what.component()).filter(host -> !gone.contains(host)));
             if (next.isEmpty() && cancellation.isCancelled()) {
-                events.add(act -> act.stopped(from, at));
+                act.stopped(from, at);
                 return;
             }
             if (next.isEmpty()) {
-                events.add(act -> act.stopped(from, at)
-                        .problem("no host took over from " + from + " within " + TAKE_OVER.toSeconds() + " seconds"));
+                act.stopped(from, at);
+                act.error(
+                        ErrorCode.CONTROL_PLANE_PROBLEM,
+                        "no host took over from " + from + " within " + TAKE_OVER.toSeconds() + " seconds");
                 return;
             }
             var after = Duration.between(at, target.now());
-            listener.accept(part + ": " + next.get() + " took over after " + DrillText.seconds(after));
-            events.add(act -> act.failover(from, at, next.get(), after));
+            listener.accept(part + ": " + next.get() + " took over after " + Shown.seconds(after));
+            act.failovers.add(new Failover(from, at, next, Optional.of(after)));
             leader = next.get();
         }
     }
@@ -237,23 +274,23 @@ public final class DrillRun {
     }
 
     /** Nobody takes over from an apiserver, or from a master without a VIP: the others have to answer in its place. */
-    private void stopApiserver(String part, Stoppable what, Users users, List<Consumer<DrillAct.Builder>> events)
-            throws InterruptedException {
+    private void stopApiserver(String part, Stoppable what, Users users, Act act) throws InterruptedException {
         var from =
                 leader(Leader.VIP).orElse(drill.cluster().masters().getFirst().name());
         var at = stop(part, what, from);
-        events.add(act -> act.stopped(from, at));
+        act.stopped(from, at);
         await(users, FELT, () -> {
             leader(Leader.VIP);
             return Optional.empty();
         });
-        requireService(users, at.plus(FELT.dividedBy(2)), events);
+        requireService(users, at.plus(FELT.dividedBy(2)), act);
     }
 
-    private void requireService(Users users, Instant since, List<Consumer<DrillAct.Builder>> events) {
+    private void requireService(Users users, Instant since, Act act) {
         if (!cancellation.isCancelled() && !users.served(since)) {
-            events.add(act ->
-                    act.problem("the API did not answer at the cluster's endpoint while one apiserver was stopped"));
+            act.error(
+                    ErrorCode.CONTROL_PLANE_PROBLEM,
+                    "the API did not answer at the cluster's endpoint while one apiserver was stopped");
         }
     }
 

@@ -1,7 +1,7 @@
 package io.kha.internal.drill;
 
+import io.kha.DrillReport;
 import io.kha.Host;
-import io.kha.internal.model.Requests;
 import io.kha.internal.operations.DrillTarget;
 import io.kha.transport.ApiAnswer;
 import io.kha.transport.Batch;
@@ -34,7 +34,7 @@ final class Users {
     private final List<Connection> opened;
     private final Queue<Connection> idle = new ConcurrentLinkedQueue<>();
     private final Connection writer;
-    private final List<Requests.Sent> sent = Collections.synchronizedList(new ArrayList<>());
+    private final List<DrillReport.Request> sent = Collections.synchronizedList(new ArrayList<>());
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(
             CONNECTIONS + 2, Thread.ofPlatform().daemon().name("kha-drill").factory());
 
@@ -91,7 +91,7 @@ final class Users {
         } finally {
             idle.add(connection);
         }
-        sent.add(new Requests.Sent(at, Duration.between(at, target.now()), answered));
+        sent.add(new DrillReport.Request(at, Duration.between(at, target.now()), answered));
     }
 
     private void write() {
@@ -107,7 +107,7 @@ final class Users {
     }
 
     /** All requests that have ended. */
-    List<Requests.Sent> sent() {
+    List<DrillReport.Request> sent() {
         synchronized (sent) {
             return List.copyOf(sent);
         }

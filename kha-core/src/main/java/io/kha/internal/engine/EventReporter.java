@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -62,9 +63,8 @@ final class EventReporter implements Consumer<Event> {
             took = took.plus(ended.took());
             operations.add(ended);
         }
-        var told = RunEvent.of(cluster, run, time, took, clean(event));
-        var before = last.get(waits.getOrDefault(place, List.of()));
-        told = before == null ? told : told.after(before);
+        var before = Optional.ofNullable(last.get(waits.getOrDefault(place, List.of())));
+        var told = new RunEvent(cluster, run, time, took, clean(event), before.map(RunEvent::event));
         last.put(place, told);
         listener.accept(told);
     }

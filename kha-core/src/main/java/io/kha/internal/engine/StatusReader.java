@@ -6,11 +6,12 @@ import io.kha.Host;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.step.AsksFurther;
 import io.kha.internal.step.HealthPart;
+import io.kha.internal.step.StatusPart;
+import io.kha.internal.step.StatusValues;
 import io.kha.internal.util.Shown;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Scope;
-import io.kha.step.StatusPart;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.ArrayList;
@@ -104,11 +105,11 @@ final class StatusReader {
 
     /** Builds the status from the answers. */
     ClusterStatus status(Fleet fleet, Facts facts) {
-        return ClusterStatus.of(fleet.cluster(), fleet.now(), status -> {
+        return Statuses.of(fleet.cluster(), fleet.now(), status -> {
             for (var host : cluster.hosts()) {
                 var silence = facts.silence(host);
                 if (silence != null) {
-                    status.host(host.name()).unreachable(silence);
+                    status.host(host.name()).unreachable = Optional.of(silence);
                     if (facts.refuses(host)) {
                         status.instance(HealthPart.NO_LOGIN, host.name(), false);
                     }
@@ -142,7 +143,7 @@ final class StatusReader {
         return unanswered;
     }
 
-    private void add(StatusPart part, Host host, Fleet fleet, ClusterStatus.Builder status) {
+    private void add(StatusPart part, Host host, Fleet fleet, StatusValues status) {
         try {
             part.add(fleet.seen(host), fleet, status);
         } catch (UnknownRead u) {

@@ -6,7 +6,6 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.internal.document.Reports;
-import io.kha.internal.document.StatusText;
 import io.kha.internal.model.ReadName;
 import io.kha.internal.model.RootCauses;
 import io.kha.internal.model.Verdict;
@@ -16,6 +15,7 @@ import io.kha.internal.step.Brief;
 import io.kha.internal.step.Brief.Rank;
 import io.kha.internal.step.Harmless;
 import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.StatusPart;
 import io.kha.internal.step.StepId;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
@@ -25,7 +25,6 @@ import io.kha.step.Check;
 import io.kha.step.Fleet;
 import io.kha.step.Inventory;
 import io.kha.step.Scope;
-import io.kha.step.StatusPart;
 import io.kha.step.UnknownRead;
 import io.kha.transport.FileState;
 import io.kha.transport.Read;
@@ -93,11 +92,13 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var live = status.status(fleet, facts);
         status.unanswered().forEach(read -> unread(ANSWERS, read, findings));
         // Others may still name a leader that has just died.
-        var leaders = StatusText.line(live.leaders().stream()
+        var known = live.leaders().stream()
                 .filter(leader -> fleet.answering(cluster.hosts()).stream()
                         .map(Host::name)
                         .anyMatch(leader.hosts()::contains))
-                .toList());
+                .map(leader -> leader.component() + " " + leader)
+                .collect(Collectors.joining(", "));
+        var leaders = known.isEmpty() ? "" : "leaders: " + known;
         var judged = status.otherEndpoint()
                 .map(inUse -> inUse.judged(findings.symptoms(), checks, facts))
                 .orElseGet(findings::symptoms);

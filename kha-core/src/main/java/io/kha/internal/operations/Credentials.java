@@ -4,13 +4,15 @@ import io.kha.Access;
 import io.kha.Binaries;
 import io.kha.CertificateStatus;
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.ErrorCode;
 import io.kha.Host;
+import io.kha.JoinCommand;
 import io.kha.Secret;
 import io.kha.internal.engine.Engine;
+import io.kha.internal.engine.Statuses;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.model.KubeletServing;
+import io.kha.internal.pki.PublicKeyDigest;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.binaries.RequestsMade;
@@ -56,7 +58,7 @@ public record Credentials(Engine engine, Cluster cluster) {
         var fleet =
                 engine.read(cluster, cluster.hosts(), host -> part.reads(new Scope(host, cluster, Inventory.EMPTY)));
         engine.requireOwnHosts();
-        var status = ClusterStatus.of(
+        var status = Statuses.of(
                 cluster,
                 fleet.now(),
                 all -> cluster.hosts().forEach(host -> {
@@ -164,8 +166,23 @@ public record Credentials(Engine engine, Cluster cluster) {
         return fromOutside(PersonalKubeconfig.of(request, masters(PersonalKubeconfig.READS), engine.source()));
     }
 
-    /** Creates a token for joining. Masters that do not answer are left out. */
-    public JoinToken joinToken(Duration life) throws InterruptedException {
+    /** Creates a token for joining, and returns the command that uses it. Masters that do not answer are left out. */
+    public JoinCommand joinCommand(Duration life) throws InterruptedException {
+        var kubeconfig = admin().kubeconfig();
+        var token = joinToken(life);
+        var pin = "";
+        if (cluster.kubernetes().atLeast(1, 8)) { // earlier kubeadms trust whoever knows the token
+            var ca = Kubeconfig.authority(kubeconfig)
+                    .orElseThrow(() -> ErrorCode.CERTIFICATE_PROBLEM.exception(
+                            "the administrator's kubeconfig has no CA certificate", "make a new " + Kubeconfig.ADMIN));
+            pin = " --discovery-token-ca-cert-hash sha256:" + PublicKeyDigest.of(ca);
+        }
+        var text = "kubeadm join " + cluster.endpoint().hostPort() + " --token "
+                + token.token().revealText() + pin;
+        return new JoinCommand(Secret.of(text), token.end());
+    }
+
+    private JoinToken joinToken(Duration life) throws InterruptedException {
         if (cluster.binaries().isPresent()) {
             throw ErrorCode.UNSUPPORTED.exception(
                     "there is no join command, because a cluster whose definition sets `binaries` has no kubeadm to join with",

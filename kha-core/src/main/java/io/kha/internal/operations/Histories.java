@@ -8,8 +8,10 @@ import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
 import io.kha.KhaException;
+import io.kha.Revision;
 import io.kha.RunEvent;
 import io.kha.Wording;
+import io.kha.internal.definition.Edits;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.FailureRemedies;
 import io.kha.internal.recipe.backup.SavedHistory;
@@ -23,6 +25,7 @@ import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -31,6 +34,30 @@ import java.util.function.Function;
 /** Fetches a cluster's history. That needs neither the API nor locks. */
 public final class Histories {
     private Histories() {}
+
+    /** Returns the entries, the newest first, each with its edits. */
+    public static List<Revision> revisions(History history) {
+        var all = history.entries();
+        var revisions = new ArrayList<Revision>();
+        for (var it : all) {
+            var earlier = all.subList(revisions.size() + 1, all.size());
+            var base = new History(earlier).applied().or(() -> earlier.stream().findFirst());
+            var edits =
+                    base.map(before -> Edits.between(before.form(), it.form())).orElse(List.of());
+            revisions.add(new Revision(
+                    it.number(),
+                    Instant.parse(it.began()),
+                    it.author(),
+                    it.kha(),
+                    it.build().toString(),
+                    it.operation(),
+                    it.ended(),
+                    it.definition(),
+                    it.needs(),
+                    edits));
+        }
+        return List.copyOf(revisions);
+    }
 
     /** What the masters that answer have. */
     public static History of(Engine engine, Cluster cluster) throws InterruptedException {

@@ -5,6 +5,7 @@ import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
+import io.kha.KeptSnapshot;
 import io.kha.Plan;
 import io.kha.RunEvent;
 import io.kha.internal.download.TemporaryFolder;
@@ -21,14 +22,12 @@ import io.kha.step.UnknownRead;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /** Finds the snapshots that masters and members keep, and plans a restore from one. */
 public record KeptSnapshots(Engine engine, Cluster cluster) {
     /** The snapshots on the cluster's hosts that answer, also on leaving ones: a replaced master may have the only way back. */
-    public <T> List<T> list(BiFunction<Host, SnapshotName, T> as, Consumer<RunEvent> listener)
-            throws InterruptedException {
+    public List<KeptSnapshot> list(Consumer<RunEvent> listener) throws InterruptedException {
         var hosts = Lists.concat(Where.mastersAndEtcd(cluster), cluster.leaving());
         var fleet =
                 engine.read(cluster, hosts, _ -> Lists.with(Ownership.READS, SnapshotName.LIST, TimerFiles.FOLDERS));
@@ -47,13 +46,13 @@ public record KeptSnapshots(Engine engine, Cluster cluster) {
                     throw ErrorCode.OTHER_CLUSTER.exception("the kept snapshots cannot be listed: " + problem);
                 });
         try {
-            var all = new ArrayList<T>();
+            var all = new ArrayList<KeptSnapshot>();
             for (var host : hosts) {
                 if (Ownership.isOurs(host, fleet)) {
-                    SnapshotName.on(fleet.seen(host)).forEach(name -> all.add(as.apply(host, name)));
+                    SnapshotName.on(fleet.seen(host)).forEach(name -> all.add(name.keptOn(host)));
                     for (var folder : TimerFiles.folders(fleet.seen(host))) {
                         var listed = engine.read(cluster, List.of(host), _ -> List.of(SnapshotName.list(folder)));
-                        SnapshotName.ofTimer(listed.seen(host), folder).forEach(name -> all.add(as.apply(host, name)));
+                        SnapshotName.ofTimer(listed.seen(host), folder).forEach(name -> all.add(name.keptOn(host)));
                     }
                 }
             }

@@ -1,7 +1,6 @@
 package io.kha.internal.recipe;
 
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.Leader;
 import io.kha.internal.recipe.base.CommandOutput;
@@ -17,6 +16,7 @@ import io.kha.internal.releases.Release;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.HealthPart;
+import io.kha.internal.step.StatusValues;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -64,7 +64,7 @@ final class MasterUnitsPart implements HealthPart {
     }
 
     @Override
-    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+    public void add(Seen seen, Fleet fleet, StatusValues status) {
         var cluster = fleet.cluster();
         var name = seen.host().name();
         for (var program : StaleProcesses.of(seen).rejected()) {

@@ -38,9 +38,9 @@ import io.kha.internal.recipe.runtime.ContainerdHolds;
 import io.kha.internal.recipe.settings.DefinedFilesCheck;
 import io.kha.internal.recipe.settings.IssuersCheck;
 import io.kha.internal.recipe.system.SystemHolds;
+import io.kha.internal.step.StatusPart;
 import io.kha.step.Check;
 import io.kha.step.Recipe;
-import io.kha.step.StatusPart;
 import java.util.List;
 
 /** What verify and status look at without the Kubernetes API. */

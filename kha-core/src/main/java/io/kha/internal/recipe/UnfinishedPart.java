@@ -1,7 +1,6 @@
 package io.kha.internal.recipe;
 
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.Version;
 import io.kha.Wording;
@@ -28,11 +27,12 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.SettingGroup;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.StatusPart;
+import io.kha.internal.step.StatusValues;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.StatusPart;
 import io.kha.transport.Read;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,7 +46,7 @@ import java.util.stream.Stream;
 final class UnfinishedPart implements StatusPart {
     private record Marked(String kind, String what, List<Unfinished> markers) {}
 
-    private record Found(ClusterStatus.Builder status, Wording wording) {
+    private record Found(StatusValues status, Wording wording) {
         void add(String kind, List<String> hosts, String what, Remedies remedies) {
             status.unfinished(kind, hosts, what, remedies.text(wording), remedies.fixes(wording));
         }
@@ -93,7 +93,7 @@ final class UnfinishedPart implements StatusPart {
     }
 
     @Override
-    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+    public void add(Seen seen, Fleet fleet, StatusValues status) {
         var cluster = fleet.cluster();
         if (!cluster.hosts().stream().filter(fleet::answers).findFirst().equals(Optional.of(seen.host()))) {
             return; // the first adds for all

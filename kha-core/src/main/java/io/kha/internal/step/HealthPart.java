@@ -1,7 +1,5 @@
 package io.kha.internal.step;
 
-import io.kha.step.StatusPart;
-
 /** A part of a status that a cluster's health is computed from, so verify reads it too. */
 public interface HealthPart extends StatusPart {
     /** Components that have instances but no leader. */

@@ -1,6 +1,7 @@
 package io.kha.internal.util;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -47,6 +48,21 @@ public final class Shown {
     /** Escapes control characters. */
     public static String visible(String value) {
         return escaped(value, "");
+    }
+
+    /** Returns an immutable list with each text made {@link #visible}. */
+    public static List<String> allVisible(List<String> values) {
+        return values.stream().map(Shown::visible).toList();
+    }
+
+    /** Returns a count with its noun, such as {@code 1 host} or {@code 2 hosts}. */
+    public static String counted(long count, String noun) {
+        return count + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /** Returns a time in seconds with one decimal. */
+    public static String seconds(Duration time) {
+        return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
     }
 
     /** Escapes control characters except tabs. */

@@ -7,8 +7,12 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
 import io.kha.*;
-import io.kha.ClusterStatus;
+import io.kha.Cluster;
+import io.kha.Diagnostic;
+import io.kha.Event;
+import io.kha.Fix;
 import io.kha.Leader;
+import io.kha.Outcome;
 import io.kha.step.Check;
 import io.kha.step.Recipe;
 import io.kha.testing.Fault;
@@ -17,6 +21,9 @@ import io.kha.transport.Op;
 import java.net.URLEncoder;
 import java.time.Instant;
 import java.util.*;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.StringNode;
@@ -170,10 +177,17 @@ class DefinitionSecretsTest {
     @Test
     void notInAStatus() {
         var text = "it says example-password";
-        var status = ClusterStatus.of(cluster("example-password"), Instant.EPOCH, values -> {
+        var status = Statuses.of(cluster("example-password"), Instant.EPOCH, values -> {
             values.unknown(text).nobodyLeads(Leader.ETCD, text).leads(Leader.SCHEDULER, text, null);
-            values.host(text).os(text).kubelet(text).runtime(text).address(text).unreachable(text);
-            values.member(text).version(text).alarm(text);
+            var host = values.host(text);
+            host.os = text;
+            host.kubelet = text;
+            host.runtime = text;
+            host.address = text;
+            host.unreachable = Optional.of(text);
+            values.member(text).version = text;
+            values.member(text).alarms.add(text);
+            values.unfinished("apply", List.of(text), text, text, List.of(Fix.of(text, List.of())));
         });
         var json = status.toJson();
         assertTrue(json.contains("it says ******") && !json.contains("example-password"), json);

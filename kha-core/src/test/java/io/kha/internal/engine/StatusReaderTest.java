@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
+import static org.mockito.Mockito.withSettings;
 
 import io.kha.Kha;
+import io.kha.internal.step.StatusPart;
+import io.kha.internal.step.StatusParts;
 import io.kha.step.ClusterApi;
 import io.kha.step.Recipe;
-import io.kha.step.StatusPart;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -21,9 +23,9 @@ class StatusReaderTest {
         var part = mock(StatusPart.class);
         when(part.hosts(any())).thenThrow(new IllegalStateException("no hosts"));
         when(part.findsLeaders()).thenReturn(true);
-        var api = mock(ClusterApi.class);
+        var api = mock(ClusterApi.class, withSettings().extraInterfaces(StatusParts.class));
         when(api.throughHosts()).thenReturn(true);
-        when(api.statusParts()).thenReturn(List.of(part));
+        when(((StatusParts) api).statusParts()).thenReturn(List.of(part));
         try (var kha = Kha.over(
                 bench.fleet,
                 o -> o.executor(Runnable::run).recipe(Recipe.of(List.of())).api(api))) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Cni;
+import io.kha.internal.engine.Statuses;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -19,12 +20,11 @@ class EndOfLifeTest {
             Cluster.of("prod", c -> c.kubernetes("1.34.3").masters("10.0.0.11").network(Cni.flannel("10.244.0.0/16")));
 
     private static ClusterStatus status(String running, Instant at) {
-        return ClusterStatus.of(
-                CLUSTER,
-                at,
-                all -> all.host(CLUSTER.masters().getFirst().name())
-                        .apiserver(true)
-                        .apiserverVersion(running));
+        return Statuses.of(CLUSTER, at, all -> {
+            var master = all.host(CLUSTER.masters().getFirst().name());
+            master.apiserver = Optional.of(true);
+            master.apiserverVersion = running;
+        });
     }
 
     @Test
@@ -51,7 +51,7 @@ class EndOfLifeTest {
         for (var version : List.of("v1.99.0", "v1.330.0", "v2.33.0", "v1.99999999999.0", "unknown")) {
             assertEquals(Optional.empty(), status(version, late).endOfLife(), version);
         }
-        assertEquals(Optional.empty(), ClusterStatus.of(CLUSTER, late, _ -> {}).endOfLife());
+        assertEquals(Optional.empty(), Statuses.of(CLUSTER, late, _ -> {}).endOfLife());
     }
 
     @Test

@@ -1,7 +1,10 @@
 package io.kha.internal.recipe.backup;
 
+import io.kha.Host;
+import io.kha.KeptSnapshot;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Notes;
+import io.kha.internal.util.Shown;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.time.Instant;
@@ -81,6 +84,16 @@ public record SnapshotName(Instant taken, String operation, String folder) {
         } catch (DateTimeParseException _) {
             return Optional.empty(); // somebody else's file
         }
+    }
+
+    public static SnapshotName of(KeptSnapshot kept) {
+        return parse(kept.name(), kept.directory())
+                .orElseThrow(() ->
+                        new IllegalArgumentException(Shown.quoted(kept.name()) + " is not the name of a snapshot"));
+    }
+
+    public KeptSnapshot keptOn(Host host) {
+        return new KeptSnapshot(toString(), taken, host, kind(), folder);
     }
 
     public String kind() {

@@ -1,12 +1,12 @@
 package io.kha.internal.recipe.backup;
 
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.Host;
+import io.kha.internal.step.StatusPart;
+import io.kha.internal.step.StatusValues;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.StatusPart;
 import io.kha.transport.Read;
 import java.time.Instant;
 import java.util.Collection;
@@ -33,7 +33,7 @@ public final class TimerPart implements StatusPart {
     }
 
     @Override
-    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
-        newest(seen, fleet.cluster()).ifPresent(status.member(seen.host().name())::snapshot);
+    public void add(Seen seen, Fleet fleet, StatusValues status) {
+        status.member(seen.host().name()).snapshot = newest(seen, fleet.cluster());
     }
 }

@@ -1,16 +1,16 @@
 package io.kha.internal.recipe.certificates;
 
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.step.StatusPart;
+import io.kha.internal.step.StatusValues;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.StatusPart;
 import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class CertificatesPart implements StatusPart {
     }
 
     @Override
-    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+    public void add(Seen seen, Fleet fleet, StatusValues status) {
         var host = seen.host().name();
         for (var path : CertificatesCheck.paths(seen.host(), fleet.cluster())) {
             try {

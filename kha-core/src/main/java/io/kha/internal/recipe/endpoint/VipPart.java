@@ -1,15 +1,15 @@
 package io.kha.internal.recipe.endpoint;
 
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.Leader;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostAddresses;
+import io.kha.internal.step.StatusPart;
+import io.kha.internal.step.StatusValues;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.StatusPart;
 import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class VipPart implements StatusPart {
     }
 
     @Override
-    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+    public void add(Seen seen, Fleet fleet, StatusValues status) {
         var masters = fleet.cluster().masters();
         if (has(seen, fleet)) {
             status.leads(Leader.VIP, seen.host().name(), null);

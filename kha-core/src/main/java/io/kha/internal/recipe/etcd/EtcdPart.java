@@ -1,7 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.Leader;
 import io.kha.internal.recipe.base.Notes;
@@ -15,17 +14,19 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.step.AsksFurther;
 import io.kha.internal.step.HealthPart;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.step.StatusPart;
+import io.kha.internal.step.StatusValues;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.StatusPart;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Reads the status of etcd: its members and their leader. */
 public final class EtcdPart implements StatusPart, AsksFurther {
@@ -78,40 +79,41 @@ public final class EtcdPart implements StatusPart, AsksFurther {
     }
 
     @Override
-    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+    public void add(Seen seen, Fleet fleet, StatusValues status) {
         var member = EtcdMember.of(seen.host(), fleet);
         var all = member.membership(seen);
         all.members()
-                .forEach(
-                        (id, name) -> status.member(name).learner(all.learners().contains(id)));
+                .forEach((id, name) ->
+                        status.member(name).learner = Optional.of(all.learners().contains(id)));
         var answer = status(seen.host(), fleet);
-        answer.full().forEach(id -> status.member(name(id, all, fleet)).alarm("NOSPACE"));
-        answer.corrupt().forEach(id -> status.member(name(id, all, fleet)).alarm("CORRUPT"));
+        answer.full().forEach(id -> status.member(name(id, all, fleet)).alarms.add("NOSPACE"));
+        answer.corrupt()
+                .forEach(id -> status.member(name(id, all, fleet)).alarms.add("CORRUPT"));
         var own = status.member(seen.host().name());
         if (!answer.member().isEmpty()) {
             // A stalled member still names the leader that it last knew, which may be itself.
             boolean current = member.healthy(seen)
                     || EtcdMember.healthyAmong(fleet.cluster().etcdMembers(), fleet)
                             .isEmpty();
-            own.version(answer.version())
-                    .size(answer.size())
-                    .leader(current && answer.leader().equals(answer.member()));
+            own.version = answer.version();
+            own.size = answer.size();
+            own.leader = Optional.of(current && answer.leader().equals(answer.member()));
             if (answer.leader().isEmpty()) {
                 status.nobodyLeads(Leader.ETCD, "the members that answer have no quorum");
             } else if (current) {
                 var leader = name(answer.leader(), all, fleet);
-                status.leads(Leader.ETCD, leader, null).member(leader).leader(true);
+                status.leads(Leader.ETCD, leader, null).member(leader).leader = Optional.of(true);
             }
         }
         if (noneRuns(fleet)) {
             status.nobodyLeads(Leader.ETCD, "no member runs");
         }
         if (member.healthy(seen) || !member.mayServe(seen)) {
-            own.healthy(member.healthy(seen));
+            own.healthy = Optional.of(member.healthy(seen));
         }
         ofUnread(seen.host(), fleet).forEach((name, read) -> {
             if (seen.get(read).exit() != CommandAnswer.NO_TIME) {
-                status.member(name).healthy(seen.get(read).ok());
+                status.member(name).healthy = Optional.of(seen.get(read).ok());
             }
         });
         if (noneHasData(fleet) && EtcdCheck.isBare(fleet)) {

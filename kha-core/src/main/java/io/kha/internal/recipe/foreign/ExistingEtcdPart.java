@@ -1,11 +1,11 @@
 package io.kha.internal.recipe.foreign;
 
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.Leader;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.step.HealthPart;
+import io.kha.internal.step.StatusValues;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -26,7 +26,7 @@ public final class ExistingEtcdPart implements HealthPart {
     }
 
     @Override
-    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+    public void add(Seen seen, Fleet fleet, StatusValues status) {
         if (seen.get(EtcdAnswers.read(fleet.cluster())).exit() != CommandAnswer.NO_PROGRAM) {
             var answers = EtcdAnswers.of(seen, fleet.cluster());
             answers.data().keySet().forEach(url -> status.instance(Leader.ETCD, url, true));

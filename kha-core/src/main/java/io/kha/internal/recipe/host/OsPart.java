@@ -1,13 +1,13 @@
 package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.OsRelease;
 import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.step.HealthPart;
+import io.kha.internal.step.StatusValues;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -32,10 +32,10 @@ public final class OsPart implements HealthPart {
     }
 
     @Override
-    public void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+    public void add(Seen seen, Fleet fleet, StatusValues status) {
         var name = NAME.matcher(OsRelease.of(seen));
         if (name.find()) {
-            status.host(seen.host().name()).os(name.group(1));
+            status.host(seen.host().name()).os = name.group(1);
         }
         if (KubeletSkew.isKept(seen, fleet.cluster())) {
             status.instance(KEPT_KUBELET, seen.host().name(), true);

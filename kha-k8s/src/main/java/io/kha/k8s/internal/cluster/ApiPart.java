@@ -1,13 +1,13 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.internal.objects.UnexpectedAnswer;
+import io.kha.internal.step.StatusPart;
+import io.kha.internal.step.StatusValues;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
-import io.kha.step.StatusPart;
 import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.List;
@@ -19,7 +19,7 @@ abstract class ApiPart implements StatusPart {
     abstract List<String> paths(Cluster cluster);
 
     /** Adds the values. An {@link UnexpectedAnswer} makes them unknown. */
-    abstract void addFromApi(Seen api, Fleet fleet, ClusterStatus.Builder status);
+    abstract void addFromApi(Seen api, Fleet fleet, StatusValues status);
 
     @Override
     public Collection<Host> hosts(Cluster cluster) {
@@ -32,7 +32,7 @@ abstract class ApiPart implements StatusPart {
     }
 
     @Override
-    public final void add(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+    public final void add(Seen seen, Fleet fleet, StatusValues status) {
         try {
             addFromApi(seen, fleet, status);
         } catch (UnexpectedAnswer e) {

@@ -1,8 +1,8 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.internal.objects.Doc;
+import io.kha.internal.step.StatusValues;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
@@ -22,12 +22,11 @@ final class ApiserversPart extends ApiPart {
     }
 
     @Override
-    void addFromApi(Seen api, Fleet fleet, ClusterStatus.Builder status) {
+    void addFromApi(Seen api, Fleet fleet, StatusValues status) {
         for (var master : fleet.cluster().masters()) {
             var version = api.api(EndpointAnswers.server(master, fleet.cluster()) + VERSION);
-            status.host(master.name())
-                    .apiserverVersion(
-                            version.found() ? Doc.parse(version.body()).text("gitVersion") : "");
+            status.host(master.name()).apiserverVersion =
+                    version.found() ? Doc.parse(version.body()).text("gitVersion") : "";
         }
     }
 }

@@ -1,16 +1,17 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.Leader;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.HealthPart;
+import io.kha.internal.step.StatusValues;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.json.Pods;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.ApiAnswer;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads whether the endpoint answers, which one kube-proxy uses, and on which masters the apiserver and the controllers' pods are ready. */
 final class ControlPlanePart extends ApiPart implements HealthPart {
@@ -21,14 +22,14 @@ final class ControlPlanePart extends ApiPart implements HealthPart {
     }
 
     @Override
-    void addFromApi(Seen api, Fleet fleet, ClusterStatus.Builder status) {
+    void addFromApi(Seen api, Fleet fleet, StatusValues status) {
         var cluster = fleet.cluster();
         if (!cluster.endpoint().isLocal()) { // the proxy of one node says nothing of the others
             count(ENDPOINT, cluster.endpoint().address(), api.api(EndpointAnswers.endpoint(cluster)), status);
         }
         for (var master : cluster.masters()) {
             var answer = api.api(EndpointAnswers.own(master, cluster));
-            status.host(master.name()).apiserver(answer.found());
+            status.host(master.name()).apiserver = Optional.of(answer.found());
             count(APISERVER, master.name(), answer, status);
         }
         if (cluster.binaries().isEmpty()) {
@@ -49,7 +50,7 @@ final class ControlPlanePart extends ApiPart implements HealthPart {
     }
 
     /** A server that refuses kha's login may well serve others. */
-    private static void count(String component, String name, ApiAnswer answer, ClusterStatus.Builder status) {
+    private static void count(String component, String name, ApiAnswer answer, StatusValues status) {
         if (answer.status() != 401 && answer.status() != 403) {
             status.instance(component, name, answer.found());
         }

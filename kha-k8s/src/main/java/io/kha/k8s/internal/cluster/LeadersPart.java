@@ -1,11 +1,11 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.objects.UnexpectedAnswer;
 import io.kha.internal.step.AsksFurther;
+import io.kha.internal.step.StatusValues;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
@@ -107,7 +107,7 @@ final class LeadersPart extends ApiPart implements AsksFurther {
     }
 
     @Override
-    void addFromApi(Seen seen, Fleet fleet, ClusterStatus.Builder status) {
+    void addFromApi(Seen seen, Fleet fleet, StatusValues status) {
         if (!seen.host().equals(Fleet.API)) {
             return; // the masters are read for their names and clocks only
         }

@@ -1,15 +1,16 @@
 package io.kha.k8s.internal.cluster;
 
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.Host;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.step.HealthPart;
+import io.kha.internal.step.StatusValues;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -22,7 +23,7 @@ public final class NodesPart extends ApiPart implements HealthPart {
     }
 
     @Override
-    void addFromApi(Seen api, Fleet fleet, ClusterStatus.Builder status) {
+    void addFromApi(Seen api, Fleet fleet, StatusValues status) {
         var nodes = Doc.list(api, NodesReady.NODES);
         var byName = index(nodes, Doc::name);
         var byAddress = index(nodes, NodesPart::address);
@@ -30,7 +31,8 @@ public final class NodesPart extends ApiPart implements HealthPart {
         for (var host : fleet.cluster().hosts()) {
             var node = byName.getOrDefault(host.name(), byAddress.get(host.address()));
             if (node == null) {
-                status.host(host.name()).noNode();
+                status.host(host.name()).ready = Optional.of(false);
+                status.host(host.name()).cordoned = Optional.of(false);
             } else {
                 others.remove(node.name());
                 tell(status, host, node);
@@ -41,17 +43,16 @@ public final class NodesPart extends ApiPart implements HealthPart {
                 .forEach(node -> tell(status, new Host(node.name(), address(node), 22), node));
     }
 
-    private static void tell(ClusterStatus.Builder status, Host host, Doc node) {
-        status.host(host.name())
-                .address(host.address())
-                .node(
-                        node.name(),
-                        node.is("Ready"),
-                        node.text("spec", "unschedulable").equals("true"))
-                .pressure(NodesHealthy.pressure(node))
-                .os(node.text("status", "nodeInfo", "osImage"))
-                .kubelet(node.text("status", "nodeInfo", "kubeletVersion"))
-                .runtime(node.text("status", "nodeInfo", "containerRuntimeVersion"));
+    private static void tell(StatusValues status, Host host, Doc node) {
+        var it = status.host(host.name());
+        it.address = host.address();
+        it.node = Optional.of(node.name());
+        it.ready = Optional.of(node.is("Ready"));
+        it.cordoned = Optional.of(node.text("spec", "unschedulable").equals("true"));
+        it.pressure = NodesHealthy.pressure(node);
+        it.os = node.text("status", "nodeInfo", "osImage");
+        it.kubelet = node.text("status", "nodeInfo", "kubeletVersion");
+        it.runtime = node.text("status", "nodeInfo", "containerRuntimeVersion");
     }
 
     /** The node's internal address. */

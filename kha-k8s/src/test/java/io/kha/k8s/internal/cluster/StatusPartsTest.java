@@ -13,10 +13,11 @@ import io.kha.HostStatus;
 import io.kha.Kha;
 import io.kha.Leader;
 import io.kha.Programs;
+import io.kha.internal.engine.Statuses;
+import io.kha.internal.step.StatusPart;
 import io.kha.k8s.ApiDocs;
 import io.kha.k8s.Examples;
 import io.kha.step.Fleet;
-import io.kha.step.StatusPart;
 import io.kha.testing.SimulatedFleet;
 import java.time.Instant;
 import java.util.List;
@@ -93,7 +94,7 @@ class StatusPartsTest {
     }
 
     private static ClusterStatus told(StatusPart part, Given given) {
-        return ClusterStatus.of(given.cluster(), Instant.EPOCH, s -> part.add(given.seen(Fleet.API), given, s));
+        return Statuses.of(given.cluster(), Instant.EPOCH, s -> part.add(given.seen(Fleet.API), given, s));
     }
 
     @Test

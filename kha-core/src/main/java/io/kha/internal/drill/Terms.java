@@ -1,17 +1,18 @@
-package io.kha.internal.model;
+package io.kha.internal.drill;
 
 import io.kha.ClusterStatus;
-import java.time.Instant;
+import io.kha.DrillReport.Term;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The time in which a host was seen to lead a component. */
-public record Term(String component, String host, Instant from, Instant until) {
+/** Finds who led when during a drill. */
+final class Terms {
+    private Terms() {}
 
     /** The terms that a series of readings shows. Where nobody led, or two did, there is a gap; a reading without an answer is none. */
-    public static List<Term> of(List<ClusterStatus> readings) {
+    static List<Term> of(List<ClusterStatus> readings) {
         var ended = new ArrayList<Term>();
         Map<String, Term> current = new HashMap<>();
         for (var reading : readings) {

@@ -1,22 +1,19 @@
-package io.kha.internal.document;
+package io.kha;
 
-import io.kha.Drill;
-import io.kha.DrillAct;
-import io.kha.DrillReport;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import io.kha.internal.util.TextTable;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
 /** A drill and its report for people. */
-public final class DrillText {
+final class DrillText {
     private DrillText() {}
 
     /** What a drill will do. */
-    public static String of(Drill drill) {
+    static String of(Drill drill) {
         var table = new TextTable();
         int number = 1;
         for (var part : drill.parts()) {
@@ -69,7 +66,7 @@ public final class DrillText {
     }
 
     /** What a drill has shown. */
-    public static String of(DrillReport report) {
+    static String of(DrillReport report) {
         var text = new StringBuilder("drill of " + report.cluster() + ": " + (report.passed() ? "passed" : "NOT passed")
                 + ", " + report.acts().size() + " parts in "
                 + Duration.between(report.began(), report.ended()).toMinutes() + " min\n" + wrapped(limits(report))
@@ -81,7 +78,7 @@ public final class DrillText {
         text.append(table).append('\n');
         text.append(TextTable.wrapped(report.requests() + " requests through the endpoint: " + report.failedRequests()
                 + " failed, 99% within " + report.p99().toMillis() + " ms; longest outage "
-                + seconds(report.longestOutage()) + "."));
+                + Shown.seconds(report.longestOutage()) + "."));
         text.append(TextTable.wrapped(report.writes() + " writes confirmed, " + report.lostWrites() + " lost."));
         report.problems().forEach(problem -> text.append(TextTable.wrapped("Problem: " + problem)));
         return text.toString().stripTrailing();
@@ -99,8 +96,8 @@ public final class DrillText {
                                                     || act.problem().isEmpty()
                                             ? "all others"
                                             : "nobody"),
-                    failover.after().map(DrillText::seconds).orElse(""),
-                    first ? seconds(act.longestOutage()) : "",
+                    failover.after().map(Shown::seconds).orElse(""),
+                    first ? Shown.seconds(act.longestOutage()) : "",
                     first
                             ? "after "
                                     + Duration.between(act.began(), act.ended()).toSeconds() + " s"
@@ -110,10 +107,5 @@ public final class DrillText {
         if (!act.problem().isEmpty()) {
             table.note("Problem: " + act.part() + ": " + act.problem());
         }
-    }
-
-    /** A time in seconds with one decimal. */
-    public static String seconds(Duration time) {
-        return String.format(Locale.ROOT, "%.1f s", time.toMillis() / 1000.0);
     }
 }

@@ -1,22 +1,18 @@
-package io.kha.internal.document;
+package io.kha;
 
-import static io.kha.internal.document.DrillText.seconds;
-
-import io.kha.Drill;
-import io.kha.DrillAct;
-import io.kha.DrillReport;
-import io.kha.Failover;
-import io.kha.Leader;
-import io.kha.internal.model.Requests;
-import io.kha.internal.model.Term;
+import io.kha.DrillReport.Request;
+import io.kha.DrillReport.Term;
+import io.kha.internal.document.Bar;
+import io.kha.internal.document.TimeAxis;
 import io.kha.internal.render.Text;
+import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /** A drill's report as a page with a time line: what was stopped, who led, and how the API answered. */
-public final class DrillPage {
+final class DrillPage {
     private static final int TALL = 70;
     private static final int COLOURS = 7;
 
@@ -30,20 +26,20 @@ public final class DrillPage {
     }
 
     /** The page. */
-    public static String of(DrillReport report, Requests requests, List<Term> terms) {
-        return new DrillPage(report).html(requests, terms);
+    static String of(DrillReport report) {
+        return new DrillPage(report).html();
     }
 
-    private String html(Requests requests, List<Term> terms) {
+    private String html() {
         var rows = new ArrayList<Map<String, ?>>();
         for (var component : List.of(Leader.CONTROLLER_MANAGER, Leader.SCHEDULER, Leader.ETCD, Leader.VIP)) {
-            var bars = leaders(component, terms);
+            var bars = leaders(component);
             if (!bars.isEmpty()) {
                 rows.add(Bar.row(component, rows.size(), bars));
             }
         }
         var y = Bar.TOP + rows.size() * Bar.ROW;
-        rows.add(Bar.row("API", y, TALL, answers(requests)));
+        rows.add(Bar.row("API", y, TALL, answers()));
         var values = new LinkedHashMap<String, Object>();
         values.put("title", "Drill of " + report.cluster() + (report.simulated() ? " (simulated)" : ""));
         values.put("passed", report.passed());
@@ -70,7 +66,8 @@ public final class DrillPage {
 
     private String facts() {
         return report.requests() + " requests, " + report.failedRequests() + " failed, 99% within "
-                + report.p99().toMillis() + " ms; longest outage of the API " + seconds(report.longestOutage()) + "; "
+                + report.p99().toMillis() + " ms; longest outage of the API " + Shown.seconds(report.longestOutage())
+                + "; "
                 + report.writes() + " writes, " + report.lostWrites() + " lost; " + axis;
     }
 
@@ -101,14 +98,14 @@ public final class DrillPage {
     }
 
     /** Who led a component: a bar for each term, and a mark where the drill stopped the leader. */
-    private List<Map<String, ?>> leaders(String component, List<Term> terms) {
+    private List<Map<String, ?>> leaders(String component) {
         var bars = new ArrayList<Map<String, ?>>();
         var stops = report.acts().stream()
                 .filter(act ->
                         component.equals(component(act.part())) && !act.part().equals(Drill.APISERVER))
                 .flatMap(act -> act.failovers().stream())
                 .toList();
-        terms.stream()
+        report.terms().stream()
                 .filter(term -> term.component().equals(component))
                 .forEach(term -> bars.add(bar(cut(term, stops))));
         stops.forEach(stop -> bars.add(Bar.mark(axis.x(stop.at()), "stopped on " + stop.from())));
@@ -148,9 +145,9 @@ public final class DrillPage {
     }
 
     /** One bar for each unit of the axis in which a request was sent: the slowest answer of that time. */
-    private List<Map<String, ?>> answers(Requests requests) {
-        var worst = new LinkedHashMap<Long, Requests.Sent>();
-        for (var sent : requests.all()) {
+    private List<Map<String, ?>> answers() {
+        var worst = new LinkedHashMap<Long, Request>();
+        for (var sent : report.sent()) {
             worst.merge(Math.round(axis.x(sent.at())), sent, DrillPage::worse);
         }
         var bars = new ArrayList<Map<String, ?>>();
@@ -168,7 +165,7 @@ public final class DrillPage {
         return bars;
     }
 
-    private static Requests.Sent worse(Requests.Sent a, Requests.Sent b) {
+    private static Request worse(Request a, Request b) {
         return !a.answered() || b.answered() && a.took().compareTo(b.took()) > 0 ? a : b;
     }
 
@@ -189,8 +186,8 @@ public final class DrillPage {
                 act.part(),
                 failover.from(),
                 failover.to().orElse(act.part().equals(Drill.APISERVER) ? "all others" : "nobody"),
-                failover.after().map(DrillText::seconds).orElse(""),
-                last ? seconds(act.longestOutage()) : "",
+                failover.after().map(Shown::seconds).orElse(""),
+                last ? Shown.seconds(act.longestOutage()) : "",
                 last ? String.valueOf(act.failedRequests()) : "");
         return Map.of("cells", cells, "problem", last ? act.problem() : "");
     }

@@ -1,12 +1,5 @@
-package io.kha.internal.document;
+package io.kha;
 
-import io.kha.CertificateStatus;
-import io.kha.ClusterStatus;
-import io.kha.ErrorCode;
-import io.kha.EtcdMemberStatus;
-import io.kha.Health;
-import io.kha.HostStatus;
-import io.kha.Leader;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextTable;
 import java.time.Duration;
@@ -16,10 +9,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** A status as tables for people. Unknown values are question marks. */
-public final class StatusText {
+final class StatusText {
     private static final String UNKNOWN = "?";
     private static final Duration SOON = Duration.ofDays(30);
     private static final int CERTIFICATES = 5; // shown at most
@@ -32,7 +24,7 @@ public final class StatusText {
     private StatusText() {}
 
     /** The whole text. */
-    public static String of(ClusterStatus status) {
+    static String of(ClusterStatus status) {
         var text = new StringBuilder(head(status)).append('\n');
         if (status.health().state() != Health.State.DOWN
                 || status.leaders().stream().anyMatch(it -> !it.hosts().isEmpty())) { // an outage should fit one screen
@@ -68,15 +60,6 @@ public final class StatusText {
         return TextTable.wrapped(
                 "Kubernetes " + status.apiVersion().orElse(UNKNOWN) + " reached its end of life on " + DAY.format(day)
                         + ", and gets no more security fixes. Upgrade the cluster to a supported minor version.");
-    }
-
-    /** The known leaders in one line; empty if none is known. */
-    public static String line(List<Leader> leaders) {
-        var known = leaders.stream()
-                .filter(Leader::known)
-                .map(leader -> leader.component() + " " + host(leader))
-                .collect(Collectors.joining(", "));
-        return known.isEmpty() ? "" : "leaders: " + known;
     }
 
     private static String host(Leader leader) {

@@ -1,8 +1,12 @@
-package io.kha.step;
+package io.kha.internal.step;
 
 import io.kha.Cluster;
-import io.kha.ClusterStatus;
 import io.kha.Host;
+import io.kha.step.Check;
+import io.kha.step.Fleet;
+import io.kha.step.Scope;
+import io.kha.step.Seen;
+import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.Collection;
 import java.util.List;
@@ -25,5 +29,5 @@ public interface StatusPart {
      * Adds the values from one host to the status. kha calls this once for each host that answered. After an {@link UnknownRead} the values added
      * so far stay, and the status lists the read as unknown.
      */
-    void add(Seen seen, Fleet fleet, ClusterStatus.Builder status);
+    void add(Seen seen, Fleet fleet, StatusValues status);
 }

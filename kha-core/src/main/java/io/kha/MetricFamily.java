@@ -1,9 +1,9 @@
-package io.kha.internal.document;
+package io.kha;
 
 import java.util.Locale;
 
 /** The gauges of {@link io.kha.Metrics}. Users' alert rules have their names, so none is renamed. */
-public enum MetricFamily {
+enum MetricFamily {
     STATUS_TIMESTAMP_SECONDS("When kha has read the cluster."),
     STATUS_COMPLETE("Whether all hosts have answered, and all of the status could be read."),
     SIMULATED("Always 1; only if the hosts are simulated."),
@@ -34,11 +34,11 @@ public enum MetricFamily {
         this.help = help;
     }
 
-    public String id() {
+    String id() {
         return "kha_" + name().toLowerCase(Locale.ROOT);
     }
 
-    public String help() {
+    String help() {
         return help;
     }
 }

@@ -1,10 +1,17 @@
-package io.kha;
+package io.kha.internal.engine;
 
+import io.kha.Cluster;
+import io.kha.ClusterStatus;
+import io.kha.Health;
 import io.kha.Health.State;
+import io.kha.Host;
+import io.kha.HostStatus;
+import io.kha.Leader;
 import io.kha.internal.model.Verdict;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.step.HealthPart;
 import io.kha.internal.util.Lists;
+import io.kha.internal.util.Shown;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -38,7 +45,7 @@ final class Redundancy {
 
         String words() {
             if (working == all) {
-                return "it has " + Plan.counted(all, noun) + (all == 2 && needed == 2 ? " and needs both" : "");
+                return "it has " + Shown.counted(all, noun) + (all == 2 && needed == 2 ? " and needs both" : "");
             }
             return working + " of " + all + " " + noun + (working + failed < all ? "s are known to work" : "s work");
         }
