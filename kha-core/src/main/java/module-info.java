@@ -1,4 +1,9 @@
-/** The model, the engine, the standard recipe, the local transport and the simulated fleet. */
+/**
+ * Builds and keeps highly available Kubernetes clusters over SSH. Start with the package {@link io.kha}.
+ *
+ * <p>{@link io.kha.testing} has simulated hosts for your tests. {@link io.kha.step} is for steps and checks of your own, and {@link
+ * io.kha.transport} for other ways to reach hosts. Real clusters also need the modules kha-ssh and kha-k8s.
+ */
 @SuppressWarnings("module") // kha-ssh and kha-k8s are compiled later
 module io.kha.core {
     requires static org.jspecify;
