@@ -56,8 +56,8 @@ public final class UnknownRead extends RuntimeException {
     private UnknownRead(
             Host host, Read<?> read, Why why, String words, List<Read<?>> reads, @Nullable Throwable cause) {
         var message = why == Why.TOO_LARGE
-                ? host + ": " + ReadName.of(read) + " is too large: " + ReadName.reason(why)
-                : host + ": cannot read " + ReadName.of(read) + ": " + (words.isEmpty() ? ReadName.reason(why) : words);
+                ? host + ": " + ReadName.of(read) + " is too large: " + reason(why)
+                : host + ": cannot read " + ReadName.of(read) + ": " + (words.isEmpty() ? reason(why) : words);
         super(message, cause, false, false);
         this.words = words;
         this.host = host;
@@ -104,5 +104,20 @@ public final class UnknownRead extends RuntimeException {
     /** Why there is no answer. */
     public Why why() {
         return why;
+    }
+
+    /** Why there is no answer: the program's output, or else {@link #why()} in words. */
+    public String reason() {
+        return words.isEmpty() ? reason(why) : words;
+    }
+
+    private static String reason(Why why) {
+        return switch (why) {
+            case UNASKED -> "nothing has asked for this yet";
+            case UNSETTLED -> "earlier steps change this first";
+            case UNREACHABLE -> "the host does not answer";
+            case UNANSWERED -> "the host gives no answer";
+            case TOO_LARGE -> "only files smaller than " + (Read.File.LIMIT >> 20) + " MiB are read";
+        };
     }
 }

@@ -6,7 +6,6 @@ import io.kha.ErrorCode;
 import io.kha.Event;
 import io.kha.Host;
 import io.kha.internal.logs.LastErrors;
-import io.kha.internal.model.ReadName;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.ErrorCodes;
@@ -98,7 +97,7 @@ final class FirstFailure {
      * @param silence why the host does not answer; null if it does
      */
     void unreadable(Graph.Node node, String what, UnknownRead u, @Nullable String silence) {
-        var why = silence != null ? silence : u.words().isEmpty() ? ReadName.reason(u.why()) : u.words();
+        var why = silence != null ? silence : u.reason();
         silentApi |= none()
                 && u.host().equals(Fleet.API)
                 && u.why() != UnknownRead.Why.TOO_LARGE

@@ -151,8 +151,7 @@ final class StatusReader {
                 unanswered.add(u);
                 status.instance(HealthPart.UNREAD, host.name(), false);
             }
-            status.unknown(u.host() + ": " + Shown.plain(ReadName.of(u.read())) + " is unknown: "
-                    + (u.words().isEmpty() ? ReadName.reason(u.why()) : u.words()));
+            status.unknown(u.host() + ": " + Shown.plain(ReadName.of(u.read())) + " is unknown: " + u.reason());
         } catch (RuntimeException e) {
             status.unknown(failed(part, e));
         }

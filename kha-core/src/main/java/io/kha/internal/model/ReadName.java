@@ -1,7 +1,6 @@
 package io.kha.internal.model;
 
 import io.kha.internal.step.InternalRead;
-import io.kha.step.UnknownRead;
 import io.kha.transport.Read;
 import java.util.List;
 import java.util.Locale;
@@ -33,16 +32,5 @@ public final class ReadName {
         var script =
                 argv.size() > 3 && argv.get(0).endsWith("sh") && argv.get(1).equals("-c");
         return script ? argv.subList(3, argv.size()) : argv;
-    }
-
-    /** Why there is no answer, in words. */
-    public static String reason(UnknownRead.Why why) {
-        return switch (why) {
-            case UNASKED -> "nothing has asked for this yet";
-            case UNSETTLED -> "earlier steps change this first";
-            case UNREACHABLE -> "the host does not answer";
-            case UNANSWERED -> "the host gives no answer";
-            case TOO_LARGE -> "only files smaller than " + (Read.File.LIMIT >> 20) + " MiB are read";
-        };
     }
 }

@@ -11,7 +11,6 @@ import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.FailureRemedies;
 import io.kha.internal.model.NeededTraffic;
 import io.kha.internal.model.NeededTraffic.Need;
-import io.kha.internal.model.ReadName;
 import io.kha.internal.recipe.base.HostFiles;
 import io.kha.internal.recipe.diagnosis.DiskTimes;
 import io.kha.internal.recipe.diagnosis.Link;
@@ -255,7 +254,7 @@ public final class HostCheckRun {
 
     private void unknown(UnknownRead e) {
         if (untried.add(e.host())) {
-            var reason = e.words().isEmpty() ? ReadName.reason(e.why()) : e.words();
+            var reason = e.reason();
             if (e.getCause() instanceof TransportException cause) {
                 reason += ": " + cause.reason();
             }

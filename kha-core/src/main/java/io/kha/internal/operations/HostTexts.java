@@ -3,7 +3,6 @@ package io.kha.internal.operations;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.engine.Engine;
-import io.kha.internal.model.ReadName;
 import io.kha.internal.recipe.diagnosis.HostItems;
 import io.kha.internal.recipe.diagnosis.Item;
 import io.kha.internal.step.RunState;
@@ -132,6 +131,6 @@ record HostTexts(Engine engine, Cluster cluster, SecretFilter filter, Consumer<S
     }
 
     private static String reason(UnknownRead e) {
-        return e.words().isEmpty() ? ReadName.reason(e.why()) : e.words();
+        return e.reason();
     }
 }

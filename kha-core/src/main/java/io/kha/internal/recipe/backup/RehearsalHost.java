@@ -137,8 +137,7 @@ public record RehearsalHost(Host master, Cluster cluster, Inventory inventory) {
                     : Optional.of("/run has " + free(fleet, 2) + " MiB free, and " + (sent + SPARE_MIB)
                             + " MiB are needed: enlarge it with `mount -o remount,size=SIZE /run`");
         } catch (UnknownRead e) {
-            return Optional.of("cannot read " + ReadName.of(e.read()) + ": "
-                    + (e.words().isEmpty() ? ReadName.reason(e.why()) : e.words()));
+            return Optional.of("cannot read " + ReadName.of(e.read()) + ": " + e.reason());
         }
     }
 
