@@ -130,7 +130,8 @@ public final class Definition {
      *
      * @throws IllegalArgumentException if the fix has no edit, or an edit lacks a value or a host that you have to choose, or names an
      *     unknown host
-     * @throws KhaException with {@link ErrorCode#UNSUPPORTED} if the change cannot be made safely, or its result is not valid
+     * @throws KhaException with {@link ErrorCode#UNSUPPORTED} if the change cannot be made safely, or its result is not valid. An invalid
+     *     definition may keep other errors than the one that the fix corrects
      */
     public static String edit(Path file, Fix fix) {
         return editor(Optional.empty()).of(file).following(fix);

@@ -4,6 +4,8 @@ import io.kha.HttpProxy;
 import io.kha.Secret;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.Ip;
@@ -39,9 +41,12 @@ final class AccessCheck implements Check {
         var where = "kubeadm.apiserverProxy";
         var proxy = draft.system().proxy();
         if (proxy.isEmpty()) {
-            findings.error(where, "the hosts have no proxy", "set system.proxy, or remove this setting");
+            findings.error(
+                    where,
+                    "the hosts have no proxy",
+                    Remedies.either("set system.proxy", KeyEdits.remove("this setting")));
         } else if (VersionCheck.lacks(draft, Release::takesPatches)) {
-            findings.error(where, "the setting needs Kubernetes 1.22 or later", "remove it");
+            findings.error(where, "the setting needs Kubernetes 1.22 or later", KeyEdits.remove("it"));
         } else if (draft.binaries() == null && proxy.get().password().isPresent()) {
             findings.error(
                     where,
@@ -87,7 +92,9 @@ final class AccessCheck implements Check {
                     "write the host without https:// and without a path, for example registry.example.org:5000");
         } else if (registry.endsWith(".docker.io") || registry.equals("hub.docker.com")) {
             findings.error(
-                    where, "images of Docker Hub have the registry docker.io, not " + registry, "write docker.io");
+                    where,
+                    "images of Docker Hub have the registry docker.io, not " + registry,
+                    KeyEdits.rename(where, "docker.io"));
         } else if (draft.uses(Engine.DOCKER)
                 && draft.images().mirrors().values().stream()
                         .flatMap(List::stream)

@@ -11,6 +11,7 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.Artifacts;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.ReadErrors;
@@ -72,7 +73,8 @@ final class AddonCheck implements Check {
                 findings.error(
                         "addons.purge",
                         Shown.quoted(name) + " is still an add-on of the definition",
-                        "drop the add-on, or remove its name from purge");
+                        Remedies.either(
+                                "drop the add-on", KeyEdits.remove("its name from purge", "addons.purge." + name)));
             }
         }
         names.addAll(draft.addons().purged());
@@ -82,7 +84,7 @@ final class AddonCheck implements Check {
                         "addons.keep",
                         Shown.quoted(name)
                                 + " cannot be listed in keep, because the definition also installs or purges it",
-                        "remove its name from keep");
+                        KeyEdits.remove("its name from keep", "addons.keep." + name));
             }
         }
         helm(draft, all.values().stream().anyMatch(Chart.class::isInstance), findings);

@@ -7,6 +7,7 @@ import io.kha.Kubeadm.Component;
 import io.kha.Secret;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.util.Shown;
 import java.util.HashSet;
 import java.util.List;
@@ -48,7 +49,7 @@ final class ApiserverCheck implements Check {
 
     static void offered(String where, Draft draft, Findings findings) {
         if (VersionCheck.lacks(draft, Release::isMaintained)) {
-            findings.error(where, "the setting needs Kubernetes 1.15 or later", "remove the setting");
+            findings.error(where, "the setting needs Kubernetes 1.15 or later", KeyEdits.remove("the setting"));
         }
     }
 
@@ -112,7 +113,7 @@ final class ApiserverCheck implements Check {
             findings.error(
                     where,
                     "the component does not run in a pod, so it already sees all files of its host",
-                    "remove the volumes");
+                    KeyEdits.remove("the volumes"));
         }
         var mounted = new HashSet<String>();
         for (var volume : draft.kubeadm().extraVolumes(component)) {

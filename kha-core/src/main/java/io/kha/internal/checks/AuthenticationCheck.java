@@ -9,6 +9,8 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.releases.AcceptedSettings;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.TokenIssuer;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
@@ -37,8 +39,9 @@ final class AuthenticationCheck implements Check {
             findings.error(
                     "kubeadm.extraArgs.apiserver." + ANONYMOUS,
                     "without anonymous requests the apiserver's health probes fail, and nodes cannot join with a bootstrap token",
-                    "remove the flag; from Kubernetes 1.32 on, allow only these requests in " + CONFIG + ": "
-                            + CONDITIONS);
+                    KeyEdits.remove("the flag")
+                            .and(Remedies.manual("; from Kubernetes 1.32 on, allow only these requests in " + CONFIG
+                                    + ": " + CONDITIONS)));
         }
         kubeadm.oidc().ifPresent(oidc -> oidc(oidc, draft, findings));
         if (!kubeadm.authenticationConfig().isEmpty()) {
@@ -71,7 +74,8 @@ final class AuthenticationCheck implements Check {
             findings.error(
                     CONFIG,
                     "the setting needs Kubernetes 1.30 or later",
-                    "remove the setting, and use " + OIDC + ", which supports one issuer");
+                    KeyEdits.remove("the setting")
+                            .and(Remedies.manual(", and use " + OIDC + ", which supports one issuer")));
             return;
         }
         ApiserverCheck.replaces(CONFIG, "authentication-config", kubeadm, findings);
@@ -82,7 +86,8 @@ final class AuthenticationCheck implements Check {
                     CONFIG,
                     "the apiserver does not accept an authentication configuration together with " + OIDC
                             + " or flags oidc-*",
-                    "remove the OIDC settings, and put the issuer into the configuration's list jwt");
+                    KeyEdits.remove("the OIDC settings", OIDC)
+                            .and(Remedies.manual(", and put the issuer into the configuration's list jwt")));
         }
         GivenDocuments.configuration(
                         CONFIG,
@@ -134,7 +139,7 @@ final class AuthenticationCheck implements Check {
                 findings.error(
                         where + ".discoveryURL",
                         "the discoveryURL is the same as the issuer's URL, or as another issuer's discoveryURL",
-                        "remove it, or give the whole URL of this issuer's openid-configuration");
+                        Remedies.manual("remove it, or give the whole URL of this issuer's openid-configuration"));
             }
         }
         var audiences = Lists.stream(issuer.path("audiences"))
@@ -185,9 +190,12 @@ final class AuthenticationCheck implements Check {
         var paths = findTexts(anonymous.path("conditions"), "path");
         var enabled = anonymous.path("enabled").asBoolean(false);
         if (!accepted.limitsAnonymous()) {
-            findings.error(where, "the field needs Kubernetes 1.32 or later", "remove the field");
+            findings.error(where, "the field needs Kubernetes 1.32 or later", Remedies.manual("remove the field"));
         } else if (draft.kubeadm().extraArgs(Component.APISERVER).containsKey(ANONYMOUS)) {
-            findings.error(where, "the apiserver also has the flag " + ANONYMOUS, "remove the flag");
+            findings.error(
+                    where,
+                    "the apiserver also has the flag " + ANONYMOUS,
+                    KeyEdits.remove("the flag", "kubeadm.extraArgs.apiserver." + ANONYMOUS));
         } else if (draft.binaries() == null && !(enabled && (paths.isEmpty() || paths.containsAll(OPEN)))) {
             findings.error(
                     where,

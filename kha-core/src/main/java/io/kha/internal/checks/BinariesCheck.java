@@ -7,6 +7,7 @@ import io.kha.Programs;
 import io.kha.Version;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.AcceptedSettings;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Shown;
@@ -32,24 +33,26 @@ final class BinariesCheck implements Check {
             findings.error(
                     "etcd",
                     "etcd is set to run in containers, but a cluster from binaries uses systemd units",
-                    "remove etcd's mode");
+                    KeyEdits.remove("etcd's mode", "etcd.mode"));
         }
         if (!draft.kubeadm().ignorePreflight().isEmpty()) {
             findings.warning(
-                    "kubeadm.ignorePreflight", "a cluster from binaries has no preflight checks", "remove the setting");
+                    "kubeadm.ignorePreflight",
+                    "a cluster from binaries has no preflight checks",
+                    KeyEdits.remove("the setting"));
         }
         if (binaries.isPlainHttp()) {
             findings.warning(
                     "binaries.plainHttp",
                     "anyone who can reach etcd's ports (or a master's port 8080, before Kubernetes 1.20) has full control of the cluster",
-                    "remove plainHttp, unless the network is yours alone");
+                    KeyEdits.remove("plainHttp, unless the network is yours alone"));
         }
         binaries.dnsImage().ifPresent(image -> findings.image("binaries.dnsImage", image));
         if (!binaries.hasDns() && binaries.dnsImage().isPresent()) {
             findings.error(
                     "binaries.dnsImage",
                     "a DNS image is set, but the cluster's DNS is turned off",
-                    "remove dnsImage or withoutDns");
+                    KeyEdits.remove("dnsImage or withoutDns"));
         }
         packages(binaries.packages(), draft, findings);
         binaries.flanneld().ifPresent(version -> flanneld(version, draft, findings));
@@ -61,7 +64,8 @@ final class BinariesCheck implements Check {
             findings.error(
                     "binaries.packages",
                     "`binaries.packages` and `programs` both name a source for the Kubernetes binaries",
-                    Remedies.of("set ", findings.edit(Remedy.SET_PRESENT)).orAfter(", ", "or remove the packages"));
+                    Remedies.of("set ", findings.edit(Remedy.SET_PRESENT))
+                            .orAfter(", ", "or ", KeyEdits.remove("the packages")));
         }
         names.stream()
                 .filter(name -> !name.matches("[A-Za-z0-9][A-Za-z0-9+._-]{0,126}[A-Za-z0-9]"))
@@ -86,7 +90,7 @@ final class BinariesCheck implements Check {
             findings.error(
                     where,
                     "flanneld as a systemd unit works only with Docker, but the runtime is containerd",
-                    "remove flanneld, so that flannel runs in pods");
+                    KeyEdits.remove("flanneld, so that flannel runs in pods"));
         }
         var network = draft.network();
         if (network != null
@@ -101,7 +105,7 @@ final class BinariesCheck implements Check {
         findings.warning(
                 where,
                 "every node can read and change all of etcd, the cluster's Secrets too",
-                "remove flanneld unless you trust all nodes (flannel then runs in pods)");
+                KeyEdits.remove("flanneld unless you trust all nodes (flannel then runs in pods)"));
     }
 
     private static void flags(Kubeadm.Component component, Draft draft, Findings findings) {
@@ -112,14 +116,14 @@ final class BinariesCheck implements Check {
                 findings.error(
                         where,
                         "the flag " + flag + " is set by kha from the rest of the definition",
-                        "remove the flag");
+                        KeyEdits.remove("the flag", where + "." + flag));
             } else if (draft.version()
                     .filter(v -> new AcceptedSettings(v).removedFlags(component).contains(flag))
                     .isPresent()) {
                 findings.error(
                         where,
                         "the component no longer has the flag " + flag + " in Kubernetes " + draft.kubernetes(),
-                        "remove the flag");
+                        KeyEdits.remove("the flag", where + "." + flag));
             }
         }
     }

@@ -4,6 +4,8 @@ import static io.kha.internal.util.JsonTrees.JSON;
 
 import io.kha.Chart;
 import io.kha.internal.model.ChartValues;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.userfiles.ReadErrors;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
@@ -59,13 +61,16 @@ final class ChartCheck {
 
     private static void access(String where, Chart chart, Findings findings) {
         if (chart.usesPlainHttp() && !chart.repository().startsWith("oci://")) {
-            findings.error(where + ".plainHttp", "plainHttp is only for a chart from an oci repository", "remove it");
+            findings.error(
+                    where + ".plainHttp",
+                    "plainHttp is only for a chart from an oci repository",
+                    KeyEdits.remove("it"));
         } else if (chart.usesPlainHttp()
                 && (chart.login().isPresent() || !chart.ca().isEmpty())) {
             findings.error(
                     where + ".plainHttp",
                     "the chart's settings `login` and `ca` need TLS, but `plainHttp` turns TLS off",
-                    "remove them; or give the registry a certificate, and remove plainHttp");
+                    Remedies.manual("remove them; or give the registry a certificate, and remove plainHttp"));
         }
         if ((chart.login().isPresent() || !chart.ca().isEmpty())
                 && !chart.repository().matches("(?s)(https|oci)://.*")) {
@@ -101,7 +106,7 @@ final class ChartCheck {
             findings.error(
                     where + ".repository",
                     "the URL contains a user name",
-                    "remove it from the URL, and give user and password as the chart's login");
+                    Remedies.manual("remove it from the URL, and give user and password as the chart's login"));
         } else if (!NameForms.web(chart.repository().replaceFirst("^oci://", "https://"))) {
             findings.error(
                     where + ".repository",

@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.ReadErrors;
@@ -34,7 +35,7 @@ final class CloudCheck implements Check {
             findings.error(
                     WHERE,
                     "kha does not support a cloud provider for Kubernetes before 1.15",
-                    "use a later version, or remove cloudProvider");
+                    Remedies.either("use a later version", KeyEdits.remove("cloudProvider")));
         }
         if (!ReadErrors.of(cloud).isEmpty()) {
             findings.manifest(
@@ -48,7 +49,7 @@ final class CloudCheck implements Check {
                 findings.error(
                         "kubeadm.extraArgs.kubelet",
                         "cloudProvider sets the flag " + flag + " already",
-                        "remove the flag");
+                        KeyEdits.remove("the flag", "kubeadm.extraArgs.kubelet." + flag));
             }
         }
         for (int i = 0; i < draft.pools().size(); i++) {
@@ -58,7 +59,7 @@ final class CloudCheck implements Check {
                 findings.error(
                         "pools[" + i + "]",
                         "cloudProvider already sets the kubelets' cloud provider and provider IDs",
-                        "remove these settings from the pool");
+                        Remedies.manual("remove these settings from the pool"));
             }
         }
         var nodes = Lists.concat(draft.masters(), draft.workers());
@@ -90,7 +91,9 @@ final class CloudCheck implements Check {
                 findings.error(
                         where,
                         "no master or worker has the name " + Shown.quoted(host),
-                        "write the host's name, or remove the id");
+                        Remedies.either(
+                                "write the host's name",
+                                KeyEdits.remove("the id", WHERE + ".external.providerId." + Shown.plain(host))));
             }
             if (!ID.matcher(id).matches()) {
                 findings.error(

@@ -6,6 +6,7 @@ import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.AcceptedSettings;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.util.Shown;
 import java.util.HashSet;
 import java.util.List;
@@ -42,7 +43,7 @@ final class ConfigurationCheck implements Check {
         }
         ApiserverCheck.replaces(SCHEDULER, Component.SCHEDULER, "config", kubeadm, findings);
         if (accepted.schedulerConfigs().isEmpty()) {
-            findings.error(SCHEDULER, "the setting needs Kubernetes 1.19 or later", "remove the setting");
+            findings.error(SCHEDULER, "the setting needs Kubernetes 1.19 or later", KeyEdits.remove("the setting"));
         } else {
             GivenDocuments.configuration(
                     SCHEDULER,

@@ -2,6 +2,8 @@ package io.kha.internal.checks;
 
 import io.kha.ContainerdSettings;
 import io.kha.internal.model.Draft;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.util.Shown;
 import io.kha.transport.Engine;
@@ -42,11 +44,17 @@ final class ContainerdSettingsCheck implements Check {
             return;
         }
         if (draft.runtime() != null && draft.runtime().engine() == Engine.DOCKER) {
-            findings.error(where, "the cluster runs its pods with Docker", "remove these settings, or use containerd");
+            findings.error(
+                    where,
+                    "the cluster runs its pods with Docker",
+                    Remedies.either(KeyEdits.remove("these settings"), "use containerd"));
         }
         settings.root().ifPresent(root -> {
             if (root.length() > 1 && root.endsWith("/")) {
-                findings.error(where + ".root", Shown.quoted(root) + " ends in a slash", "remove the trailing slash");
+                findings.error(
+                        where + ".root",
+                        Shown.quoted(root) + " ends in a slash",
+                        KeyEdits.write(root.replaceFirst("(?<=.)/+$", "")).as("remove the trailing slash"));
             } else if (!PATH.matcher(root).matches()) {
                 findings.error(
                         where + ".root",

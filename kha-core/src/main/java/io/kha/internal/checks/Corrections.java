@@ -1,11 +1,14 @@
 package io.kha.internal.checks;
 
+import io.kha.Host;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YesNo;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -17,11 +20,13 @@ final class Corrections {
     private Corrections() {}
 
     /** For the address of a host, which people write as they do for {@code ssh} or {@code ip}. */
-    static Remedies host(String text, Findings findings) {
+    static Remedies host(Host given, Findings findings) {
+        var text = given.address();
+        boolean bare = given.equals(Host.of(text)); // an edit of the entry would drop its name or its port
         var range = Ip.DASHED_RANGE.matcher(text);
         if (range.matches()) {
-            return Remedies.of(
-                    "write a range as ", findings.syntax(Remedy.HOST_RANGE, range.replaceFirst("$1[$2:$3]")));
+            var meant = range.replaceFirst("$1[$2:$3]");
+            return KeyEdits.write(meant).when(bare).as("write a range as " + findings.syntax(Remedy.HOST_RANGE, meant));
         }
         var parts = PARTS.matcher(text);
         var address = !parts.matches() ? "" : parts.group(parts.group("six") == null ? "host" : "six");
@@ -34,7 +39,9 @@ final class Corrections {
                 : findings.syntax(
                         Remedy.HOST_PORT, address, port, address.contains(":") ? '"' + address + '"' : address);
         var user = Remedies.of(", and give the user ", findings.document ? "as " : "to ", findings.edit(Remedy.USER));
-        return Remedies.of("write ", host, user.when(parts.group("user") != null));
+        var entry = port == null ? address : Map.of("address", address, "port", Integer.valueOf(port));
+        return Remedies.of(
+                "write ", host, KeyEdits.set(KeyEdits.HERE, entry).when(bare), user.when(parts.group("user") != null));
     }
 
     static String vip(String text) {
@@ -45,17 +52,19 @@ final class Corrections {
     }
 
     /** For a mirror or a repository. */
-    static String web(String text) {
+    static Remedies web(String path, String text) {
         return withScheme("https", text.replaceFirst("[?#].*", ""))
-                .map("write "::concat)
-                .orElse("give an address that begins with https:// or http://, without spaces");
+                .map(url -> KeyEdits.set(path, url).as("write " + url))
+                .orElse(Remedies.of("give an address that begins with https:// or http://, without spaces"));
     }
 
-    static String proxy(String text) {
+    static Remedies proxy(String text) {
         return withScheme("http", text)
                 .map(url -> url.replaceFirst("(//[^/]+)/.*", "$1"))
-                .map(url -> url.matches(".*:[0-9]+") ? "write " + url : "write " + url + ":PORT with the proxy's port")
-                .orElse("write it as http://HOST:PORT");
+                .map(url -> url.matches(".*:[0-9]+")
+                        ? KeyEdits.write(url)
+                        : Remedies.of("write " + url + ":PORT with the proxy's port"))
+                .orElse(Remedies.of("write it as http://HOST:PORT"));
     }
 
     private static Optional<String> withScheme(String scheme, String text) {

@@ -4,6 +4,8 @@ import inet.ipaddr.IPAddress;
 import io.kha.Dns;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Quantities;
@@ -33,12 +35,15 @@ final class DnsCheck implements Check {
             findings.error(
                     "dns",
                     "the cluster has no DNS to apply these settings to",
-                    "remove `dns` from the definition, or remove `binaries.withoutDns` so that kha installs CoreDNS");
+                    Remedies.either(
+                            KeyEdits.remove("`dns` from the definition"),
+                            KeyEdits.remove(
+                                    "`binaries.withoutDns` so that kha installs CoreDNS", "binaries.withoutDns")));
         } else if (VersionCheck.lacks(draft, Release::hasCoreDns)) {
             findings.error(
                     "dns",
                     "the settings are for the Deployment coredns, and Kubernetes before 1.11 has kube-dns instead",
-                    "use Kubernetes 1.11 or later, or remove dns");
+                    Remedies.either("use Kubernetes 1.11 or later", KeyEdits.remove("dns")));
         }
         dns.replicas().ifPresent(pods -> replicas(pods, findings));
         quantities("dns.requests", dns.requests(), findings);
@@ -98,7 +103,7 @@ final class DnsCheck implements Check {
             findings.error(
                     "dns.zones",
                     "the zone " + zone + " has no name server",
-                    "give it the address of one, or remove the zone");
+                    Remedies.either("give it the address of one", KeyEdits.remove("the zone", "dns.zones." + zone)));
         }
         servers("dns.zones", servers, draft, findings);
     }

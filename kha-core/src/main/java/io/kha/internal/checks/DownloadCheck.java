@@ -6,6 +6,8 @@ import io.kha.Setting;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Artifact;
 import io.kha.internal.releases.Artifacts;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.userfiles.ReadErrors;
@@ -31,7 +33,7 @@ final class DownloadCheck implements Check {
             findings.error(
                     WHERE,
                     "kha downloads binaries only for Kubernetes 1.24 and later",
-                    "remove downloads, and name the source of the binaries");
+                    KeyEdits.remove("downloads").and(Remedies.manual(", and name the source of the binaries")));
         }
         downloads.mirror().ifPresent(address -> address(WHERE + ".mirror", address, findings));
         downloads.sites().forEach((site, address) -> {
@@ -85,7 +87,7 @@ final class DownloadCheck implements Check {
             findings.error(
                     where,
                     Shown.quoted(address) + " is not an http or https address without a query",
-                    Corrections.web(address));
+                    Corrections.web(where, address));
         }
     }
 

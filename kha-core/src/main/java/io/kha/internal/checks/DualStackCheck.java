@@ -7,6 +7,8 @@ import io.kha.Kubeadm.Component;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
@@ -28,10 +30,11 @@ final class DualStackCheck implements Check {
         }
         var family = family(draft);
         boolean six = family.equals("IPv6");
-        var pods = NetworkCheck.network(PODS, dual.podSubnet(), six ? "fd00:10:244::/56" : "10.244.0.0/16", findings)
+        var pods = NetworkCheck.network(
+                        PODS, PODS, dual.podSubnet(), six ? "fd00:10:244::/56" : "10.244.0.0/16", findings)
                 .filter(network -> isSecond(PODS, network, family, findings));
         var services = NetworkCheck.network(
-                        SERVICES, dual.serviceSubnet(), six ? "fd00:10:96::/112" : "10.96.0.0/12", findings)
+                        SERVICES, SERVICES, dual.serviceSubnet(), six ? "fd00:10:96::/112" : "10.96.0.0/12", findings)
                 .filter(network -> isSecond(SERVICES, network, family, findings));
         pods.ifPresent(network -> NetworkCheck.shares(WHERE, dual.nodePrefix(), network, draft, findings));
         services.ifPresent(network -> NetworkCheck.serviceSize(SERVICES, network, findings));
@@ -144,13 +147,14 @@ final class DualStackCheck implements Check {
             findings.error(
                     WHERE,
                     "flanneld as a systemd unit supports only IPv4",
-                    "remove flanneld, so that flannel runs in pods");
+                    KeyEdits.remove("flanneld, so that flannel runs in pods", "binaries.flanneld"));
         }
         if (draft.kubeadm().extraArgs(Component.CONTROLLER_MANAGER).containsKey("node-cidr-mask-size")) {
             findings.error(
                     WHERE,
                     "kube-controller-manager refuses the flag node-cidr-mask-size in a dual-stack cluster",
-                    "remove the flag, and set nodePrefix of the network and of dualStack");
+                    KeyEdits.remove("the flag", "kubeadm.extraArgs.controllerManager.node-cidr-mask-size")
+                            .and(Remedies.manual(", and set nodePrefix of the network and of dualStack")));
         }
         var network = draft.network();
         if (network != null

@@ -8,6 +8,7 @@ import io.kha.Nginx;
 import io.kha.NodeProxy;
 import io.kha.Vip;
 import io.kha.internal.model.Draft;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
@@ -94,7 +95,7 @@ final class EndpointCheck implements Check {
             findings.warning(
                     "endpoint",
                     "a VIP has no second master to move to",
-                    "define three masters, or remove the endpoint before the first apply");
+                    Remedies.either("define three masters", KeyEdits.remove("the endpoint before the first apply")));
         }
     }
 
@@ -111,7 +112,8 @@ final class EndpointCheck implements Check {
             findings.error(
                     "endpoint.nginx.image",
                     "nginx runs from the distribution's package, which uses no image",
-                    "remove the image, or use Docker and " + findings.syntax(Remedy.NGINX_CONTAINER));
+                    Remedies.either(
+                            KeyEdits.remove("the image"), "use Docker and " + findings.syntax(Remedy.NGINX_CONTAINER)));
         }
     }
 

@@ -6,6 +6,7 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.EtcdFlags;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.NameForms;
@@ -74,7 +75,8 @@ final class EtcdCheck implements Check {
                 .forEach(flag -> findings.error(
                         "etcd.extraArgs",
                         flag + " cannot be set here, because kha controls this flag",
-                        "remove the flag; " + findings.syntax(Remedy.ETCD_SETTINGS)));
+                        KeyEdits.remove(
+                                "the flag; " + findings.syntax(Remedy.ETCD_SETTINGS), "etcd.extraArgs." + flag)));
         if (etcd.isStacked()) {
             stacked(draft, findings);
             return;
@@ -123,7 +125,8 @@ final class EtcdCheck implements Check {
             findings.error(
                     "etcd.image",
                     "etcd runs as a systemd unit, which uses no image",
-                    "remove the image, or use Docker and " + findings.syntax(Remedy.ETCD_CONTAINER));
+                    Remedies.either(
+                            KeyEdits.remove("the image"), "use Docker and " + findings.syntax(Remedy.ETCD_CONTAINER)));
         }
     }
 

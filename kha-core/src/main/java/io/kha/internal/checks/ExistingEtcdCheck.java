@@ -8,6 +8,8 @@ import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.CertificateText;
 import io.kha.internal.pki.LeafCheck;
 import io.kha.internal.pki.Lifetimes;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.ReadErrors;
 import io.kha.internal.util.Ip;
@@ -75,7 +77,7 @@ record ExistingEtcdCheck(Instant now) implements Check {
                         "maintenance.hostUpdate",
                         "the update may reboot the host of " + url
                                 + ", and kha does not protect the quorum of an existing etcd",
-                        "remove hostUpdate, and update the hosts yourself");
+                        KeyEdits.remove("hostUpdate").and(Remedies.manual(", and update the hosts yourself")));
             }
         }
     }
@@ -128,7 +130,7 @@ record ExistingEtcdCheck(Instant now) implements Check {
             findings.error(
                     "etcd",
                     "kha does not manage an existing etcd (set in `etcd.existing`), so the other etcd settings have no effect",
-                    "remove them, or " + own);
+                    Remedies.manual("remove them, or " + own));
         }
         if (draft.binaries() != null) {
             findings.error(
@@ -143,11 +145,14 @@ record ExistingEtcdCheck(Instant now) implements Check {
             findings.error(
                     "pki.etcdCa",
                     "kha signs no certificates for an existing etcd",
-                    "remove etcdCa, and give the client's certificate in " + WHERE + ".credentials");
+                    KeyEdits.remove("etcdCa")
+                            .and(Remedies.manual(", and give the client's certificate in " + WHERE + ".credentials")));
         }
         Stream.of("etcd-servers", "etcd-cafile", "etcd-certfile", "etcd-keyfile")
                 .filter(draft.kubeadm().extraArgs(Kubeadm.Component.APISERVER)::containsKey)
                 .forEach(flag -> findings.error(
-                        "kubeadm.extraArgs.apiserver", flag + " would override " + WHERE, "remove the flag"));
+                        "kubeadm.extraArgs.apiserver",
+                        flag + " would override " + WHERE,
+                        KeyEdits.remove("the flag", "kubeadm.extraArgs.apiserver." + flag)));
     }
 }

@@ -4,6 +4,8 @@ import io.kha.ConfigFile;
 import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.Draft;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ControlPlaneFiles;
@@ -72,7 +74,9 @@ final class FilesCheck implements Check {
                 findings.error(
                         where,
                         "kha writes to " + path + " for the registry's mirrors",
-                        "remove the file, or name the mirrors in it and remove them from images.mirror");
+                        Remedies.either(
+                                KeyEdits.remove("the file"),
+                                "name the mirrors in it and remove them from images.mirror"));
             } else if (draft.system().repositories().keySet().stream()
                     .anyMatch(
                             name -> path.matches("/etc/(apt/sources\\.list|yum\\.repos)\\.d/" + Pattern.quote(name)))) {
@@ -84,7 +88,10 @@ final class FilesCheck implements Check {
                         "kha, Kubernetes or the system writes to " + path,
                         "use system.containerd, or a drop-in such as " + ContainerdConfig.DROP_INS + "own.toml");
             } else if (file.isMastersOnly() && ContainerdConfig.isDropIn(path)) {
-                findings.error(where, "a drop-in of containerd goes to all nodes", "remove mastersOnly");
+                findings.error(
+                        where,
+                        "a drop-in of containerd goes to all nodes",
+                        KeyEdits.remove("mastersOnly", where + ".mastersOnly"));
             } else if ((TAKEN.matcher(path).matches() && !isBesideKeys(path, file, draft))
                     || path.startsWith(draft.etcd().dataDir() + "/")
                     || path.startsWith(draft.kubeadm().certificatesDir().orElse("-") + "/")) {

@@ -3,6 +3,7 @@ package io.kha.internal.checks;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Wording;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.GivenManifest;
@@ -42,12 +43,9 @@ final class Findings {
         return document ? setting.ofDocument(arguments) : setting.of(arguments);
     }
 
-    void error(String where, String what, String remedy) {
-        error(where, what, Remedies.of(remedy));
-    }
-
-    void error(String where, String what, Remedies remedies) {
-        problems.add(remedies.error(ErrorCode.INVALID_DEFINITION, wording, where, what));
+    /** Here and in {@link #warning}, the remedy is a text or {@link Remedies}. */
+    void error(String where, String what, Object remedy) {
+        problems.add(Remedies.of(remedy).error(ErrorCode.INVALID_DEFINITION, wording, where, what));
     }
 
     void error(String where, Diagnostic what, Remedies remedies) {
@@ -74,8 +72,9 @@ final class Findings {
                 Diagnostic.of(severity, where, Shown.reason(trouble), remedy).withCode(code));
     }
 
-    void warning(String where, String what, String remedy) {
-        problems.add(Diagnostic.warning(where, what, remedy).withCode(ErrorCode.INVALID_DEFINITION));
+    void warning(String where, String what, Object remedy) {
+        var problem = Diagnostic.warning(where, what, "").withCode(ErrorCode.INVALID_DEFINITION);
+        problems.add(Remedies.of(remedy).to(problem, wording));
     }
 
     /** Adds the problems of files as problems of the setting that names the files. */
@@ -109,10 +108,13 @@ final class Findings {
     void flags(String where, Map<String, String> flags) {
         flags.forEach((name, value) -> {
             if (!NameForms.flag(name)) {
+                var bare = name.replaceFirst("^-+", "");
                 error(
                         where,
                         Shown.quoted(name) + " is not a flag name",
-                        "write the name without leading dashes, in a-z, 0-9 and -");
+                        KeyEdits.rename(where + "." + Shown.plain(name), bare)
+                                .when(NameForms.flag(bare))
+                                .as("write the name without leading dashes, in a-z, 0-9 and -"));
             }
             text(where + "." + Shown.plain(name), value);
         });

@@ -9,6 +9,8 @@ import io.kha.internal.model.HardenedSettings;
 import io.kha.internal.model.PodSecurity;
 import io.kha.internal.releases.Benchmark;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.AdmissionPlugins;
 import io.kha.internal.util.NameForms;
@@ -31,19 +33,19 @@ final class HardeningCheck implements Check {
             findings.error(
                     WHERE,
                     "hardening needs Kubernetes 1.25 or later, for the pod security standards",
-                    "upgrade the cluster first, or remove hardening");
+                    Remedies.either("upgrade the cluster first", KeyEdits.remove("hardening")));
         }
         if (draft.binaries() != null && draft.binaries().isPlainHttp()) {
             findings.error(
                     WHERE,
                     "with plainHttp etcd has no TLS, which the CIS benchmark requires",
-                    "remove plainHttp or hardening");
+                    KeyEdits.remove("plainHttp or hardening", "binaries.plainHttp"));
         }
         if (draft.kubeadm().certificatesDir().isPresent()) {
             findings.error(
                     WHERE,
                     "with kubeadm.certificatesDir the apiserver would not see the audit policy",
-                    "remove certificatesDir or hardening");
+                    KeyEdits.remove("certificatesDir or hardening", "kubeadm.certificatesDir"));
         }
         podSecurity(hardening, findings);
         admission(draft, findings);
@@ -81,7 +83,8 @@ final class HardeningCheck implements Check {
             findings.error(
                     "kubeadm.extraArgs.apiserver",
                     "hardening sets the flag " + flag + " for its pod security standard",
-                    "remove the flag, and give the file's text as kubeadm.admissionConfig");
+                    KeyEdits.remove("the flag", "kubeadm.extraArgs.apiserver." + flag)
+                            .and(Remedies.manual(", and give the file's text as kubeadm.admissionConfig")));
         }
         for (var plugin : PodSecurity.given(draft).path("plugins")) {
             if (asText(plugin.path("name")).equals(PodSecurity.PLUGIN)) {
@@ -89,8 +92,8 @@ final class HardeningCheck implements Check {
                         "kubeadm.admissionConfig",
                         "the definition's `hardening` setting configures the admission plugin " + PodSecurity.PLUGIN
                                 + " too",
-                        "remove the plugin, and choose level and namespaces with "
-                                + findings.syntax(Remedy.POD_SECURITY));
+                        Remedies.manual("remove the plugin, and choose level and namespaces with "
+                                + findings.syntax(Remedy.POD_SECURITY)));
             }
         }
         if (PodSecurity.ofInfrastructure(draft).contains("default")) {
@@ -117,14 +120,14 @@ final class HardeningCheck implements Check {
                 findings.error(
                         "kubeadm.patches." + Shown.plain(name),
                         "the patch sets etcd's user or groups, and hardening does so too",
-                        "remove runAsUser, runAsGroup and supplementalGroups from the patch");
+                        Remedies.manual("remove runAsUser, runAsGroup and supplementalGroups from the patch"));
             }
         });
         if (Math.min(etcd.clientPort(), etcd.peerPort()) < 1024) {
             findings.error(
                     "etcd",
                     "with the definition's `hardening` setting, etcd does not run as root, and cannot listen on a port below 1024",
-                    "use other ports, or remove hardening");
+                    Remedies.either("use other ports", KeyEdits.remove("hardening", WHERE)));
         }
     }
 

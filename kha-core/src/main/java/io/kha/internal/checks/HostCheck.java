@@ -4,6 +4,7 @@ import inet.ipaddr.IPAddress;
 import io.kha.Endpoint;
 import io.kha.Host;
 import io.kha.internal.model.Draft;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
@@ -74,7 +75,7 @@ final class HostCheck implements Check {
         Host host = named.host();
         var trouble = Ip.trouble(host.address()).filter(_ -> !Ip.isDnsName(host.address()));
         trouble.ifPresent(t -> findings.error(
-                named.where(), Shown.quoted(host.address()) + " " + t, Corrections.host(host.address(), findings)));
+                named.where(), Shown.quoted(host.address()) + " " + t, Corrections.host(host, findings)));
         boolean derived = host.name().equals(Host.of(host.address()).name());
         if (!NameForms.node(host.name()) && (trouble.isEmpty() || !derived)) {
             findings.error(
@@ -160,7 +161,7 @@ final class HostCheck implements Check {
                         Shown.plain(named.host().name())
                                 + " is listed in `leaving` for removal from the cluster, but is still in "
                                 + sameName.where(),
-                        "remove the host from its pool too");
+                        KeyEdits.remove("the host from its pool too"));
             } else if (sameAddress != null && named.role() == Role.LEAVING && sameAddress.role() != Role.LEAVING) {
                 findings.error(
                         named.where(),
@@ -197,13 +198,16 @@ final class HostCheck implements Check {
     private static void duplicate(Named first, Named second, Findings findings) {
         if (first.role() == second.role()) {
             findings.error(
-                    second.where(), Shown.plain(second.host().name()) + " is listed twice", "list every host once");
+                    second.where(),
+                    Shown.plain(second.host().name()) + " is listed twice",
+                    KeyEdits.remove("").as("list every host once"));
         } else if (second.role() == Role.WORKER) {
             findings.error(
                     second.where(),
                     Shown.plain(second.host().name()) + " is also a master",
-                    "list the host only under masters. To run ordinary pods on the masters, set "
-                            + findings.syntax(Remedy.MASTERS_RUN_PODS));
+                    KeyEdits.remove("")
+                            .as("list the host only under masters. To run ordinary pods on the masters, set "
+                                    + findings.syntax(Remedy.MASTERS_RUN_PODS)));
         }
     }
 }

@@ -2,6 +2,8 @@ package io.kha.internal.checks;
 
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Architecture;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.NameForms;
 import io.kha.internal.util.Shown;
@@ -37,7 +39,7 @@ final class ImageCheck implements Check {
                 .ifPresent(r -> findings.error(
                         "images.repository",
                         Shown.quoted(r) + " would be used as the name of a registry, and does not turn the setting off",
-                        "remove the setting to use Kubernetes' own registry"));
+                        KeyEdits.remove("the setting to use Kubernetes' own registry")));
         int i = 0;
         for (Path path : draft.images().archives()) {
             var where = "images.archives[" + i++ + "]";
@@ -51,6 +53,7 @@ final class ImageCheck implements Check {
 
     private static void mirrors(String registry, List<String> addresses, Draft draft, Findings findings) {
         var where = "images.mirror";
+        var path = where + "." + Shown.plain(registry);
         var docker = draft.effectiveRuntime().filter(runtime -> runtime.engine() == Engine.DOCKER);
         if (!NameForms.registry(registry)) {
             findings.error(
@@ -59,14 +62,17 @@ final class ImageCheck implements Check {
                     "write the name as in images, without https:// and without a path, for example docker.io");
         } else if (registry.endsWith("." + DOCKER_HUB) || registry.equals("hub.docker.com")) {
             findings.error(
-                    where, "images of Docker Hub have the registry docker.io, not " + registry, "write docker.io");
+                    where,
+                    "images of Docker Hub have the registry docker.io, not " + registry,
+                    KeyEdits.rename(path, "docker.io"));
         } else if (docker.isPresent() && !registry.equals(DOCKER_HUB)) {
             findings.error(
                     where,
                     "Docker has mirrors only for docker.io, not for " + registry,
-                    "remove this mirror, and use the mirror's host in the image names ("
-                            + findings.syntax(Remedy.REPOSITORY)
-                            + " for the Kubernetes images); or use containerd");
+                    KeyEdits.remove("this mirror", path)
+                            .and(Remedies.manual(", and use the mirror's host in the image names ("
+                                    + findings.syntax(Remedy.REPOSITORY) + " for the Kubernetes images)"))
+                            .or("or use ", Remedy.CONTAINERD.as("containerd")));
         }
         for (var address : addresses) {
             if (address.contains("@")) { // the part before the @ may have a password
@@ -79,7 +85,8 @@ final class ImageCheck implements Check {
                 findings.error(
                         where,
                         Shown.quoted(address) + " is not an http or https address without a query",
-                        Corrections.web(address));
+                        Corrections.web(
+                                addresses.size() == 1 ? path : path + "[" + addresses.indexOf(address) + "]", address));
             } else if (docker.isPresent() && address.indexOf('/', address.indexOf("//") + 2) > 0) {
                 findings.error(
                         where,

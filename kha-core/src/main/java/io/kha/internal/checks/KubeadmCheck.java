@@ -4,6 +4,8 @@ import io.kha.Kubeadm;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.KubeProxyFlags;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.NameForms;
@@ -36,9 +38,12 @@ final class KubeadmCheck implements Check {
                     "give a time from 5 to 30 minutes");
         }
         if (draft.binaries() != null) {
-            findings.error(where, "a cluster from binaries runs no kubeadm", "remove the setting");
+            findings.error(where, "a cluster from binaries runs no kubeadm", KeyEdits.remove("the setting"));
         } else if (VersionCheck.lacks(draft, Release::hasTimeouts)) {
-            findings.error(where, "kubeadm's timeouts cannot be changed before Kubernetes 1.13", "remove the setting");
+            findings.error(
+                    where,
+                    "kubeadm's timeouts cannot be changed before Kubernetes 1.13",
+                    KeyEdits.remove("the setting"));
         }
     }
 
@@ -88,7 +93,9 @@ final class KubeadmCheck implements Check {
             findings.warning(
                     "kubeadm.kubelet.cgroupDriver",
                     "kubelets do not start with this field from 1.38 on, because they ask the container runtime",
-                    "remove the field, or also set the kubelet's feature gate LegacyCgroupDriverFallback");
+                    Remedies.either(
+                            KeyEdits.remove("the field"),
+                            "also set the kubelet's feature gate LegacyCgroupDriverFallback"));
         }
         tree("kubeadm.kubeProxy", kubeadm.kubeProxy(), findings);
     }
@@ -108,13 +115,14 @@ final class KubeadmCheck implements Check {
         }
         if (draft.binaries() != null
                 || draft.version().filter(version -> !version.atLeast(1, 22)).isPresent()) {
-            findings.error(where, "the setting needs kubeadm, and Kubernetes 1.22 or later", "remove the setting");
+            findings.error(
+                    where, "the setting needs kubeadm, and Kubernetes 1.22 or later", KeyEdits.remove("the setting"));
         }
         if (!draft.kubeadm().auditPolicy().isEmpty()) {
             findings.error(
                     where,
                     "with this directory the apiserver would not see the file of auditPolicy",
-                    "remove certificatesDir");
+                    KeyEdits.remove("certificatesDir"));
         }
     }
 
@@ -127,7 +135,7 @@ final class KubeadmCheck implements Check {
             findings.error(
                     "kubeadm.kubeProxy",
                     "kube-proxy " + release.version() + " has no flag for " + Shown.plain(String.join(", ", unknown)),
-                    "remove these fields, or use Kubernetes 1.9 or later");
+                    Remedies.either(KeyEdits.remove("these fields"), "use Kubernetes 1.9 or later"));
         }
         if (!kubeadm.kubelet().isEmpty() && !(units ? release.hasKubeletFile() : release.joins())) {
             findings.error(
@@ -141,7 +149,9 @@ final class KubeadmCheck implements Check {
                 .forEach(flag -> findings.error(
                         "kubeadm.extraArgs.apiserver",
                         "kubeadm before 1.12 sets " + flag + " itself, after the flags of the definition",
-                        "remove the flag, or use Kubernetes 1.12 or later"));
+                        Remedies.either(
+                                KeyEdits.remove("the flag", "kubeadm.extraArgs.apiserver." + flag),
+                                "use Kubernetes 1.12 or later")));
     }
 
     private static void tree(String where, Object node, Findings findings) {

@@ -2,6 +2,8 @@ package io.kha.internal.checks;
 
 import io.kha.Diagnostic;
 import io.kha.internal.releases.KubeletFields;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.Spelling;
 import java.util.List;
@@ -47,13 +49,15 @@ public record KubeletFieldsCheck(Findings findings) {
             return;
         }
         var otherwise = name.matches("extraArgs|flags|.*-.*")
-                ? "put kubelet flags under kubeadm.extraArgs.kubelet, or under kubeletArgs in a pool"
-                : "correct or remove the field, unless it was added after Kubernetes " + KubeletFields.RELEASE;
+                ? Remedies.of("put kubelet flags under kubeadm.extraArgs.kubelet, or under kubeletArgs in a pool")
+                : KeyEdits.remove("")
+                        .as("correct or remove the field, unless it was added after Kubernetes "
+                                + KubeletFields.RELEASE);
         findings.warning(
                 where,
                 "unknown kubelet field " + Shown.quoted(name) + ". The kubelet will ignore it, or fail to start",
                 Spelling.nearest(name.replaceAll("[-_]", ""), known.keySet())
-                        .map("write "::concat)
+                        .map(key -> KeyEdits.rename(where, key))
                         .orElse(otherwise));
     }
 
@@ -79,13 +83,13 @@ public record KubeletFieldsCheck(Findings findings) {
         };
     }
 
-    private static String remedy(Object value, String type) {
+    private static Remedies remedy(Object value, String type) {
         if (type.equals("string") && (value instanceof Number || value instanceof Boolean)) {
-            return "write \"" + value + "\" in quotes";
+            return KeyEdits.write(value.toString()).as("write \"" + value + "\" in quotes");
         }
         return value instanceof String text
                         && (type + " " + text).matches("boolean (true|false)|integer -?\\d{1,18}|number [\\d.]{1,18}")
-                ? "write " + text + " without quotes"
-                : "write " + described(type);
+                ? KeyEdits.setYaml(KeyEdits.HERE, text).as("write " + text + " without quotes")
+                : Remedies.of("write " + described(type));
     }
 }

@@ -7,6 +7,8 @@ import io.kha.Manifests;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Ip;
 import java.util.List;
 import java.util.Map;
@@ -29,14 +31,14 @@ final class KubeletServingCheck implements Check {
             findings.error(
                     KubeletServing.SETTING,
                     "with kubeadm, serving certificates for kubelets need Kubernetes 1.15 or later",
-                    "remove the setting, or use a later version");
+                    Remedies.either(KeyEdits.remove("the setting"), "use a later version"));
         }
         var kubeadm = draft.kubeadm();
         if (kubeadm.extraArgs(Component.APISERVER).containsKey(KubeletServing.FLAG)) {
             findings.error(
                     "kubeadm.extraArgs.apiserver." + KubeletServing.FLAG,
                     KHAS + "sets this flag itself once every kubelet has one",
-                    "remove the flag");
+                    KeyEdits.remove("the flag"));
         }
         fields("kubeadm.kubelet", kubeadm.kubelet(), findings);
         flags("kubeadm.extraArgs.kubelet", kubeadm.extraArgs(Component.KUBELET), findings);
@@ -62,8 +64,10 @@ final class KubeletServingCheck implements Check {
                 findings.warning(
                         "addons.install[" + i + "]",
                         "metrics-server will not become ready, because it does not trust self-signed kubelet certificates",
-                        "set " + KubeletServing.SETTING
-                                + " to true, or give metrics-server the argument --kubelet-insecure-tls");
+                        Remedies.either(
+                                KeyEdits.set(KubeletServing.SETTING, true)
+                                        .as("set " + KubeletServing.SETTING + " to true"),
+                                "give metrics-server the argument --kubelet-insecure-tls"));
             }
         }
     }
@@ -94,7 +98,7 @@ final class KubeletServingCheck implements Check {
                 .forEach(word -> findings.error(
                         where + ".node-ip",
                         KHAS + "cannot know the address that a kubelet chooses for " + word,
-                        "remove the flag, because kha sets the host's address"));
+                        KeyEdits.remove("the flag, because kha sets the host's address")));
     }
 
     private static void others(
@@ -103,7 +107,7 @@ final class KubeletServingCheck implements Check {
                         files.stream().filter(given::containsKey),
                         Stream.of(requests)
                                 .filter(name -> String.valueOf(given.get(name)).equals("true")))
-                .forEach(name ->
-                        findings.error(where + "." + name, KHAS + "this setting would replace them", "remove it"));
+                .forEach(name -> findings.error(
+                        where + "." + name, KHAS + "this setting would replace them", KeyEdits.remove("it")));
     }
 }

@@ -5,6 +5,7 @@ import io.kha.SnapshotTimer;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.GateJob;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.ReadErrors;
@@ -36,7 +37,7 @@ final class MaintenanceCheck implements Check {
             findings.error(
                     where,
                     "kha does not manage an existing etcd (set in `etcd.existing`), so it cannot schedule snapshots on its members",
-                    "remove snapshots, and let whoever runs that etcd take them");
+                    KeyEdits.remove("snapshots").and(Remedies.manual(", and let whoever runs that etcd take them")));
         }
         // Only then does a calendar repeat it evenly, so that the members keep their distance through reboots.
         if (IntStream.rangeClosed(1, 60)
@@ -77,7 +78,7 @@ final class MaintenanceCheck implements Check {
             findings.error(
                     where,
                     "nodes before Kubernetes 1.15 cannot be drained by kha",
-                    "remove maintenance.beforeDrain and maintenance.afterReturn");
+                    KeyEdits.remove("maintenance.beforeDrain and maintenance.afterReturn"));
         }
         for (int i = 0; i < gates.size(); i++) {
             gate(where + "[" + i + "]", gates.get(i), findings);
@@ -151,7 +152,7 @@ final class MaintenanceCheck implements Check {
                                 .withDetail(
                                         ": ",
                                         "it would be used as the name of a new update of the hosts' operating system, so every host would be drained and updated"),
-                        Remedies.of("remove the " + findings.syntax(Remedy.SETTER) + " if you want no update"));
+                        KeyEdits.remove("the " + findings.syntax(Remedy.SETTER) + " if you want no update"));
             } else if (!name.matches("[A-Za-z0-9][A-Za-z0-9 ._:-]{0,99}")) {
                 findings.error(
                         "maintenance.hostUpdate",
@@ -162,7 +163,7 @@ final class MaintenanceCheck implements Check {
                 findings.error(
                         "maintenance.hostUpdate",
                         "nodes before Kubernetes 1.15 cannot be drained by kha",
-                        "remove the setting");
+                        KeyEdits.remove("the setting"));
             }
         });
     }

@@ -11,6 +11,8 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.model.NetworkValues;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.ReadErrors;
 import io.kha.internal.util.Ip;
@@ -94,7 +96,7 @@ final class NetworkChartCheck implements Check {
                     .forEach(path -> findings.error(
                             AddonCheck.place(network, chart) + ".secretValue",
                             "a secret value would replace " + path + ", which kha has to compare with the definition",
-                            "remove it, or give it among the plain values"));
+                            Remedies.manual("remove it, or give it among the plain values")));
             chart.values().keySet().stream()
                     .filter(key -> key.contains("."))
                     .forEach(key -> findings.error(
@@ -105,7 +107,9 @@ final class NetworkChartCheck implements Check {
                 findings.warning(
                         where(),
                         "the CNI chart's values replace kube-proxy, which the definition still enables",
-                        "set serviceProxy to none (on a running cluster, first apply these values and delete the DaemonSet kube-proxy)");
+                        KeyEdits.set("serviceProxy", "none")
+                                .as(
+                                        "set serviceProxy to none (on a running cluster, first apply these values and delete the DaemonSet kube-proxy)"));
             }
         }
 
@@ -114,9 +118,9 @@ final class NetworkChartCheck implements Check {
                 findings.error(
                         where(),
                         what,
-                        "remove " + path
+                        Remedies.manual("remove " + path
                                 + ", which kha sets from the definition; if a cluster already runs with that value, give the chart as your own: "
-                                + findings.syntax(Remedy.NETWORK_CHART));
+                                + findings.syntax(Remedy.NETWORK_CHART)));
             } else {
                 findings.warning(where(), what, "set " + path + " as the definition needs it; or " + byName());
             }

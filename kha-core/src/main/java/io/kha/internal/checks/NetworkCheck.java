@@ -8,12 +8,14 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.model.PodSubnetPlaced;
 import io.kha.internal.model.PolicyController;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.ReadErrors;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Shown;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +47,11 @@ final class NetworkCheck implements Check {
                         "use the network none, with its pod CIDR");
             }
         } else {
-            pods = network("network", cni.podSubnet(), "10.244.0.0/16", findings);
+            var key = switch (cni.kind()) {
+                case FLANNEL, BRIDGE, NONE -> cni.kind().name().toLowerCase(Locale.ROOT);
+                default -> "podSubnet";
+            };
+            pods = network("network", "network." + key, cni.podSubnet(), "10.244.0.0/16", findings);
             pods.ifPresent(p -> shares("network", cni.nodePrefix(), p, draft, findings));
             pods.filter(_ -> cni.kind() != Cni.Kind.BRIDGE && draft.binaries() == null)
                     .ifPresent(p -> defaultShares(p, draft, findings));
@@ -56,7 +62,7 @@ final class NetworkCheck implements Check {
             NetworkChart.named(cni)
                     .ifPresent(project -> version(project, cni.chart().orElseThrow(), findings));
         }
-        var services = network("serviceSubnet", draft.serviceSubnet(), "10.96.0.0/12", findings);
+        var services = network("serviceSubnet", "serviceSubnet", draft.serviceSubnet(), "10.96.0.0/12", findings);
         services.ifPresent(s -> serviceSize("serviceSubnet", s, findings));
         if (pods.isPresent() && services.isPresent() && overlap(pods.get(), services.get())) {
             findings.error(
@@ -68,7 +74,7 @@ final class NetworkCheck implements Check {
         services.ifPresent(s -> hosts("serviceSubnet", s, draft, findings));
     }
 
-    static Optional<IPAddress> network(String where, String text, String example, Findings findings) {
+    static Optional<IPAddress> network(String where, String path, String text, String example, Findings findings) {
         var network = Ip.network(text);
         if (network.isEmpty() && text.contains(",")) {
             findings.error(
@@ -82,11 +88,12 @@ final class NetworkCheck implements Check {
         }
         if (network.isEmpty()) {
             var remedy = Ip.interfaceAddress(text)
-                    .map(a -> "write the network as " + a.toPrefixBlock().toCanonicalString())
-                    .orElse(
+                    .map(a -> a.toPrefixBlock().toCanonicalString())
+                    .map(meant -> KeyEdits.set(path, meant).as("write the network as " + meant))
+                    .orElse(Remedies.of(
                             Ip.address(text).isPresent()
                                     ? "add a / and the prefix length to " + text
-                                    : "give the network's first address, a / and its prefix length");
+                                    : "give the network's first address, a / and its prefix length"));
             findings.error(where, Shown.quoted(text) + " is not a network in CIDR form", remedy);
             return network;
         }
@@ -152,7 +159,9 @@ final class NetworkCheck implements Check {
             findings.error(
                     "network",
                     "image, pluginImage and backend are settings of flannel, but the network is not flannel",
-                    "remove these settings, or use " + findings.syntax(Remedy.FLANNEL));
+                    Remedies.either(
+                            KeyEdits.removeAll("these settings", "image", "pluginImage", "backend"),
+                            "use " + findings.syntax(Remedy.FLANNEL)));
         } else if (!BACKENDS.contains(cni.backend())) {
             findings.error(
                     "network.backend",
@@ -169,21 +178,24 @@ final class NetworkCheck implements Check {
                         "network",
                         "enforcePolicies and policyImage are settings of flannel and the bridge, but the network is "
                                 + cni.name(),
-                        "remove these settings; the CNI plugin decides whether NetworkPolicies are enforced");
+                        KeyEdits.removeAll(
+                                "these settings; the CNI plugin decides whether NetworkPolicies are enforced",
+                                "enforcePolicies",
+                                "policyImage"));
             }
         } else if (cni.enforcePolicies().orElse(false)) {
             if (draft.binaries() != null && draft.binaries().flanneld().isPresent()) {
                 findings.error(
                         "network.enforcePolicies",
                         "kha cannot enforce NetworkPolicies where flanneld is a systemd unit",
-                        "remove this setting, or build the cluster with flannel in pods");
+                        Remedies.either(KeyEdits.remove("this setting"), "build the cluster with flannel in pods"));
             } else if (draft.version()
                     .filter(v -> !v.atLeast(1, PolicyController.SINCE))
                     .isPresent()) {
                 findings.error(
                         "network.enforcePolicies",
                         "the NetworkPolicy controller needs Kubernetes 1." + PolicyController.SINCE + " or later",
-                        "remove this setting until the cluster is upgraded");
+                        KeyEdits.remove("this setting until the cluster is upgraded"));
             }
         }
     }
@@ -194,7 +206,7 @@ final class NetworkCheck implements Check {
             findings.error(
                     "network.mtu",
                     "the MTU can be set only for the bridge network, which this cluster does not use",
-                    "remove it");
+                    KeyEdits.remove("it"));
         } else if (mtu < least || mtu > 65_535) {
             findings.error(
                     "network.mtu", "pods cannot have an MTU of " + mtu, "give a number from " + least + " to 65535");

@@ -4,6 +4,7 @@ import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.OwnUrls;
 import io.kha.internal.util.Ip;
@@ -62,7 +63,7 @@ public final class OwnAddresses implements Check {
                 findings.warning(
                         "kubeadm.extraArgs." + key(program) + ".leader-elect",
                         "without leader election, the instances on several masters work against each other",
-                        "remove the flag, and apply that before you add masters");
+                        KeyEdits.remove("the flag").and(Remedies.manual(", and apply that before you add masters")));
             }
         }
         var servers = draft.kubeadm().extraArgs(Component.APISERVER).getOrDefault("etcd-servers", "");
@@ -73,7 +74,7 @@ public final class OwnAddresses implements Check {
             findings.warning(
                     "kubeadm.extraArgs.apiserver.etcd-servers",
                     "all API servers use only the etcd member on " + named.getFirst() + ", and fail with that host",
-                    "remove the flag, so that each uses the member on its own master");
+                    KeyEdits.remove("the flag, so that each uses the member on its own master"));
         }
     }
 
@@ -127,7 +128,7 @@ public final class OwnAddresses implements Check {
                     var path = where + "." + Shown.plain(name);
                     var what = "the value has the address of " + host + ", but the other hosts would get it too";
                     if (name.contains("advertise")) { // they would still start
-                        findings.warning(path, what, "remove it, so that each host advertises its own");
+                        findings.warning(path, what, KeyEdits.remove("it, so that each host advertises its own"));
                         return;
                     }
                     var remedy = forAll(name, value.toString(), host.address())

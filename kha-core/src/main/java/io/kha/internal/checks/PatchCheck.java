@@ -4,6 +4,7 @@ import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.render.Patches;
 import io.kha.internal.util.Shown;
 import java.util.regex.Pattern;
@@ -20,7 +21,8 @@ final class PatchCheck implements Check {
             var where = "kubeadm.patches." + Shown.plain(name);
             var parts = NAME.matcher(name);
             if (draft.binaries() != null || VersionCheck.lacks(draft, Release::takesPatches)) {
-                findings.error(where, "patches need kubeadm, and Kubernetes 1.22 or later", "remove the patch");
+                findings.error(
+                        where, "patches need kubeadm, and Kubernetes 1.22 or later", KeyEdits.remove("the patch"));
             } else if (name.startsWith("kubeletconfiguration")) {
                 findings.error(
                         where, "kha patches only static pods", "set the fields in kubeadm.kubelet, or in a pool");
@@ -33,12 +35,12 @@ final class PatchCheck implements Check {
                         "name the patch TARGET[SUFFIX][+strategic|+merge|+json].yaml, with one of the targets "
                                 + String.join(", ", Patches.TARGETS));
             } else if (parts.group(1).equals("etcd") && !draft.etcd().isStacked()) {
-                findings.error(where, "etcd is not stacked, so it has no static pod", "remove the patch");
+                findings.error(where, "etcd is not stacked, so it has no static pod", KeyEdits.remove("the patch"));
             } else {
                 var type = parts.group(2) == null ? "strategic" : parts.group(2);
                 GivenDocuments.all(where, "patch", text, findings).ifPresent(documents -> {
                     if (documents.isEmpty()) {
-                        findings.error(where, "the patch is empty", "remove the patch");
+                        findings.error(where, "the patch is empty", KeyEdits.remove("the patch"));
                     }
                     documents.forEach(patch -> patch(where, parts.group(1), type, patch, findings));
                 });

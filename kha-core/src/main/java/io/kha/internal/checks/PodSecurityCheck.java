@@ -7,6 +7,8 @@ import io.kha.Manifests;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.PodSecurity;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.userfiles.ManifestSecrets;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
@@ -37,7 +39,7 @@ final class PodSecurityCheck {
                 findings.error(
                         where,
                         "the pod security standards need Kubernetes 1.25 or later",
-                        "upgrade the cluster first, or remove podSecurity");
+                        Remedies.either("upgrade the cluster first", KeyEdits.remove("podSecurity")));
             }
             var namespace = "the namespace " + Shown.plain(addon.namespace());
             for (var other : addons.values()) {
@@ -67,7 +69,7 @@ final class PodSecurityCheck {
                 findings.warning(
                         where,
                         "hardening exempts " + namespace + ", so " + level + " is not enforced there",
-                        "use another namespace, or remove podSecurity");
+                        Remedies.either("use another namespace", KeyEdits.remove("podSecurity")));
             }
         });
     }

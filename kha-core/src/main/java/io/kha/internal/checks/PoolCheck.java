@@ -9,6 +9,8 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
@@ -74,7 +76,9 @@ final class PoolCheck implements Check {
                     .forEach(setting -> findings.error(
                             setting,
                             "kha does not manage the labels and taints of nodes before Kubernetes 1.15",
-                            "remove the setting, and use kubectl label and kubectl taint after the apply"));
+                            KeyEdits.remove("the setting")
+                                    .and(Remedies.manual(
+                                            ", and use kubectl label and kubectl taint after the apply"))));
         }
         dns(draft, findings);
     }
@@ -84,7 +88,7 @@ final class PoolCheck implements Check {
             findings.error(
                     where,
                     "the pool named masters cannot list hosts, because it contains every master that is in no other pool",
-                    "remove the hosts, or give the pool another name");
+                    Remedies.either(KeyEdits.remove("the hosts"), "give the pool another name"));
         }
         for (int i = 0; i < hosts.size(); i++) {
             var other = places.putIfAbsent(hosts.get(i), pool.name());
@@ -125,7 +129,7 @@ final class PoolCheck implements Check {
                 .forEach(name -> findings.error(
                         where,
                         name + " must differ for each host, but the pool has " + nodes + " hosts",
-                        "remove it, or give each of these hosts a separate pool"));
+                        Remedies.either(KeyEdits.remove("it"), "give each of these hosts a separate pool")));
     }
 
     /** Checks what labels and taints have in common. */
@@ -141,7 +145,7 @@ final class PoolCheck implements Check {
             findings.error(
                     where,
                     key + " marks a master, and kha sets it itself",
-                    "remove it; to let masters run pods, write " + findings.syntax(Remedy.MASTERS_RUN_PODS));
+                    KeyEdits.remove("it; to let masters run pods, write " + findings.syntax(Remedy.MASTERS_RUN_PODS)));
         }
         if (!value.isEmpty() && !WORD.matcher(value).matches()) {
             findings.error(
@@ -153,7 +157,7 @@ final class PoolCheck implements Check {
         var where = labels + "." + Shown.plain(key);
         pair(where, key, value, findings);
         if (KUBELETS_LABEL.matcher(key).matches()) {
-            findings.error(where, "each kubelet sets this label itself", "remove the label");
+            findings.error(where, "each kubelet sets this label itself", KeyEdits.remove("the label"));
         }
     }
 
@@ -189,10 +193,12 @@ final class PoolCheck implements Check {
         var common = "kha keeps this setting the same on all nodes, so a pool cannot set it";
         pool.kubelet().keySet().stream()
                 .filter(KubeletFields::isCommon)
-                .forEach(field -> findings.error(where + ".kubelet." + field, common, "remove it from the pool"));
+                .forEach(field ->
+                        findings.error(where + ".kubelet." + field, common, KeyEdits.remove("it from the pool")));
         pool.kubeletArgs().keySet().stream()
                 .filter(KubeletFields::isCommon)
-                .forEach(flag -> findings.error(where + ".kubeletArgs." + flag, common, "remove it from the pool"));
+                .forEach(flag ->
+                        findings.error(where + ".kubeletArgs." + flag, common, KeyEdits.remove("it from the pool")));
         if (pool.kubelet().containsKey("registerWithTaints")
                 || pool.kubeletArgs().containsKey("register-with-taints")) {
             findings.error(
@@ -210,7 +216,7 @@ final class PoolCheck implements Check {
                 findings.error(
                         where + ".kubelet",
                         "kha needs the kubelet's flag config-dir for these fields, but the definition sets it too",
-                        "remove the flag, or " + instead);
+                        Remedies.manual("remove the flag, or " + instead));
             }
         }
         pool.kubelet()

@@ -8,6 +8,7 @@ import io.kha.internal.releases.AptPackages;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.ProgramFolder;
@@ -109,7 +110,9 @@ final class ProgramCheck implements Check {
             findings.error(
                     "programs.unsigned",
                     "unsigned is allowed only for a package mirror that has no key",
-                    "set the mirror with uri and no key, or remove unsigned");
+                    Remedies.either(
+                            "set the mirror with uri and no key",
+                            KeyEdits.remove("unsigned", "programs.apt.unsigned")));
         } else if (apt.isUnsigned()) {
             findings.warning(
                     "programs",
@@ -156,7 +159,9 @@ final class ProgramCheck implements Check {
                         Shown.quoted(version) + " is not a package version of Kubernetes "
                                 + draft.version().get()
                                 + rule(version, draft.version().get()),
-                        "remove the package version, or use one of that release");
+                        Remedies.either(
+                                KeyEdits.remove("the package version", "programs.apt.version"),
+                                "use one of that release"));
             }
         });
     }
@@ -185,7 +190,7 @@ final class ProgramCheck implements Check {
             findings.error(
                     "programs.uri",
                     Shown.quoted(text) + " is not an http or https URI without a query",
-                    Corrections.web(text));
+                    Corrections.web("programs.apt.uri", text));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.kha.internal.checks;
 import io.kha.Host;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import java.util.List;
@@ -26,7 +27,8 @@ final class RepairCheck implements Check {
                         "give the name or the address of one of them (" + Lists.few(names)
                                 + "); name a host that will not come back only in `leaving`"));
         if (VersionCheck.lacks(draft, Release::isMaintained)) {
-            findings.error(WHERE, "nodes before Kubernetes 1.15 cannot be drained by kha", "remove the setting");
+            findings.error(
+                    WHERE, "nodes before Kubernetes 1.15 cannot be drained by kha", KeyEdits.remove("the setting"));
         }
         if (lacksMajority(draft.etcdMembers(), out)) {
             findings.error(

@@ -6,6 +6,8 @@ import io.kha.internal.model.Draft;
 import io.kha.internal.model.EndpointPlaced;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.userfiles.ReadErrors;
 import io.kha.internal.util.Lists;
@@ -25,20 +27,21 @@ final class ServiceProxyCheck implements Check {
                     WHERE,
                     (network.kind() == Cni.Kind.BRIDGE ? "the bridge network" : "flannel")
                             + " does not replace kube-proxy, so no Service would answer",
-                    "remove serviceProxy, or use a network that does, such as Cilium: "
-                            + findings.syntax(Remedy.NETWORK_CILIUM));
+                    Remedies.either(
+                            KeyEdits.remove("serviceProxy"),
+                            "use a network that does, such as Cilium: " + findings.syntax(Remedy.NETWORK_CILIUM)));
         }
         if (!draft.kubeadm().kubeProxy().isEmpty()) {
             findings.error(
                     "kubeadm.kubeProxy",
                     "the cluster has no kube-proxy to apply these fields to",
-                    "remove the fields, or remove serviceProxy");
+                    Remedies.either(KeyEdits.remove("the fields"), KeyEdits.remove("serviceProxy", WHERE)));
         }
         if (draft.binaries() == null && VersionCheck.lacks(draft, Release::worksWithoutKubeProxy)) {
             findings.error(
                     WHERE,
                     "kubeadm before 1.19 installs kube-proxy at every upgrade",
-                    "use Kubernetes 1.19 or later, or remove serviceProxy");
+                    Remedies.either("use Kubernetes 1.19 or later", KeyEdits.remove("serviceProxy")));
         }
         if (network != null
                 && ReadErrors.of(network).isEmpty()

@@ -6,6 +6,8 @@ import io.kha.OperatingSystem;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.KernelNeeds;
 import io.kha.internal.model.PortRange;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.NameForms;
@@ -74,7 +76,8 @@ final class SystemNamesCheck implements Check {
         } else if (name.equals("localhost")
                 || Lists.concat(draft.masters(), draft.workers()).stream()
                         .anyMatch(host -> host.name().equals(name))) {
-            findings.error(where, "/etc/hosts has this name already, for a host of the cluster", "remove the entry");
+            findings.error(
+                    where, "/etc/hosts has this name already, for a host of the cluster", KeyEdits.remove("the entry"));
         }
     }
 
@@ -96,7 +99,9 @@ final class SystemNamesCheck implements Check {
                                 "write one name without a version, such as open-iscsi");
                     } else if (OWN_PACKAGE.matcher(name).matches()) {
                         findings.error(
-                                place, "kha manages the installation of " + name + " itself", "remove the package");
+                                place,
+                                "kha manages the installation of " + name + " itself",
+                                KeyEdits.remove("the package"));
                     } else if (name.equals("firewalld")
                             && services.stream().noneMatch(unit -> unit.matches("firewalld(\\.service)?"))) {
                         findings.error(
@@ -112,18 +117,19 @@ final class SystemNamesCheck implements Check {
                         Shown.quoted(name) + " is not the name of a unit",
                         "write a name such as iscsid or fstrim.timer");
             } else if (OWN_UNIT.matcher(name).matches()) {
-                findings.error(place, "kha starts and stops " + name + " itself", "remove the service");
+                findings.error(place, "kha starts and stops " + name + " itself", KeyEdits.remove("the service"));
             } else if (ENDS_HOST.matcher(name).matches()) {
                 findings.error(
                         place,
                         "starting " + name + " takes a host out of service, and all hosts would start it at once",
-                        "remove the service");
+                        KeyEdits.remove("the service"));
             } else if (masters && runsOwn(name, draft)) {
                 findings.error(
                         place,
                         "kha runs its own " + name
                                 + " for this cluster, and the package's unit would start a second one beside it",
-                        "remove the service, or name it in a pool of the workers that need it");
+                        Remedies.either(
+                                KeyEdits.remove("the service"), "name it in a pool of the workers that need it"));
             } else if (draft.system().isFirewallOff() && name.matches("(firewalld|ufw)(\\.service)?")) {
                 findings.error(place, "firewallOff switches " + name + " off", "remove one of the two");
             }
@@ -177,17 +183,21 @@ final class SystemNamesCheck implements Check {
                     Shown.quoted(name) + " is not the name of a kernel setting",
                     "write it with dots and without wildcards, such as vm.max_map_count");
         } else if (value.isBlank()) {
-            findings.error(where, "the value is empty", "give a value, or remove the setting");
+            findings.error(
+                    where, "the value is empty", Remedies.either("give a value", KeyEdits.remove("the setting")));
         } else if (needed != null && !needed.equals(value.strip())) {
             findings.error(
                     where,
                     "Kubernetes needs the value " + needed + ", not " + Shown.quoted(value),
-                    "remove the setting");
+                    KeyEdits.remove("the setting"));
         } else if (OF_KUBE_PROXY.matcher(name).matches() && draft.serviceProxy().isKubeProxy()) {
             findings.error(
                     where,
                     "kube-proxy sets this each time it starts",
-                    "remove the setting, and use the fields of conntrack in kubeadm.kubeProxy, such as min or tcpEstablishedTimeout");
+                    KeyEdits.remove("the setting")
+                            .and(
+                                    Remedies.manual(
+                                            ", and use the fields of conntrack in kubeadm.kubeProxy, such as min or tcpEstablishedTimeout")));
         }
     }
 }

@@ -4,6 +4,8 @@ import io.kha.Programs;
 import io.kha.internal.model.Draft;
 import io.kha.internal.nodes.KubeletSkew;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Shown;
 import java.util.HashSet;
 
@@ -51,14 +53,14 @@ final class UpgradeCheck implements Check {
             findings.error(
                     where,
                     "kha does not install the Kubernetes binaries on these hosts, so it cannot hold their version",
-                    "remove the setting, or let kha install the binaries");
+                    Remedies.either(KeyEdits.remove("the setting"), "let kha install the binaries"));
         } else if (draft.version()
                 .filter(version -> !KubeletSkew.allowsHolding(version))
                 .isPresent()) {
             findings.error(
                     where,
                     "kha can hold workers at an older version only in clusters of Kubernetes 1.25 or later",
-                    "remove the setting");
+                    KeyEdits.remove("the setting"));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.kha.internal.checks;
 import io.kha.Version;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Release;
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Shown;
@@ -41,7 +42,9 @@ final class VersionCheck implements Check {
             findings.error(
                     "kubernetes",
                     Shown.quoted(v.toString()) + " is a package version",
-                    findings.syntax(Remedy.PACKAGE_VERSION, release(v)));
+                    KeyEdits.write(release(v).toString())
+                            .and(Remedies.manual(""))
+                            .as(findings.syntax(Remedy.PACKAGE_VERSION, release(v))));
             return;
         }
         if (v.major() != 1 || v.minor() < Release.OLDEST) {

@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.remedy.Remedies;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,11 +12,11 @@ import java.util.function.Function;
  * @param what is wrong with such a value
  * @param remedy has an answer only for the mistake
  */
-record AdvisingCodec<T>(Codec<T> codec, String what, Function<Value, Optional<String>> remedy) implements Codec<T> {
+record AdvisingCodec<T>(Codec<T> codec, String what, Function<Value, Optional<Remedies>> remedy) implements Codec<T> {
     @Override
     public Optional<T> read(Value value, String example, ReadContext context) {
         var advice = remedy.apply(value);
-        advice.ifPresent(text -> context.error(value, what, text));
+        advice.ifPresent(it -> context.error(value, what, it));
         return advice.isPresent() ? Optional.empty() : codec.read(value, example, context);
     }
 

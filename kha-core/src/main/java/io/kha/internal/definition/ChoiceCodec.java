@@ -1,6 +1,7 @@
 package io.kha.internal.definition;
 
 import io.kha.ErrorCode;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.Spelling;
@@ -108,10 +109,10 @@ final class ChoiceCodec<T> implements Codec<T> {
                         : "the key " + ValueNames.or(names()) + " is missing",
                 meant.map(it -> Meant.write(value, example, it))
                         .or(() -> ForeignKeys.ofValue(value))
-                        .orElse("write a mapping with one of these keys"
+                        .orElse(Remedies.of("write a mapping with one of these keys"
                                 + words.keySet().stream()
                                         .map(", or the word "::concat)
-                                        .collect(Collectors.joining())));
+                                        .collect(Collectors.joining()))));
     }
 
     /** Returns the kind of this name with what it needs. The author has given no values, so they are left open. */

@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.userfiles.AllowedFolder;
 import io.kha.internal.util.Copyable;
 import java.net.URI;
@@ -53,17 +54,18 @@ public final class Confinement extends Copyable<Confinement> {
             context.warning(
                     value,
                     "the key is ignored in an untrusted definition, and was not checked",
-                    "remove the key, because it has no effect");
+                    KeyEdits.remove("the key, because it has no effect"));
             return false;
         }
         if (own.matches() && !HARMLESS.contains(key) && !allowed.contains(key)) {
             context.refuse(
                     value,
                     "this definition may not set how the machine that runs kha connects to hosts or download sites, because the definition is untrusted",
-                    "remove the key"
-                            + (ALLOWABLE.matcher(key).matches()
-                                    ? "; or ask whoever runs kha to have " + key + " allowed"
-                                    : ""));
+                    KeyEdits.remove("the key")
+                            .or(
+                                    ALLOWABLE.matcher(key).matches()
+                                            ? "or ask whoever runs kha to have " + key + " allowed"
+                                            : ""));
             return false;
         }
         return true;

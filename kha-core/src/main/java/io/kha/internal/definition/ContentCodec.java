@@ -189,10 +189,7 @@ record ContentCodec<T>(
             return Optional.empty();
         }
         if (!ValueNames.isPem(scalar.text())) {
-            context.error(
-                    scalar,
-                    Shown.quoted(scalar.text()) + " is not in PEM form",
-                    "write {file: " + Shown.plain(scalar.text()) + "} if this is a file");
+            context.error(scalar, Shown.quoted(scalar.text()) + " is not in PEM form", Meant.file(scalar));
             return Optional.empty();
         }
         return Optional.of(decoder.apply(scalar.text().getBytes(StandardCharsets.UTF_8)));

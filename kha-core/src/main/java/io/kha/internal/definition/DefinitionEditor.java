@@ -1,6 +1,7 @@
 package io.kha.internal.definition;
 
 import io.kha.Cluster;
+import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Fix;
 import io.kha.Host;
@@ -13,6 +14,7 @@ import io.kha.internal.util.GivenText;
 import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.Shown;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,7 @@ public final class DefinitionEditor {
         }
     }
 
+    /** The tree is empty if the text has a value or a key that cannot be read. */
     private record State(String text, DefinitionText definition, Draft draft, Map<?, ?> tree) {}
 
     private final Shape shape = Shape.of(Stream.of(Settings.CLUSTER.schema()));
@@ -113,6 +116,7 @@ public final class DefinitionEditor {
     }
 
     String toward(Cluster wanted, Sources sources, boolean onlyIfSeen) {
+        readable(original);
         var draft = Draft.of(wanted)
                 .withHosts(host -> wanted.dnsName(host)
                         .map(name -> new Host(host.name(), name, host.port()))
@@ -128,6 +132,10 @@ public final class DefinitionEditor {
     public String following(Fix fix) {
         var state = original;
         for (var action : FixEdits.in(Objects.requireNonNull(fix, "fix"))) {
+            if (state.tree().isEmpty() || TextEdits.isNeededFor(action)) {
+                state = spliced(state, action);
+                continue;
+            }
             var tree = FixEdits.applied(action, state.draft(), trees, shape);
             var sources = state.definition().sources();
             // A fix's values may be shorthands or defaults, so only reading them tells which cluster is meant.
@@ -135,7 +143,35 @@ public final class DefinitionEditor {
                     () -> new NewText(false, 2).flow(trees.written(trees.withManifests(tree), List.of(sources)));
             state = edited(state, tree, () -> reread(whole.get()).tree(), sources);
         }
-        return checked(state);
+        return correctsAnError(state) ? bom + state.text() : checked(state);
+    }
+
+    private State spliced(State state, Fix.Action action) {
+        var text = TextEdits.applied(action, layer.toString(), state.text()).orElseThrow(() -> {
+            readable(state);
+            return new IllegalArgumentException(layer + " has no place for the action " + action);
+        });
+        return valid(() -> read(text));
+    }
+
+    /** Whether a setting has fewer errors than before. Other errors may then stay, so that fixes can be followed one by one. */
+    private boolean correctsAnError(State result) {
+        var before = placesOfErrors(original);
+        if (before.isEmpty()
+                || result.definition().problems(result.draft()).stream()
+                        .anyMatch(it -> it.diagnostic().code().equals(ErrorCode.NOT_ALLOWED))) {
+            return false;
+        }
+        var after = placesOfErrors(result);
+        return before.stream().anyMatch(it -> Collections.frequency(after, it) < Collections.frequency(before, it));
+    }
+
+    private static List<String> placesOfErrors(State state) {
+        return state.definition().problems(state.draft()).stream()
+                .map(Located::diagnostic)
+                .filter(Diagnostic::isError)
+                .map(Diagnostic::where)
+                .toList();
     }
 
     private State edited(State before, Map<?, ?> tree, Supplier<Map<?, ?>> meant, Sources sources) {
@@ -272,7 +308,7 @@ public final class DefinitionEditor {
     }
 
     private State reread(String text) {
-        return valid(() -> read(text));
+        return valid(() -> readable(read(text)));
     }
 
     private <T> T valid(Supplier<T> result) {
@@ -290,10 +326,18 @@ public final class DefinitionEditor {
         var context = context();
         var definition = DefinitionText.of(layers(text, context), context);
         var draft = reading.draft().apply(definition);
-        if (context.all(List.of()).stream().anyMatch(it -> it.diagnostic().isError())) {
-            draft = Draft.of(reading.checked().apply(definition)); // throws them
+        boolean unreadable =
+                context.all(List.of()).stream().anyMatch(it -> it.diagnostic().isError());
+        var state = new State(text, definition, draft, unreadable ? Map.of() : trees.of(draft));
+        return context.isStopped() ? readable(state) : state;
+    }
+
+    /** Throws the errors of a text that cannot be read. */
+    private State readable(State state) {
+        if (state.tree().isEmpty()) {
+            var _ = reading.checked().apply(state.definition());
         }
-        return new State(text, definition, draft, trees.of(draft));
+        return state;
     }
 
     private ReadContext context() {

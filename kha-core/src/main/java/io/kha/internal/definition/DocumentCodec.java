@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.GivenText;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,7 @@ final class DocumentCodec implements Codec<String> {
     public Optional<String> read(Value value, String example, ReadContext context) {
         var text = text(PrivateDocuments.withoutKey(value, context), example, context);
         if (text.filter(String::isBlank).isPresent()) {
-            context.error(value, "the document is empty", "add the document's content, or " + Meant.REMOVE);
+            context.error(value, "the document is empty", Remedies.either("add the document's content", Meant.REMOVE));
             return Optional.empty();
         }
         return text;
@@ -34,7 +35,7 @@ final class DocumentCodec implements Codec<String> {
                 Meant.declines(value)
                         ? Meant.REMOVE
                         : Meant.write(value, example, "{file: " + file + "}")
-                                + ", or `|` and the document in the lines below");
+                                .and(", or `|` and the document in the lines below"));
         return Optional.empty();
     }
 

@@ -9,6 +9,8 @@ import io.kha.ExistingEndpoint;
 import io.kha.Nginx;
 import io.kha.NodeProxy;
 import io.kha.Vip;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.YesNo;
 import java.util.Optional;
@@ -123,10 +125,11 @@ final class EndpointSettings {
 
     private EndpointSettings() {}
 
-    private static Optional<String> switched(Value value) {
+    private static Optional<Remedies> switched(Value value) {
         var text = Meant.text(value);
         return (value.isEmpty() || YesNo.isYes(text)) && Meant.number(text).isEmpty()
-                ? Optional.of("write endpoint: nodeProxy, or nodeProxy: 8443 beside other keys")
+                ? Optional.of(KeyEdits.set(KeyEdits.HERE, 8443)
+                        .as("write endpoint: nodeProxy, or nodeProxy: 8443 beside other keys"))
                 : Optional.empty();
     }
 

@@ -1,5 +1,7 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Shown;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -58,7 +60,8 @@ final class FieldsCodec implements Codec<Map<String, Object>> {
             }
             case Value.Scalar scalar
             when scalar.isEmpty() -> {
-                context.error(value, "the value is missing", "write a value, or remove the field");
+                context.error(
+                        value, "the value is missing", Remedies.either("write a value", KeyEdits.remove("the field")));
                 yield Optional.empty();
             }
             case Value.Scalar scalar -> scalar.plain() ? typed(scalar, context) : Optional.of(scalar.text());
@@ -80,10 +83,10 @@ final class FieldsCodec implements Codec<Map<String, Object>> {
             return Optional.of(truth.get());
         }
         if (TRUTH.matcher(text).matches()) {
-            return unclear(scalar, Meant.truth(text).orElseThrow(), context);
+            return unclear(scalar, Meant.write(scalar, "", Meant.truth(text).orElseThrow()), context);
         }
         if (ODD_NUMBER.matcher(text).matches()) {
-            return unclear(scalar, "a decimal number", context);
+            return unclear(scalar, Remedies.of("write a decimal number"), context);
         }
         if (text.length() <= LONGEST_NUMBER && WHOLE.matcher(text).matches()) {
             return Optional.of(new BigInteger(text));
@@ -99,11 +102,10 @@ final class FieldsCodec implements Codec<Map<String, Object>> {
         return Optional.of(number);
     }
 
-    private static Optional<Object> unclear(Value.Scalar scalar, String typed, ReadContext context) {
-        context.error(
-                scalar,
-                Shown.plain(scalar.text()) + " is ambiguous in YAML",
-                "write " + typed + ", or \"" + Shown.plain(scalar.text()) + "\" if text is meant");
+    private static Optional<Object> unclear(Value.Scalar scalar, Remedies typed, ReadContext context) {
+        var text = Shown.plain(scalar.text());
+        var quoted = KeyEdits.write(text).as("\"" + text + "\" if text is meant");
+        context.error(scalar, text + " is ambiguous in YAML", Remedies.either(typed, quoted));
         return Optional.empty();
     }
 

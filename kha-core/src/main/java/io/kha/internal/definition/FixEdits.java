@@ -263,7 +263,7 @@ final class FixEdits {
         return new IllegalArgumentException("the definition has no host " + Shown.quoted(name) + advice);
     }
 
-    private static Object value(Action action) {
+    static Object value(Action action) {
         var documents = YamlTrees.ifReadable(argument(action, "value"));
         if (documents.size() != 1) {
             throw new IllegalArgumentException("the value of the edit " + action.id() + " is not one YAML value");
@@ -286,7 +286,7 @@ final class FixEdits {
         return node.isNull() ? Null.NULL : node.isBoolean() ? node.booleanValue() : asText(node);
     }
 
-    private static String argument(Action action, String name) {
+    static String argument(Action action, String name) {
         var value = action.arguments().get(name);
         if (value == null) {
             throw lacks(action, name);

@@ -1,6 +1,8 @@
 package io.kha.internal.definition;
 
 import io.kha.internal.releases.KubeletFields;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Resources;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
@@ -8,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -26,6 +29,22 @@ final class ForeignKeys {
     record Advice(String marked) {
         List<String> targets() {
             return TARGET.matcher(marked).results().map(it -> it.group(1)).toList();
+        }
+
+        /** Removes the keys, or moves one that kha has under the same name. Under another name, its value may mean something else. */
+        Remedies remedy(List<Value> keys) {
+            var path = keys.getFirst().where();
+            var name = path.substring(path.lastIndexOf('.') + 1);
+            var same = Pattern.compile("use <(?:([\\w.]+)\\.)?" + Pattern.quote(name) + ">[^<]*")
+                    .matcher(marked);
+            if (keys.size() == 1 && same.matches()) {
+                return KeyEdits.move(Shown.plain(path), Objects.requireNonNullElse(same.group(1), ""))
+                        .as(text());
+            }
+            var removals = keys.stream().map(it -> KeyEdits.remove("", Shown.plain(it.where())));
+            return Remedies.of(removals.toArray())
+                    .when(marked.matches("remove the key([:.].*)?"))
+                    .as(text());
         }
 
         String text() {
@@ -67,14 +86,14 @@ final class ForeignKeys {
     }
 
     /** Returns the remedy for a refused value that belongs to another key, such as {@code serviceProxy: ipvs} or a list under {@code addons}. */
-    static Optional<String> ofValue(Value value) {
+    static Optional<Remedies> ofValue(Value value) {
         var text = switch (value) {
             case Value.Items _ -> "list";
             case Value.Fields _ -> "mapping";
             case Value.Scalar _ -> Meant.text(value);
         };
         return text.matches("[a-z]+") && !value.where().contains("[")
-                ? rows(value.where() + "=" + text).findFirst().map(Advice::text)
+                ? rows(value.where() + "=" + text).findFirst().map(it -> Remedies.of(it.text()))
                 : Optional.empty();
     }
 
@@ -122,7 +141,7 @@ final class ForeignKeys {
                     keys.getFirst().position(),
                     parent.where(),
                     what + String.join(", ", names) + (wholeFile ? " cannot be used as written" : ""),
-                    advice.text());
+                    advice.remedy(keys));
             // The key that the advice names is not also reported as missing.
             advice.targets().stream()
                     .map(target -> target.replaceFirst(start == 0 ? "\\..*" : ".*\\.", ""))

@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.remedy.Remedies;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +34,13 @@ record ListCodec<T>(Codec<T> item) implements Codec<List<T>> {
         return Optional.of(read);
     }
 
-    private static String remedy(Value value, String example) {
+    private static Remedies remedy(Value value, String example) {
         var text = Meant.text(value);
         if (Meant.declines(value)) {
             return Meant.REMOVE;
         }
         return text.isEmpty()
-                ? "put the items in [ ], or begin each with a - on a line of its own"
+                ? Remedies.of("put the items in [ ], or begin each with a - on a line of its own")
                 : Meant.write(value, example, "[" + text + "]");
     }
 

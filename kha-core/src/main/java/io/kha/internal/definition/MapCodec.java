@@ -1,11 +1,14 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -37,7 +40,7 @@ record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Code
     }
 
     /** The remedy for a mapping whose keys the author chooses. People write flags as on a command line. */
-    static String remedy(Value given) {
+    static Remedies remedy(Value given) {
         if (Meant.declines(given)) {
             return Meant.REMOVE;
         }
@@ -45,12 +48,19 @@ record MapCodec<T>(Codec<T> value, UnaryOperator<String> sample) implements Code
                 ? list.items().getFirst()
                 : given;
         if (first instanceof Value.Fields pair && pair.fields().keySet().equals(Set.of("name", "value"))) {
-            return "write a mapping such as {NAME: VALUE}, instead of kubeadm's list of items with name and value";
+            return Remedies.of(
+                    "write a mapping such as {NAME: VALUE}, instead of kubeadm's list of items with name and value");
         }
         var flag = FLAG.matcher(Meant.text(first));
-        return "write each entry as "
-                + (flag.matches() ? flag.group(1) + ": \"" + flag.group(2) + "\"" : "name: value")
-                + " on a line of its own, without a - in front";
+        var all = (given instanceof Value.Items list ? list.items() : List.of(given))
+                .stream().map(it -> FLAG.matcher(Meant.text(it))).toList();
+        var flags = new LinkedHashMap<String, String>();
+        all.stream().filter(Matcher::matches).forEach(it -> flags.put(it.group(1), it.group(2)));
+        return KeyEdits.set(KeyEdits.HERE, flags)
+                .when(flags.size() == all.size() && flag.matches())
+                .as("write each entry as "
+                        + (flag.matches() ? flag.group(1) + ": \"" + flag.group(2) + "\"" : "name: value")
+                        + " on a line of its own, without a - in front");
     }
 
     @Override

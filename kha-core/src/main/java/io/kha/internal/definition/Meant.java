@@ -1,6 +1,9 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Shown;
+import io.kha.internal.util.YamlTrees;
 import io.kha.internal.util.YesNo;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -13,7 +16,7 @@ import java.util.regex.Pattern;
  * description of the form: never another value.
  */
 final class Meant {
-    static final String REMOVE = "remove the key if you do not want this setting";
+    static final Remedies REMOVE = KeyEdits.remove("the key if you do not want this setting");
 
     private static final int LONGEST = 100;
     private static final Pattern NUMBER = Pattern.compile("[+/:]?0*([0-9]{1,9})([.,]00?|/tcp)?");
@@ -45,19 +48,29 @@ final class Meant {
     }
 
     /**
-     * Tells to write something in place of a value.
+     * Tells to write something in place of a value. That is an edit, unless it is a sentence with choices or a path to fill in.
      *
      * @param example has the key, which is left out where the value is an item of a list or stands for a whole mapping
      */
-    static String write(Value value, String example, String instead) {
+    static Remedies write(Value value, String example, String instead) {
         var key = example.substring(0, Math.max(0, example.indexOf(": ")));
-        return "write " + (!key.isEmpty() && value.where().endsWith(key) ? key + ": " : "") + instead;
+        var words = "write " + (!key.isEmpty() && value.where().endsWith(key) ? key + ": " : "") + instead;
+        boolean exact = !instead.contains(" for ")
+                && !instead.endsWith(" PATH}")
+                && YamlTrees.ifReadable(instead).size() == 1;
+        return KeyEdits.setYaml(KeyEdits.HERE, exact ? instead : "...").as(words);
+    }
+
+    /** For a text that may be the path of a file with the wanted content. */
+    static Remedies file(Value.Scalar value) {
+        return write(value, "", "{file: " + Shown.plain(value.text()) + "}").and(" if this is a file");
     }
 
     /** Other installers switch kube-proxy off by its name. */
-    static Optional<String> noKubeProxy(Value value) {
+    static Optional<Remedies> noKubeProxy(Value value) {
         return declines(value)
-                ? Optional.of("remove the key, and write serviceProxy: none at the top level")
+                ? Optional.of(KeyEdits.remove("the key, and write serviceProxy: none at the top level", value.where())
+                        .and(KeyEdits.set("serviceProxy", "none")))
                 : Optional.empty();
     }
 

@@ -4,6 +4,8 @@ import static io.kha.internal.definition.Scalars.TEXT;
 
 import io.kha.Pool;
 import io.kha.Taint;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -88,17 +90,17 @@ final class PoolSettings {
     private PoolSettings() {}
 
     /** Kubernetes' own objects have a taint as key, value and effect. */
-    private static Optional<String> asText(Value taint) {
+    private static Optional<Remedies> asText(Value taint) {
         if (!(taint instanceof Value.Fields given)) {
             return Optional.empty();
         }
         UnaryOperator<String> field = name ->
                 Optional.ofNullable(given.fields().get(name)).map(Meant::text).orElse("");
         var value = field.apply("value");
+        var text = field.apply("key") + (value.isEmpty() ? "" : "=" + value) + ":" + field.apply("effect");
         return Optional.of(
                 field.apply("key").isEmpty() || field.apply("effect").isEmpty()
-                        ? "write \"key=value:Effect\" or \"key:Effect\", without a space after the colon"
-                        : "write \"" + field.apply("key") + (value.isEmpty() ? "" : "=" + value) + ":"
-                                + field.apply("effect") + "\"");
+                        ? Remedies.of("write \"key=value:Effect\" or \"key:Effect\", without a space after the colon")
+                        : KeyEdits.write(text).as("write \"" + text + "\""));
     }
 }

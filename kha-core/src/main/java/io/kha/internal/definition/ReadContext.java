@@ -7,6 +7,8 @@ import io.kha.SshLogin;
 import io.kha.Wording;
 import io.kha.internal.model.Draft;
 import io.kha.internal.releases.Architecture;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.userfiles.GivenManifest;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.LocalPaths;
@@ -32,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 /** Collects the problems and the positions of settings while a document is read, and is the only way of codecs to paths, variables, secrets and URLs. */
 final class ReadContext {
     private static final Position START = new Position(1, 1);
-    private static final String OTHER_SOURCE = "remove the key, or use a source that is allowed here";
+    private static final Remedies OTHER_SOURCE =
+            Remedies.either(KeyEdits.remove("the key"), "use a source that is allowed here");
 
     private record Found(Position position, Diagnostic diagnostic) {
         Found {
@@ -171,8 +174,8 @@ final class ReadContext {
     }
 
     /** Reports what the caller does not allow. The model is not checked then: it would look at a default in place of a refused path. */
-    void refuse(Value value, String what, String remedy) {
-        var problem = Diagnostic.error(Shown.plain(value.where()), what, remedy);
+    void refuse(Value value, String what, Object remedy) {
+        var problem = Remedies.of(remedy).to(Diagnostic.error(Shown.plain(value.where()), what, ""), wording);
         if (refusals.add(List.of(value.position(), problem))) {
             found.add(new Found(located(value.position()), problem.withCode(ErrorCode.NOT_ALLOWED)));
         }
@@ -214,20 +217,22 @@ final class ReadContext {
     }
 
     /** Reports an invalid value. Only the first problem of a setting is kept: others, also of the model's checks, follow from it. */
-    void error(Value value, String what, String remedy) {
+    void error(Value value, String what, Object remedy) {
         if (!invalid.contains(normalized(value.where()))) {
             error(value.position(), value.where(), what, remedy);
             markInvalid(value.where());
         }
     }
 
-    /** Reports a problem at a position. */
-    void error(Position position, String where, String what, String remedy) {
-        found.add(new Found(located(position), Diagnostic.error(Shown.plain(where), what, remedy)));
+    /** Reports a problem at a position. Here and in the methods beside it, the remedy is a text or {@link Remedies}. */
+    void error(Position position, String where, String what, Object remedy) {
+        var problem = Diagnostic.error(Shown.plain(where), what, "");
+        found.add(new Found(located(position), Remedies.of(remedy).to(problem, wording)));
     }
 
-    void warning(Value value, String what, String remedy) {
-        found.add(new Found(value.position(), Diagnostic.warning(Shown.plain(value.where()), what, remedy)));
+    void warning(Value value, String what, Object remedy) {
+        var problem = Diagnostic.warning(Shown.plain(value.where()), what, "");
+        found.add(new Found(value.position(), Remedies.of(remedy).to(problem, wording)));
     }
 
     private Located withPosition(Found it) {

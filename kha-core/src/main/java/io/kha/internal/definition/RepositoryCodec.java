@@ -35,7 +35,7 @@ final class RepositoryCodec implements Codec<String> {
         context.error(
                 value,
                 Shown.quoted(scalar.text()) + " is not the content of a package repository file",
-                "write {file: " + Shown.plain(scalar.text()) + "} if this is a file");
+                Meant.file(scalar));
         return Optional.empty();
     }
 

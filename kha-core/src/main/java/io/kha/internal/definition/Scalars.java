@@ -1,5 +1,7 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.Spelling;
 import java.nio.file.InvalidPathException;
@@ -143,7 +145,8 @@ final class Scalars {
         @Override
         public Optional<T> read(Value value, String example, ReadContext context) {
             if (value.isEmpty()) {
-                context.error(value, "the value is missing", "write " + form + ", or remove the key");
+                context.error(
+                        value, "the value is missing", Remedies.either("write " + form, KeyEdits.remove("the key")));
                 return Optional.empty();
             }
             var read = value instanceof Value.Scalar scalar ? reader.read(scalar, context) : Optional.<T>empty();
@@ -156,17 +159,17 @@ final class Scalars {
             return read;
         }
 
-        private String remedy(Value value, String example) {
+        private Remedies remedy(Value value, String example) {
             if (!(value instanceof Value.Scalar)) {
-                return "write " + form + ", without brackets, braces or a - in front";
+                return Remedies.of("write " + form + ", without brackets, braces or a - in front");
             }
             return correction
                     .apply(Meant.text(value))
                     .map(meant -> Meant.write(value, example, meant))
                     .orElse(
                             Meant.declines(value)
-                                    ? "remove the key to get the default, or write " + form
-                                    : "write " + form);
+                                    ? Remedies.either(KeyEdits.remove("the key to get the default"), "write " + form)
+                                    : Remedies.of("write " + form));
         }
 
         @Override

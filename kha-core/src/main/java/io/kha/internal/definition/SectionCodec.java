@@ -1,5 +1,6 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.remedy.Remedies;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +35,7 @@ record SectionCodec<T>(Section<T, T> section, boolean brief) implements Codec<T>
         return Optional.empty();
     }
 
-    private String remedy(Value value, String example) {
+    private Remedies remedy(Value value, String example) {
         if (Meant.declines(value)) {
             return Meant.REMOVE;
         }
@@ -48,8 +49,9 @@ record SectionCodec<T>(Section<T, T> section, boolean brief) implements Codec<T>
             }
         }
         boolean optional = section.keys().stream().noneMatch(Key::required);
-        return "write key: value for each setting, without a - in front" + (optional ? ", or {} for the defaults" : "")
-                + ". The keys are " + String.join(", ", section.names());
+        return Remedies.of(
+                "write key: value for each setting, without a - in front" + (optional ? ", or {} for the defaults" : "")
+                        + ". The keys are " + String.join(", ", section.names()));
     }
 
     @Override

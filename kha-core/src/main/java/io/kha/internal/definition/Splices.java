@@ -129,6 +129,11 @@ final class Splices {
         }
     }
 
+    /** Gives the key of a mapping's entry another name. */
+    void rename(Entry entry, String key) {
+        splice(entry.start(), blanksBefore(entry.mark() - 1), writer.flow(key));
+    }
+
     /** Removes and adds entries, after all changes within those that stay. In block style, at least one must be left. */
     void update(Span span, Set<Integer> removed, List<Added> added) {
         removed.forEach(index -> requireUnused(span.entries.get(index).value()));

@@ -1,5 +1,7 @@
 package io.kha.internal.definition;
 
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.Spelling;
@@ -18,10 +20,10 @@ final class UnknownKeys {
 
     /** Reports the unknown keys of a mapping. Only the first remedy lists all known keys. */
     static void keys(Value.Fields given, List<String> known, ReadContext context) {
-        var remedy = "remove the key. The known keys are " + String.join(", ", known);
+        var remedy = "the key. The known keys are " + String.join(", ", known);
         for (var each : given.fields().entrySet()) {
             if (!known.contains(each.getKey()) && say(each.getKey(), each.getValue(), given, known, remedy, context)) {
-                remedy = "remove the key";
+                remedy = "the key";
             }
         }
     }
@@ -62,40 +64,48 @@ final class UnknownKeys {
             return false;
         }
         near.ifPresent(key -> context.markInvalid(Value.beneath(given.where(), key)));
-        var remedies = new ArrayList<String>();
-        near.ifPresent(key -> remedies.add("write " + key));
-        Meant.noKubeProxy(value)
+        var path = Shown.plain(value.where());
+        var renamed = near.map(key -> KeyEdits.rename(path, key)).orElse(Remedies.NONE);
+        var remedies = Meant.noKubeProxy(value)
                 .filter(_ -> name.equals("kubeProxy"))
-                .or(() -> Optional.of(
-                                "add repository for a remote chart; or remove version, because a local chart has its version in Chart.yaml")
+                .or(() -> Optional.of(Remedies.of("add repository for a remote chart")
+                                .or(
+                                        "or ",
+                                        KeyEdits.remove(
+                                                "version, because a local chart has its version in Chart.yaml", path)))
                         .filter(_ -> name.equals("version") && known.contains("chart")))
-                .or(() -> Optional.of("remove the key: mtu applies only to network.bridge")
+                .or(() -> Optional.of(KeyEdits.remove("the key: mtu applies only to network.bridge", path))
                         .filter(_ -> name.equals("mtu") && given.where().equals("network")))
-                .or(() -> parent(name, given, known.contains("ssh"), context))
+                .or(() -> parent(name, path, given, known.contains("ssh")))
                 .or(() -> Spelling.nearest(name, known)
                         .filter(key -> near.isEmpty() && Spelling.distance(name, key) <= 1)
-                        .map(key -> "merge it into " + key + ", which is there already"))
-                .ifPresent(remedies::add);
+                        .map(key -> Remedies.of("merge it into " + key + ", which is there already")))
+                .map(other -> renamed.isEmpty() ? other : renamed.or("or ", other))
+                .orElse(renamed);
         context.error(
                 value.position(),
                 given.where(),
                 "unknown key " + Shown.quoted(name),
-                remedies.isEmpty() ? general : String.join("; or ", remedies));
+                remedies.isEmpty() ? KeyEdits.remove(general, path) : remedies);
         return remedies.isEmpty();
     }
 
     /** Returns the place where a key of this name is known. Prefers a mapping just above the key, which is mostly an error of indentation. */
-    private static Optional<String> parent(String name, Value.Fields given, boolean takesLogin, ReadContext context) {
+    private static Optional<Remedies> parent(String name, String path, Value.Fields given, boolean takesLogin) {
         if (given.where().isEmpty() && name.matches("extend|(include|import|inherit|base)s?")) {
-            return Optional.of("write " + Layers.EXTENDS);
+            return Optional.of(KeyEdits.rename(path, Layers.EXTENDS));
         }
         if (name.matches("\\w{1,30}(\\.\\w{1,30}){1,4}")) {
             var closing = name.replaceAll("\\w", "").replace('.', '}');
-            return Optional.of("nest the keys: `" + name.replace(".", ": {") + ": ..." + closing + "`");
+            int last = name.lastIndexOf('.');
+            var key = name.substring(last + 1);
+            var to = Value.beneath(given.where(), name.substring(0, last));
+            var edits = Remedies.of(KeyEdits.move(path, to), KeyEdits.rename(to + "." + name, key));
+            return Optional.of(edits.as("nest the keys: `" + name.replace(".", ": {") + ": ..." + closing + "`"));
         }
         var parents = Settings.parents(name);
         if (parents.contains("") && !name.equals("name")) { // a name elsewhere is not the cluster's
-            return Optional.of("move " + name + " to the top level");
+            return Optional.of(KeyEdits.move(path, "").as("move " + name + " to the top level"));
         }
         var before = new ArrayList<String>();
         for (var key : given.fields().keySet()) {
@@ -106,15 +116,18 @@ final class UnknownKeys {
         }
         before.retainAll(parents);
         if (!before.isEmpty()) {
-            return Optional.of("move " + name + " under " + before.getLast());
+            return Optional.of(move(path, before.getLast(), name).as("move " + name + " under " + before.getLast()));
         }
         boolean inLogin = given.where().matches("(.*\\.)?ssh");
         if ((inLogin || takesLogin) && PASSWORD.matcher(name).matches()) {
-            return Optional.of("remove the key, and give passwords " + Remedy.PASSWORDS.in(context.wording));
+            return Optional.of(
+                    KeyEdits.remove("the key, and give passwords ", path).and(Remedy.PASSWORDS));
         }
         if (inLogin && name.matches("address|config|inventory")) {
             return Optional.of(
-                    "move " + name + " under ssh " + (name.equals("address") ? "of a host" : "at the top level"));
+                    name.equals("address")
+                            ? Remedies.of("move address under ssh of a host")
+                            : KeyEdits.move(path, "ssh").as("move " + name + " under ssh at the top level"));
         }
         // In another section, a key of the same name is about something else.
         var near = parents.stream()
@@ -125,8 +138,19 @@ final class UnknownKeys {
                 .toList();
         return near.isEmpty() || near.size() > 3
                 ? Optional.empty()
-                : Optional.of("move " + name + " under " + String.join(" or ", near)
-                        + " if it is meant for that section; or remove the key");
+                : Optional.of(move(path, near.getFirst(), name)
+                        .when(near.size() == 1)
+                        .as("move " + name + " under " + String.join(" or ", near) + " if it is meant for that section")
+                        .or("or ", KeyEdits.remove("the key", path)));
+    }
+
+    /** There is no edit if the key belongs into an item of a list, which only the author can choose. */
+    private static Remedies move(String path, String to, String name) {
+        var shape = Shape.of(Stream.of(Settings.CLUSTER.schema()));
+        for (var key : to.split("\\.", -1)) {
+            shape = shape.field(key);
+        }
+        return KeyEdits.move(path, to).when(shape.knows(name));
     }
 
     private static boolean within(String inner, String outer) {

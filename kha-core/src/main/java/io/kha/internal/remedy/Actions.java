@@ -134,7 +134,7 @@ final class Actions {
         return Action.of(Action.EDIT, id, List.of(), Map.of("path", path));
     }
 
-    private static Action edit(String id, String path, String yaml) {
+    static Action edit(String id, String path, String yaml) {
         return Action.of(Action.EDIT, id, List.of(), Map.of("path", path, "value", yaml));
     }
 
@@ -142,7 +142,7 @@ final class Actions {
         return Action.of(Action.CALL, id, List.of(), Map.of());
     }
 
-    private static String json(Object value) {
+    static String json(Object value) {
         return JsonTrees.JSON.valueToTree(value).toString();
     }
 

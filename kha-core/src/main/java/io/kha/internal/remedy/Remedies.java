@@ -12,6 +12,7 @@ import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -48,6 +49,11 @@ public final class Remedies {
 
     public static Remedies of(Object... parts) {
         return NONE.and(parts);
+    }
+
+    /** Two alternatives in one sentence. */
+    public static Remedies either(Object first, Object second) {
+        return of(first).orAfter(", ", "or ", second);
     }
 
     /** An alternative to whatever this is appended to. */
@@ -148,8 +154,12 @@ public final class Remedies {
 
     /** Gives all actions so far these hosts: a host, a name, a collection of either, or names to addresses. */
     public Remedies on(Object hosts) {
+        return mapped(it -> Actions.on(it, hosts));
+    }
+
+    private Remedies mapped(UnaryOperator<Fix.Action> change) {
         return new Remedies(parts.stream()
-                .map(part -> part instanceof Fix.Action it ? Actions.on(it, hosts) : part)
+                .map(part -> part instanceof Fix.Action it ? change.apply(it) : part)
                 .toList());
     }
 
@@ -206,7 +216,8 @@ public final class Remedies {
 
     /** The problem with this help in place of its own. */
     public Diagnostic to(Diagnostic problem, Wording wording) {
-        return problem.withRemedies(text(wording), fixes(wording));
+        var placed = mapped(it -> KeyEdits.at(problem.where(), it));
+        return problem.withRemedies(text(wording), placed.fixes(wording));
     }
 
     public Diagnostic error(ErrorCode code, Wording wording, String where, String headline, String... details) {
