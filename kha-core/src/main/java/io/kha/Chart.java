@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * An add-on that Helm installs: a release of a chart. The {@linkplain Addons#helm(Path) Helm program} runs on a master. Immutable: every
@@ -256,5 +257,12 @@ public final class Chart extends Addon {
     @Override
     public String toString() {
         return "chart " + name;
+    }
+
+    /** Applies a change to the charts among add-ons. */
+    static List<Addon> changed(List<Addon> addons, UnaryOperator<Chart> change) {
+        return addons.stream()
+                .map(addon -> addon instanceof Chart chart ? change.apply(chart) : addon)
+                .toList();
     }
 }

@@ -3,7 +3,6 @@ package io.kha;
 import io.kha.internal.model.MutableDraft;
 import io.kha.internal.util.Shown;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.function.UnaryOperator;
 
 /** Changes the version of a chart, wherever a cluster has it. */
@@ -22,16 +21,10 @@ final class ChartVersions {
                     cloud.controllerChart().map(change).map(cloud::controller).orElse(cloud);
         }
         values.network = values.network == null ? null : values.network.withCharts(change);
-        values.addons = values.addons.install(changed(values.addons.all(), change));
+        values.addons = values.addons.install(Chart.changed(values.addons.all(), change));
         if (!names.contains(name)) {
             throw new IllegalArgumentException("the cluster has no chart " + Shown.quoted(name)
                     + (names.isEmpty() ? "; it has none" : "; its charts are " + String.join(", ", names)));
         }
-    }
-
-    static List<Addon> changed(List<Addon> addons, UnaryOperator<Chart> change) {
-        return addons.stream()
-                .map(addon -> addon instanceof Chart chart ? change.apply(chart) : addon)
-                .toList();
     }
 }

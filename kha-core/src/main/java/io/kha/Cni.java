@@ -194,7 +194,7 @@ public final class Cni extends Setting {
     }
 
     Cni withCharts(UnaryOperator<Chart> change) {
-        return chart.isPresent() ? chart(change) : with(this, v -> v.listed = ChartVersions.changed(listed, change));
+        return chart.isPresent() ? chart(change) : with(this, v -> v.listed = Chart.changed(listed, change));
     }
 
     Cni withManifest(UnaryOperator<LateManifest> change) {

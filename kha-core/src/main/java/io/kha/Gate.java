@@ -128,7 +128,7 @@ public final class Gate extends Setting {
             case COMMAND ->
                 "the command `"
                         + Shown.visible(SecretRule.masked(text().strip()).replace("\n", "\\n")) + "`";
-            case JOB -> "the Job " + GateJob.of(this).title();
+            case JOB -> "the Job " + GateJob.of(text()).title();
             case CODE -> "the code " + Shown.quoted(text());
             case PAUSE -> "a pause of " + timeout.toSeconds() + " s";
         };

@@ -1,7 +1,6 @@
 package io.kha;
 
-import io.kha.internal.render.ControlPlaneFiles;
-import io.kha.internal.render.PkiFiles;
+import io.kha.internal.nodes.ControlPlanePaths;
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
@@ -111,7 +110,7 @@ public final class Kubeadm extends Setting {
      */
     public Kubeadm certificatesDir(String folder) {
         var path = Given.path("certificatesDir", folder);
-        return with(this, v -> v.certificatesDir = path.equals(PkiFiles.USUAL) ? "" : path);
+        return with(this, v -> v.certificatesDir = path.equals(ControlPlanePaths.PKI) ? "" : path);
     }
 
     /** kubeadm's directory for certificates; empty for {@code /etc/kubernetes/pki}. */
@@ -207,7 +206,7 @@ public final class Kubeadm extends Setting {
 
     /** Returns the path by which flags and files name a {@link #file} of a component, such as {@code /etc/kubernetes/files/apiserver/NAME}. */
     public static String path(Component component, String name) {
-        return ControlPlaneFiles.seenAt(component) + "/" + Objects.requireNonNull(name, "name");
+        return ControlPlanePaths.files(component.name()) + "/" + Objects.requireNonNull(name, "name");
     }
 
     /** Lets people log in with the tokens of an OpenID Connect issuer. RBAC decides what they may do. */

@@ -91,7 +91,7 @@ final class MaintenanceCheck implements Check {
         if (seconds < 1 || seconds > Duration.ofDays(7).toSeconds()) {
             findings.error(
                     where, "a gate's timeout cannot be " + seconds + " seconds", "give a time from a second to a week");
-        } else if (gate.kind() == Gate.Kind.JOB && !GateJob.of(gate).isValid()) {
+        } else if (gate.kind() == Gate.Kind.JOB && !GateJob.of(gate.text()).isValid()) {
             findings.error(
                     where,
                     ReadErrors.of(gate).isEmpty()

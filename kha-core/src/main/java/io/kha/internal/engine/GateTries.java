@@ -91,8 +91,8 @@ record GateTries(
             this.subject = wait.node().orElse(node.host());
             this.job = Optional.of(wait.gate())
                     .filter(gate -> gate.kind() == Gate.Kind.JOB)
-                    .map(gate ->
-                            new JobTries(GateJob.of(gate).copy(subject, variables(subject), gate.timeout()), survey));
+                    .map(gate -> new JobTries(
+                            GateJob.of(gate.text()).copy(subject, variables(subject), gate.timeout()), survey));
         }
 
         /** A clock that stands or goes back must not make a gate endless. */

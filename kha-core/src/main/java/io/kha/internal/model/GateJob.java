@@ -2,7 +2,6 @@ package io.kha.internal.model;
 
 import static io.kha.internal.util.JsonTrees.asText;
 
-import io.kha.Gate;
 import io.kha.Host;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
@@ -20,8 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
 public record GateJob(ObjectNode manifest) {
     public static final String LABEL = "io.kha/gate";
 
-    public static GateJob of(Gate gate) {
-        var all = YamlTrees.ifReadable(gate.text());
+    public static GateJob of(String text) {
+        var all = YamlTrees.ifReadable(text);
         return new GateJob(
                 all.size() == 1 && all.getFirst() instanceof ObjectNode one ? one : JsonTrees.JSON.createObjectNode());
     }

@@ -7,11 +7,11 @@ import io.kha.Kubeadm;
 import io.kha.Kubeadm.Component;
 import io.kha.Secret;
 import io.kha.internal.model.SafeDefault;
+import io.kha.internal.nodes.ControlPlanePaths;
 import io.kha.internal.util.YamlTrees;
 import io.kha.transport.Content;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,7 +27,7 @@ import tools.jackson.databind.node.ObjectNode;
  * path that never changes. A unit has no mounts, so there the path is replaced in flags and files.
  */
 public final class ControlPlaneFiles {
-    public static final String FOLDER = "/etc/kubernetes/files/";
+    public static final String FOLDER = ControlPlanePaths.FILES;
     /** Begins the names of the files that kha makes from settings. */
     public static final String OWN = "kha-";
 
@@ -53,7 +53,7 @@ public final class ControlPlaneFiles {
 
     /** The folder in which flags and files name the files of a program. */
     public static String seenAt(Component program) {
-        return FOLDER + program.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return ControlPlanePaths.files(program.name());
     }
 
     /** All files of a master, by their paths there. */

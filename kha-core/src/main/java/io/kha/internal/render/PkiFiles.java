@@ -1,5 +1,6 @@
 package io.kha.internal.render;
 
+import io.kha.internal.nodes.ControlPlanePaths;
 import io.kha.transport.FileState;
 import java.util.List;
 
@@ -17,7 +18,7 @@ public final class PkiFiles {
     /** The folder of all certificates and keys, except etcd's. */
     public static final String FOLDER = PkiFiles.USUAL + "/";
     /** The same as kubeadm's {@code certificatesDir}. */
-    public static final String USUAL = "/etc/kubernetes/pki";
+    public static final String USUAL = ControlPlanePaths.PKI;
 
     /** The cluster's CA. */
     public static final String CLUSTER_CA = FOLDER + "ca";

@@ -85,7 +85,7 @@ class GateTextsTest {
         accepted(Gate::withoutCode).forEach(gate -> assertTrue(gate.text().matches("[a-z0-9-]+"), gate::text));
         for (var field : List.of("name: ", "name: a, namespace: ")) {
             for (var gate : accepted(text -> Gate.job(JOB.formatted(field + JsonTrees.JSON.valueToTree(text))))) {
-                assertTrue(GateJob.of(gate).title().matches("[a-z0-9-]+/[a-z0-9-]+"), gate::text);
+                assertTrue(GateJob.of(gate.text()).title().matches("[a-z0-9-]+/[a-z0-9-]+"), gate::text);
             }
         }
     }

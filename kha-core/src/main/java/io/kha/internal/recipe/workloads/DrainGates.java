@@ -91,7 +91,7 @@ public record DrainGates(Unfinished marker) {
                 .map(InternalOp.AwaitGate::gate)
                 .filter(gate -> gate.kind() == Gate.Kind.JOB && plan.fleet().answers(Fleet.API))
                 .distinct()
-                .map(GateJob::of)
+                .map(gate -> GateJob.of(gate.text()))
                 .filter(job -> Known.asked(() -> plan.fleet()
                                         .seen(Fleet.API)
                                         .get(new Read.Api("/api/v1/namespaces/" + job.namespace()))
