@@ -184,11 +184,11 @@ public final class Cni extends Setting {
                 "the network " + name + " has no chart to change: use Cni.cilium, Cni.calico or Cni.chart"));
         var after = changed("chart", before, settings);
         Function<Chart, Object> source = it -> List.of(it.repository(), it.chart(), it.login(), it.ca());
-        if (NetworkChart.named(this).isPresent() && !source.apply(before).equals(source.apply(after))) {
+        if (NetworkChart.named(name()).isPresent() && !source.apply(before).equals(source.apply(after))) {
             throw new IllegalArgumentException("the chart of " + name
                     + " comes from its project or from the mirror of downloads: for another source, use Cni.chart");
         }
-        var spelled = NetworkChart.named(this) // Calico's versions begin with a v
+        var spelled = NetworkChart.named(name()) // Calico's versions begin with a v
                 .map(project -> after.version(project.chart(after.version()).version()));
         return with(this, v -> v.chart = Optional.of(spelled.orElse(after)));
     }
@@ -275,7 +275,7 @@ public final class Cni extends Setting {
     /** The network's charts and listed manifests, in their order; empty for flannel, the bridge and one {@link #manifest()}. */
     public List<Addon> addons() {
         return chart.map(chart ->
-                        NetworkChart.named(this).isPresent() ? NetworkChart.charts(chart) : List.<Addon>of(chart))
+                        NetworkChart.named(name()).isPresent() ? NetworkChart.charts(chart) : List.<Addon>of(chart))
                 .orElse(listed);
     }
 

@@ -107,7 +107,7 @@ public final class Kubespray {
             errors = best.get().errors;
         }
         var cluster = with.apply(taken);
-        NetworkChart.named(cluster.network())
+        NetworkChart.named(cluster.network().name())
                 .filter(chart -> taken.containsKey(PLUGIN) && !taken.containsKey(chart + "_version"))
                 .ifPresent(chart -> warnings.add(Diagnostic.warning(
                         where,

@@ -15,6 +15,7 @@ import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.inventory.ReleaseSites;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
+import io.kha.internal.model.NetworkAddons;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.recipe.NeededPackages;
 import io.kha.internal.releases.Architecture;
@@ -133,7 +134,7 @@ public final class Gathering {
         needs.images().forEach(this::image);
         wishes.images().forEach(name -> image(name, false));
         attempt(this::charts);
-        if (NetworkChart.hasInstallation(cluster.network()) && wishes.images().isEmpty()) {
+        if (NetworkAddons.hasInstallation(cluster.network()) && wishes.images().isEmpty()) {
             warn(
                     ErrorCode.ADDON_PROBLEM,
                     "network",

@@ -46,7 +46,7 @@ final class AddonCheck implements Check {
             if (addon instanceof Chart chart) {
                 var network = draft.network();
                 boolean named = network != null
-                        && NetworkChart.named(network).isPresent()
+                        && NetworkChart.named(network.name()).isPresent()
                         && network.addons().contains(chart);
                 ChartCheck.check(where, chart, named, findings);
                 if (Objects.equals(network, Cni.existing())
@@ -109,7 +109,7 @@ final class AddonCheck implements Check {
     @SuppressWarnings("ReferenceEquality") // equal add-ons have different places
     static String place(Cni network, Addon addon) {
         var addons = network.addons();
-        return NetworkChart.named(network).isPresent()
+        return NetworkChart.named(network.name()).isPresent()
                 ? "network"
                 : network.chart().isPresent()
                         ? "network.chart"

@@ -5,7 +5,7 @@ import io.kha.DualStack;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.internal.model.Draft;
-import io.kha.internal.model.NetworkChart;
+import io.kha.internal.model.NetworkAddons;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
@@ -159,7 +159,7 @@ final class DualStackCheck implements Check {
         var network = draft.network();
         if (network != null
                 && ServiceProxyCheck.isOfManifests(network)
-                && !NetworkChart.texts(network).contains(dual.podSubnet())) {
+                && !NetworkAddons.texts(network).contains(dual.podSubnet())) {
             findings.warning(
                     "network." + network.name(),
                     "the manifest does not name the second pod CIDR " + Shown.plain(dual.podSubnet()),

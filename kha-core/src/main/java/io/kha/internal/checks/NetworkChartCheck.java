@@ -47,7 +47,7 @@ final class NetworkChartCheck implements Check {
     private record Checked(
             NetworkChart project, Chart chart, Cni network, Endpoint endpoint, Draft draft, Findings findings) {
         boolean isNamed() {
-            return NetworkChart.named(network).isPresent();
+            return NetworkChart.named(network.name()).isPresent();
         }
 
         String where() {

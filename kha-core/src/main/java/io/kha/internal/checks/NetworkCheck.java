@@ -5,6 +5,7 @@ import io.kha.Chart;
 import io.kha.Cni;
 import io.kha.Kubeadm;
 import io.kha.internal.model.Draft;
+import io.kha.internal.model.NetworkAddons;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.model.PodSubnetPlaced;
 import io.kha.internal.model.PolicyController;
@@ -59,7 +60,7 @@ final class NetworkCheck implements Check {
             policies(cni, draft, findings);
             cni.mtu().ifPresent(mtu -> mtu(mtu, cni, draft, findings));
             manifest(cni, findings);
-            NetworkChart.named(cni)
+            NetworkChart.named(cni.name())
                     .ifPresent(project -> version(project, cni.chart().orElseThrow(), findings));
         }
         var services = network("serviceSubnet", "serviceSubnet", draft.serviceSubnet(), "10.96.0.0/12", findings);
@@ -244,7 +245,7 @@ final class NetworkCheck implements Check {
                     ReadErrors.of(cni),
                     "give the file, the URL or the text of a network's manifest, such as Calico's");
         } else if (ServiceProxyCheck.isOfManifests(cni)
-                && !PodSubnetPlaced.in(NetworkChart.texts(cni), cni).found()) {
+                && !PodSubnetPlaced.in(NetworkAddons.texts(cni), cni).found()) {
             findings.warning(
                     "network." + cni.name(),
                     "kha cannot find where the manifest sets the pod CIDR " + cni.podSubnet(),

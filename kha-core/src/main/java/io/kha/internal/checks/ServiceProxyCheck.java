@@ -4,7 +4,7 @@ import io.kha.Chart;
 import io.kha.Cni;
 import io.kha.internal.model.Draft;
 import io.kha.internal.model.EndpointPlaced;
-import io.kha.internal.model.NetworkChart;
+import io.kha.internal.model.NetworkAddons;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
@@ -46,7 +46,7 @@ final class ServiceProxyCheck implements Check {
         if (network != null
                 && ReadErrors.of(network).isEmpty()
                 && isOfManifests(network)
-                && !NetworkChart.texts(network).contains(EndpointPlaced.HOST)) {
+                && !NetworkAddons.texts(network).contains(EndpointPlaced.HOST)) {
             findings.warning(
                     "network." + network.name(),
                     "the manifest has no placeholder for the API endpoint, and without kube-proxy the CNI plugin cannot reach the API through its Service",
@@ -57,7 +57,7 @@ final class ServiceProxyCheck implements Check {
 
     /** Whether manifests are all that a network has, so that they have to name each setting. */
     static boolean isOfManifests(Cni network) {
-        return !NetworkChart.texts(network).isEmpty()
+        return !NetworkAddons.texts(network).isEmpty()
                 && Lists.only(Chart.class, network.addons()).isEmpty();
     }
 }

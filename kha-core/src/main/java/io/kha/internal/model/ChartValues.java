@@ -66,7 +66,7 @@ public final class ChartValues {
     /** The same without those that are declared secret. */
     public static ObjectNode plain(Chart chart, Cluster cluster) {
         var values = given(chart, cluster.endpoint(), cluster.network().podSubnet());
-        NetworkChart.named(cluster.network(), chart)
+        NetworkAddons.project(cluster.network(), chart)
                 .ifPresent(project -> NetworkValues.addTo(values, project, cluster));
         return values;
     }

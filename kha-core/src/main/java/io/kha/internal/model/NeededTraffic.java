@@ -133,7 +133,7 @@ public final class NeededTraffic {
 
     private void addNetwork(Cni network) {
         if (network.kind() == Cni.Kind.NONE) {
-            var text = new StringBuilder(NetworkChart.texts(network).replaceAll("(?m)^[ \\t]*#.*", ""));
+            var text = new StringBuilder(NetworkAddons.texts(network).replaceAll("(?m)^[ \\t]*#.*", ""));
             for (var chart : Lists.only(Chart.class, network.addons())) {
                 text.append("\nchart=" + chart.name() + chart.chart()
                                 + chart.path().map(Object::toString).orElse("") + "\n")

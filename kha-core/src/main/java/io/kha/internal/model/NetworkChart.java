@@ -4,15 +4,11 @@ import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Addon;
 import io.kha.Chart;
-import io.kha.Cni;
-import io.kha.Manifests;
 import io.kha.Version;
-import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -26,8 +22,6 @@ public enum NetworkChart {
 
     private static final Pattern VERSION =
             Pattern.compile("(?:^|-)v?((?:0|[1-9]\\d{0,3})(?:\\.(?:0|[1-9]\\d{0,3})){2})(?:\\.tgz)?$");
-
-    private static final Pattern INSTALLATION = Pattern.compile("(?m)^kind: Installation\\b");
 
     private static final String CALICO_IMAGES =
             "apiserver cni csi goldmane kube-controllers node node-driver-registrar pod2daemon-flexvol typha whisker whisker-backend";
@@ -64,29 +58,9 @@ public enum NetworkChart {
         return example;
     }
 
-    /** The network that a definition gives by name. */
-    public static Optional<NetworkChart> named(Cni network) {
-        return Stream.of(values())
-                .filter(each -> each.toString().equals(network.name()))
-                .findFirst();
-    }
-
-    /** The same if this is its chart, to whose values kha adds. */
-    public static Optional<NetworkChart> named(Cni network, Chart chart) {
-        return named(network).filter(_ -> network.chart().equals(Optional.of(chart)));
-    }
-
-    /** The texts of all manifests that a network has. */
-    public static String texts(Cni network) {
-        return Stream.concat(
-                        network.manifest().stream(),
-                        Lists.only(Manifests.class, network.addons()).stream().map(Manifests::text))
-                .collect(Collectors.joining("---\n"));
-    }
-
-    /** Whether a network's manifests have Calico's operator make the agents. */
-    public static boolean hasInstallation(Cni network) {
-        return INSTALLATION.matcher(texts(network)).find();
+    /** The network that a definition gives by this name. */
+    public static Optional<NetworkChart> named(String name) {
+        return Stream.of(values()).filter(each -> each.toString().equals(name)).findFirst();
     }
 
     /** The project of any chart, by its name and version. Users' charts that wrap one often have its name too, with other values. */

@@ -102,7 +102,7 @@ public final class Artifacts {
     /** The files of a network that is given by name, by the names of their releases; none if the cluster does not download. */
     public static Map<String, ReleaseFile> charts(Cluster cluster) {
         var files = new TreeMap<String, ReleaseFile>();
-        NetworkChart.named(cluster.network())
+        NetworkChart.named(cluster.network().name())
                 .ifPresent(project -> cluster.downloads().ifPresent(downloads -> {
                     for (var chart : Lists.only(Chart.class, cluster.network().addons())) {
                         var artifact = NetworkChart.of(chart).isPresent()

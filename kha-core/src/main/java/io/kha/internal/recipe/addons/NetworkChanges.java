@@ -4,6 +4,7 @@ import io.kha.Chart;
 import io.kha.Cluster;
 import io.kha.Loss;
 import io.kha.internal.model.ChartValues;
+import io.kha.internal.model.NetworkAddons;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.model.NetworkValues;
 import io.kha.internal.nodes.NetworkAgents;
@@ -32,7 +33,7 @@ final class NetworkChanges {
     static Optional<Decision> refusal(Chart chart, Fleet fleet) {
         var to = NetworkChart.version(chart)
                 .filter(_ ->
-                        NetworkChart.named(fleet.cluster().network(), chart).isPresent());
+                        NetworkAddons.project(fleet.cluster().network(), chart).isPresent());
         return upgraded(chart, NetworkChart.CILIUM, fleet)
                 .flatMap(before -> NetworkChart.version(before.chart().replace(' ', '-')))
                 .flatMap(from -> to.filter(it -> Math.abs(it.minor() - from.minor()) > 1)

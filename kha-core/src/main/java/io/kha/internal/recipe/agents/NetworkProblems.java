@@ -8,6 +8,7 @@ import io.kha.Host;
 import io.kha.Manifests;
 import io.kha.PlannedStep;
 import io.kha.internal.model.ChartValues;
+import io.kha.internal.model.NetworkAddons;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.model.NetworkValues;
 import io.kha.internal.recipe.addons.Releases;
@@ -163,7 +164,7 @@ public final class NetworkProblems {
                 steps.contains(StepId.SETTINGS_FORMER_VIP.id())
                         && (!addons.stream().allMatch(Addon::waits)
                                 || ON_DELETE
-                                        .matcher(NetworkChart.texts(
+                                        .matcher(NetworkAddons.texts(
                                                         fleet.cluster().network())
                                                 + charts.stream()
                                                         .map(Chart::values)

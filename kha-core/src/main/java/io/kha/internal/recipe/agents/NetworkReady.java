@@ -7,6 +7,7 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.EndpointPlaced;
+import io.kha.internal.model.NetworkAddons;
 import io.kha.internal.model.NetworkChart;
 import io.kha.internal.model.NetworkValues;
 import io.kha.internal.model.NetworkWorkloads;
@@ -65,8 +66,8 @@ public final class NetworkReady extends NamedStep {
                 .filter(name -> name.kind().equals("DaemonSet"))
                 .forEach(name -> waits.add(
                         NetworkWorkloads.await(name.kind(), name.namespace(), name.name(), NetworkObjects.TIMEOUT)));
-        var texts = NetworkChart.texts(cluster.network());
-        if (NetworkChart.hasInstallation(cluster.network())) {
+        var texts = NetworkAddons.texts(cluster.network());
+        if (NetworkAddons.hasInstallation(cluster.network())) {
             boolean placed = texts.contains(EndpointPlaced.HOST) && texts.contains("kubernetes-services-endpoint");
             var endpoint = cluster.endpoint();
             waits.addAll(ofCalico(

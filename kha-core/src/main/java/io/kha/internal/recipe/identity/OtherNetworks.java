@@ -2,7 +2,7 @@ package io.kha.internal.recipe.identity;
 
 import io.kha.Cni;
 import io.kha.Host;
-import io.kha.internal.model.NetworkChart;
+import io.kha.internal.model.NetworkAddons;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.ControlPlane;
@@ -76,7 +76,7 @@ public final class OtherNetworks {
         others.removeIf(path -> path.endsWith(".cilium_bak")
                 || (path.compareTo(first) >= 0 && KnownNetworks.in(path).isEmpty())
                 || KnownNetworks.in(path).stream().anyMatch(KnownNetworks.of(network)::contains)
-                || NetworkChart.texts(network).contains(path.substring(FOLDER.length()))
+                || NetworkAddons.texts(network).contains(path.substring(FOLDER.length()))
                 || fleet.cluster().system().files().containsKey(path)
                 || ofMasters(fleet).contains(path)); // a second network of the cluster, such as Multus
         return others.isEmpty()

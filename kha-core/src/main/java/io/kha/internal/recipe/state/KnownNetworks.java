@@ -2,7 +2,7 @@ package io.kha.internal.recipe.state;
 
 import io.kha.Chart;
 import io.kha.Cni;
-import io.kha.internal.model.NetworkChart;
+import io.kha.internal.model.NetworkAddons;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
 import java.util.List;
@@ -32,7 +32,7 @@ public final class KnownNetworks {
                 .toLowerCase(Locale.ROOT)
                 .replace("tigera", "calico")
                 .replace("-", "");
-        var manifest = NetworkChart.texts(network);
+        var manifest = NetworkAddons.texts(network);
         var named = in(manifest);
         return NAMES.stream()
                 .filter(name -> chart.contains(name)
