@@ -1,5 +1,4 @@
 // The first program, pasted in JShell, on hosts in memory.
-Inventory.class // two packages have this name
 // tag::cluster[]
 var cluster = Cluster.of("prod", c -> c
     .kubernetes("1.36.2")

@@ -5,5 +5,4 @@ import io.kha.ssh.*
 import io.kha.step.*
 import io.kha.testing.*
 import io.kha.transport.*
-import io.kha.Inventory
 // end::imports[]

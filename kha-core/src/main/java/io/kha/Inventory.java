@@ -22,8 +22,6 @@ import java.util.TreeSet;
 /**
  * The hosts of an inventory of Ansible or kubespray. Immutable.
  *
- * <p>Beside {@code import io.kha.step.*}, import this type by its name: {@link io.kha.step.Inventory} is another thing.
- *
  * <pre>{@code
  * var inventory = Inventory.read(Path.of("inventory/prod/hosts.yaml"));
  * var cluster = Cluster.of("prod", c -> inventory.addTo(c).kubernetes("1.36.2").network(..));

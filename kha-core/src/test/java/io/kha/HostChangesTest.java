@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.internal.definition.Edits;
 import io.kha.internal.definition.NormalForm;
+import io.kha.internal.step.Inventory;
 import io.kha.internal.util.Lists;
-import io.kha.step.Inventory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

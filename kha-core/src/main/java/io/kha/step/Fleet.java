@@ -5,7 +5,7 @@ import io.kha.Host;
 import java.time.Instant;
 import java.util.List;
 
-/** What is known of all hosts when a step decides, and what kha can send to them. */
+/** What is known of all hosts when a step decides. kha implements this interface. */
 public interface Fleet {
 
     /** Stands for the cluster's Kubernetes API wherever a host is expected. Steps placed on it talk to the API. */
@@ -19,12 +19,6 @@ public interface Fleet {
 
     /** Returns whether the host answered when it was last asked. */
     boolean answers(Host host);
-
-    /** The files that kha can send to hosts. */
-    Inventory inventory();
-
-    /** Values that an apply creates, such as keys. */
-    Cells cells();
 
     /** The time of the decision. */
     Instant now();

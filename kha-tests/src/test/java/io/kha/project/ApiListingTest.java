@@ -37,7 +37,7 @@ class ApiListingTest {
 
     /** With wildcard imports, a name that two packages have does not compile. JShell imports these packages of the JDK. */
     @Test
-    void noFurtherTypeSharesItsName() throws IOException {
+    void noTwoTypesShareAName() throws IOException {
         var jdk = "lang io math net nio/file util util/concurrent util/function util/prefs util/regex util/stream";
         var types = new TreeSet<String>();
         for (var module : List.of("kha-core", "kha-ssh", "kha-k8s")) {
@@ -54,7 +54,7 @@ class ApiListingTest {
                 shared.add(type);
             }
         }
-        assertEquals(List.of("io.kha.step.Inventory"), List.copyOf(shared), "give the new type another name");
+        assertEquals(List.of(), List.copyOf(shared), "give the new type another name");
     }
 
     private static void check(String module, SortedSet<String> offered) throws IOException {

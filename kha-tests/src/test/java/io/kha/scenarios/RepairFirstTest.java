@@ -116,7 +116,7 @@ class RepairFirstTest {
     }
 
     private static void waits(Plan plan, String step) {
-        assertTrue(PlanInternals.origin(plan).agenda().postponed().contains(step), plan::summary);
+        assertTrue(PlanInternals.origin(plan).agenda().postponedSteps().contains(step), plan::summary);
     }
 
     private void postpones(Plan plan, String step, String... words) {

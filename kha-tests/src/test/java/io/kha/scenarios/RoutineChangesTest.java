@@ -22,6 +22,7 @@ import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.Rotation;
 import io.kha.internal.document.PlanInternals;
+import io.kha.internal.step.Deferred;
 import io.kha.internal.step.InternalOp;
 import io.kha.testing.Fault;
 import io.kha.testing.SimulatedFleet;
@@ -173,7 +174,9 @@ class RoutineChangesTest {
     }
 
     private static List<String> waiting(Plan plan) {
-        return PlanInternals.origin(plan).agenda().postponed();
+        return PlanInternals.origin(plan).agenda().postponed().stream()
+                .map(Deferred::saved)
+                .toList();
     }
 
     @Test

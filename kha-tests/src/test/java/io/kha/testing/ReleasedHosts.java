@@ -3,7 +3,7 @@ package io.kha.testing;
 import io.kha.Cluster;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.objects.ApiPath;
-import io.kha.step.Inventory;
+import io.kha.internal.step.Inventory;
 import io.kha.transport.ContainerSpec;
 import io.kha.transport.Content;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.kha.internal.engine;
 
-import io.kha.step.Cells;
-import io.kha.step.Making;
+import io.kha.internal.step.Cells;
+import io.kha.internal.step.Making;
 import io.kha.step.Source;
 import io.kha.transport.Content;
 import java.security.KeyPair;

@@ -3,12 +3,13 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
+import io.kha.internal.step.Cells;
+import io.kha.internal.step.Deferred;
 import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.Inventory;
 import io.kha.internal.step.ParseCache;
 import io.kha.internal.step.PlannedFleet;
-import io.kha.step.Cells;
 import io.kha.step.Fleet;
-import io.kha.step.Inventory;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
 import io.kha.transport.ApiAnswer;
@@ -41,7 +42,7 @@ final class FleetView implements PlannedFleet, FleetCache {
 
     private @Nullable FleetView advisory;
     private @Nullable Function<Read.Api, ApiAnswer> assumed;
-    private Predicate<String> postponed = _ -> false;
+    private Predicate<Deferred> postponed = _ -> false;
 
     FleetView(Cluster cluster, Facts facts, @Nullable Overlay overlay, Inventory inventory, Cells cells, Instant now) {
         this.cluster = cluster;
@@ -84,8 +85,8 @@ final class FleetView implements PlannedFleet, FleetCache {
     }
 
     @Override
-    public boolean postpones(String step) {
-        return postponed.test(step);
+    public boolean postpones(Deferred work) {
+        return postponed.test(work);
     }
 
     @Override
@@ -115,8 +116,8 @@ final class FleetView implements PlannedFleet, FleetCache {
                 : Optional.empty();
     }
 
-    FleetView postponing(Predicate<String> steps) {
-        postponed = steps;
+    FleetView postponing(Predicate<Deferred> work) {
+        postponed = work;
         return this;
     }
 

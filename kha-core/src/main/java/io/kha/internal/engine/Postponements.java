@@ -5,12 +5,14 @@ import io.kha.Plan;
 import io.kha.internal.document.PlanInternals;
 import io.kha.internal.step.Agenda;
 import io.kha.internal.step.Area;
+import io.kha.internal.step.Deferred;
 import io.kha.internal.util.Diagnostics;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
 import io.kha.transport.Op;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,10 +40,10 @@ final class Postponements {
 
     private final Map<String, String> words = new HashMap<>();
 
-    /** The steps that are left out on single hosts, see {@link Agenda#on}, and those of them that have work in this pass. */
-    private final Set<String> left = new HashSet<>();
+    /** What is left out on single hosts, and that part of it which has work in this pass. */
+    private final Set<Deferred> left = new HashSet<>();
 
-    private final Set<String> leftWork = new LinkedHashSet<>();
+    private final Set<Deferred> leftWork = new LinkedHashSet<>();
 
     /** When it is resumed after its hosts have joined, a saved plan still leaves out the same work, and changes by hand alone. */
     static Postponements resuming(Plan plan) {
@@ -50,7 +52,7 @@ final class Postponements {
                 "",
                 "the saved plan does not revert manual changes to an add-on's objects",
                 "to keep the changes, put them into the add-on; to revert them, plan again, and confirm that loss"));
-        PlanInternals.origin(plan).agenda().postponed().stream()
+        PlanInternals.origin(plan).agenda().postponedSteps().stream()
                 .filter(Agenda::undoesChangesByHand)
                 .forEach(step -> it.saved.put(step, cause));
         it.left.addAll(PlanInternals.origin(plan).agenda().postponed());
@@ -61,7 +63,10 @@ final class Postponements {
         waiting.clear();
         decided.clear();
         leftWork.clear();
-        left.stream().filter(Agenda::isUnchanged).sorted().forEach(leftWork::add);
+        left.stream()
+                .filter(it -> it instanceof Deferred.Edits || it instanceof Deferred.Item)
+                .sorted(Comparator.comparing(Deferred::saved))
+                .forEach(leftWork::add);
         requests = new Agenda.Requests();
     }
 
@@ -102,11 +107,11 @@ final class Postponements {
 
     /** Whether a step is left out on its host, whatever it would do or refuse. */
     boolean leaves(Graph.Node node, Fleet fleet) {
-        if (left.isEmpty() || !left.contains(Agenda.on(node.step().id(), node.host()))) {
+        if (left.isEmpty() || !left.contains(Deferred.on(node.step().id(), node.host()))) {
             return false;
         }
         if (mayHaveWork(node, fleet)) {
-            leftWork.add(Agenda.on(node.step().id(), node.host()));
+            leftWork.add(Deferred.on(node.step().id(), node.host()));
         }
         return true;
     }
@@ -136,12 +141,15 @@ final class Postponements {
         return granted.size() > before;
     }
 
-    boolean has(String step) {
-        return waiting.containsKey(step) || granted.containsKey(step) || leftWork.contains(step);
+    boolean has(Deferred work) {
+        return work instanceof Deferred.Step(var id)
+                ? waiting.containsKey(id) || granted.containsKey(id)
+                : leftWork.contains(work);
     }
 
     Agenda agenda() {
-        return new Agenda(Lists.concat(waiting.keySet(), leftWork), List.copyOf(moved));
+        var steps = waiting.keySet().stream().<Deferred>map(Deferred.Step::new).toList();
+        return new Agenda(Lists.concat(steps, leftWork), List.copyOf(moved));
     }
 
     /** A warning for each cause. It does not name steps that would only wait. */

@@ -6,11 +6,11 @@ import io.kha.Host;
 import io.kha.Outcome;
 import io.kha.Plan;
 import io.kha.internal.document.PlanInternals;
+import io.kha.internal.step.Cells;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.GateCall;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.StepSeries;
-import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.UnknownRead;
@@ -243,8 +243,7 @@ final class Runner {
 
     private FleetView view(@Nullable Overlay overlay, Cells values) {
         return new FleetView(plan.cluster(), facts, overlay, job.inventory(), values, clock.get())
-                .postponing(
-                        step -> PlanInternals.origin(plan).agenda().postponed().contains(step));
+                .postponing(PlanInternals.origin(plan).agenda().postponed()::contains);
     }
 
     private void execute(Host host, StepBatch batch) {

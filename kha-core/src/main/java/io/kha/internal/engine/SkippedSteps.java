@@ -5,7 +5,7 @@ import io.kha.Host;
 import io.kha.Plan;
 import io.kha.PlannedStep;
 import io.kha.internal.document.PlanInternals;
-import io.kha.internal.step.Agenda;
+import io.kha.internal.step.Deferred;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.MastersPart;
 import io.kha.step.Placement;
@@ -26,7 +26,7 @@ final class SkippedSteps {
         var shown = plan.steps().stream().map(PlannedStep::id).collect(Collectors.toSet());
         var agenda = PlanInternals.origin(plan).agenda();
         var postponed = Set.copyOf(agenda.postponed());
-        Predicate<Step> skipped = step -> postponed.contains(step.id())
+        Predicate<Step> skipped = step -> postponed.contains(new Deferred.Step(step.id()))
                 || (step instanceof MaintenanceStep rare && !shown.contains(rare.shownAs()));
         var ids = recipe.placements().stream()
                 .map(Placement::step)
@@ -42,10 +42,10 @@ final class SkippedSteps {
         return Deadlock.eased(plan.cluster(), planned, (_, _) -> {});
     }
 
-    private static Placement withoutLeftHosts(Placement p, Set<String> postponed, Cluster cluster) {
+    private static Placement withoutLeftHosts(Placement p, Set<Deferred> postponed, Cluster cluster) {
         var hosts =
                 new ArrayList<Host>(postponed.isEmpty() ? List.of() : p.where().apply(cluster));
-        return hosts.removeIf(host -> postponed.contains(Agenda.on(p.step().id(), host)))
+        return hosts.removeIf(host -> postponed.contains(Deferred.on(p.step().id(), host)))
                 ? new Placement(p.step(), _ -> hosts, p.after(), p.rolling(), p.gate())
                 : p;
     }

@@ -2,7 +2,7 @@ package io.kha.internal.inventory;
 
 import io.kha.ErrorCode;
 import io.kha.internal.releases.Architecture;
-import io.kha.step.Inventory.Binaries;
+import io.kha.internal.step.Inventory.Binaries;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;

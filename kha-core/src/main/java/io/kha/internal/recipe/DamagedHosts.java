@@ -20,8 +20,8 @@ import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
-import io.kha.internal.step.Agenda;
 import io.kha.internal.step.Declaration;
+import io.kha.internal.step.Deferred;
 import io.kha.internal.step.InRestore;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
@@ -58,7 +58,7 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
     /** A renewal goes around a master whose apiserver would not come back, or else the other masters would wait for it and expire. */
     private Optional<Diagnostic> ofBrokenMaster(Host master) {
         var renewal = StepId.KUBEADM_RENEWED;
-        var left = Agenda.on(renewal.id(), master);
+        var left = Deferred.on(renewal.id(), master);
         boolean due = plan.steps().stream().anyMatch(renewal::is) || PlannedFleet.postpones(fleet, left);
         if (!due
                 || !canPostpone()
@@ -135,10 +135,10 @@ record DamagedHosts(Draft plan, Fleet fleet, List<Availability.Disruption> disru
     private boolean skipRenewal(Host host) {
         plan.steps().stream()
                 .filter(step -> isOn(step, host) && renews(step.id()) && canPostpone())
-                .forEach(step -> plan.requests().left().add(Agenda.on(step.id(), host)));
+                .forEach(step -> plan.requests().left().add(Deferred.on(step.id(), host)));
         return plan.recipe().placements().stream()
                 .map(it -> it.step().id())
-                .anyMatch(step -> PlannedFleet.postpones(fleet, Agenda.on(step, host)) && renews(step));
+                .anyMatch(step -> PlannedFleet.postpones(fleet, Deferred.on(step, host)) && renews(step));
     }
 
     private boolean renews(String step) {

@@ -11,6 +11,7 @@ import io.kha.internal.recipe.renewal.RenewalRecipe;
 import io.kha.internal.recipe.restore.LeftWork;
 import io.kha.internal.recipe.restore.Restore;
 import io.kha.internal.recipe.state.Pending;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Build;
@@ -67,7 +68,7 @@ public final class Highlights {
                 .map(entry ->
                         said("unfinished", named(entry) + " is unfinished; this plan includes its remaining work"))
                 .toList();
-        var form = NormalForm.of(plan.fleet().cluster(), plan.fleet().inventory());
+        var form = NormalForm.of(plan.fleet().cluster(), PlannedFleet.inventory(plan.fleet()));
         if (history.applied().isEmpty()) {
             if (refused) {
                 return List.of();

@@ -3,7 +3,7 @@ package io.kha.internal.releases;
 import io.kha.Cluster;
 import io.kha.Downloads;
 import io.kha.internal.model.Charts;
-import io.kha.step.Inventory;
+import io.kha.internal.step.Inventory;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.kha.internal.step;
 
 import io.kha.Diagnostic;
-import io.kha.Host;
+import io.kha.internal.util.Lists;
 import io.kha.step.Placement;
 import io.kha.step.Recipe;
 import java.util.ArrayList;
@@ -15,10 +15,10 @@ import java.util.Set;
 /**
  * How the work of one plan differs from its recipe.
  *
- * @param postponed the ids of the steps that wait for a later plan; see also {@link #on}
+ * @param postponed the work that waits for a later plan
  * @param moved the steps that come earlier
  */
-public record Agenda(List<String> postponed, List<Move> moved) {
+public record Agenda(List<Deferred> postponed, List<Move> moved) {
     public static final Agenda AS_IN_RECIPE = new Agenda(List.of(), List.of());
 
     /** The steps from {@code first} to {@code last} come just before the step {@code before}, and end before it begins. */
@@ -72,7 +72,7 @@ public record Agenda(List<String> postponed, List<Move> moved) {
     }
 
     /** What reviews ask for. The steps then decide again, and the reviews see the result. */
-    public record Requests(Map<String, Diagnostic> postponed, List<Move> moved, Set<String> left) {
+    public record Requests(Map<String, Diagnostic> postponed, List<Move> moved, Set<Deferred> left) {
         public Requests() {
             this(new LinkedHashMap<>(), new ArrayList<>(), new HashSet<>());
         }
@@ -87,23 +87,11 @@ public record Agenda(List<String> postponed, List<Move> moved) {
         return ordered;
     }
 
-    /** The entry of {@link #postponed} for a step that is left out on one host. No other step waits with it. */
-    public static String on(String step, Host host) {
-        return step + "@" + host.name();
-    }
-
-    /** The entry of {@link #postponed} for a host whose stopped units start with the files that they have. That of the API tells that edits are left. */
-    public static String unchanged(Host host) {
-        return on("", host);
-    }
-
-    /** The entry of {@link #postponed} for a host that is set up without a new item of a list, such as {@code packages.jq}. */
-    public static String without(String item, Host host) {
-        return on("@" + item, host);
-    }
-
-    public static boolean isUnchanged(String entry) {
-        return entry.startsWith("@");
+    /** The ids of the steps that are postponed on all hosts. */
+    public List<String> postponedSteps() {
+        return Lists.only(Deferred.Step.class, postponed).stream()
+                .map(Deferred.Step::id)
+                .toList();
     }
 
     public static boolean undoesChangesByHand(String step) {

@@ -6,7 +6,7 @@ import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.internal.render.Flannel;
 import io.kha.internal.render.KubeRouter;
-import io.kha.step.Inventory;
+import io.kha.internal.step.Inventory;
 import io.kha.transport.Content;
 import java.nio.file.Path;
 import java.util.Collection;

@@ -7,7 +7,7 @@ import io.kha.Definition;
 import io.kha.HttpProxy;
 import io.kha.Secret;
 import io.kha.internal.model.Draft;
-import io.kha.step.Inventory;
+import io.kha.internal.step.Inventory;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

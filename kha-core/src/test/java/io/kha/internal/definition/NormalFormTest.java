@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.kha.Definition;
 import io.kha.DefinitionFiles;
 import io.kha.InvalidClusterException;
-import io.kha.step.Inventory;
+import io.kha.internal.step.Inventory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.kha.Kha;
 import io.kha.KhaException;
 import io.kha.Programs;
 import io.kha.internal.download.TemporaryFolder;
-import io.kha.step.Inventory;
+import io.kha.internal.step.Inventory;
 import io.kha.step.Recipe;
 import io.kha.testing.SimulatedFleet;
 import java.io.IOException;

@@ -5,6 +5,7 @@ import io.kha.Loss;
 import io.kha.Secret;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.ObjectName;
+import io.kha.internal.step.Cells;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.FleetCache;
@@ -13,7 +14,6 @@ import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
-import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -130,7 +130,7 @@ final class ChartObjects extends FixedReadsStep implements MaintenanceStep, Dest
         var makes = new HashMap<Read<?>, Object>(Map.of(new Read.Api(changes.path()), Op.Unsettled.UNSETTLED));
         ChartReady.workloadLists().forEach(list -> makes.put(list, Op.Unsettled.UNSETTLED));
         var cell = new Cells.Cell<>(what, "as recorded in the Helm release", _ -> Secret.of(body));
-        var content = fleet.cells().content(cell, Content::of);
+        var content = PlannedFleet.cells(fleet).content(cell, Content::of);
         return new Op.Api(what, "PATCH", changes.path() + "?fieldManager=helm", changes.contentType(), content, makes);
     }
 

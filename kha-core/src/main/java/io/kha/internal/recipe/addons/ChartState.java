@@ -10,6 +10,7 @@ import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.objects.ObjectName;
 import io.kha.internal.recipe.addons.Releases.ValueChange;
 import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Shown;
 import io.kha.internal.util.YamlTrees;
@@ -39,7 +40,8 @@ final class ChartState {
 
     /** The archive on this machine, or that of the folder; empty for a chart from a repository, unless a bundle has it. */
     static Optional<Content.Local> archive(Chart chart, Fleet fleet) {
-        return Optional.ofNullable(fleet.inventory().charts().get(chart.name())).map(it -> it.file());
+        return Optional.ofNullable(PlannedFleet.inventory(fleet).charts().get(chart.name()))
+                .map(it -> it.file());
     }
 
     /** The description that kha gives to a revision. Helm does not pass it on, so it also tells that nobody has made a later one. */
@@ -64,7 +66,7 @@ final class ChartState {
         if (chart.path().isEmpty()) {
             return chart.chart() + " " + chart.version();
         }
-        var archive = fleet.inventory().charts().get(chart.name());
+        var archive = PlannedFleet.inventory(fleet).charts().get(chart.name());
         return archive == null ? "" : archive.version();
     }
 

@@ -20,11 +20,12 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.step.ErrorCodes;
+import io.kha.internal.step.Inventory;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Inventory;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.Step;
@@ -162,7 +163,7 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
                     "--entrypoint=",
                     "--volume=" + path + ":" + path,
                     "--workdir=" + path,
-                    new EtcdContainer(cluster, seen.host(), fleet.inventory()).imageInUse(seen));
+                    new EtcdContainer(cluster, seen.host(), PlannedFleet.inventory(fleet)).imageInUse(seen));
         }
         // A stale definition may not know that kha has sent etcd.
         return List.of(

@@ -4,6 +4,7 @@ import io.kha.Secret;
 import io.kha.internal.definition.Edits;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.recipe.identity.History;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Fleet;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +39,7 @@ public final class SavedHistory {
         var earlier = in(contents).entries().stream()
                 .filter(entry -> !Instant.parse(entry.began()).isAfter(contents.taken()))
                 .toList();
-        var now = NormalForm.of(fleet.cluster(), fleet.inventory());
+        var now = NormalForm.of(fleet.cluster(), PlannedFleet.inventory(fleet));
         for (var entry : earlier) {
             if (!canCompare(entry.form(), now, keys)
                     || Edits.between(entry.form(), now).stream()

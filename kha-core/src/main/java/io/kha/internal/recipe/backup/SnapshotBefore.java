@@ -353,17 +353,19 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
                     "--volume=" + PkiFiles.FOLDER + ":" + PkiFiles.FOLDER + ":ro",
                     "--volume=/var/lib/kha:/var/lib/kha",
                     "--entrypoint=etcdctl",
-                    new EtcdContainer(cluster, source, fleet.inventory()).imageInUse(fleet.seen(source)));
+                    new EtcdContainer(cluster, source, PlannedFleet.inventory(fleet)).imageInUse(fleet.seen(source)));
         }
         if (!cluster.etcd().isStacked()) {
-            var sent = Machine.files(seen, fleet.inventory()).programs().get("etcdctl");
+            var sent = Machine.files(seen, PlannedFleet.inventory(fleet))
+                    .programs()
+                    .get("etcdctl");
             if (sent != null) {
                 ops.addAll(NeededOps.file(seen, EtcdProgram.path("etcdctl", true), "0755", sent));
             } else if (!Distribution.of(seen).has(seen, "etcd-client")) {
                 ops.add(Distribution.of(seen).install(List.of("etcd-client")));
             }
         }
-        return Etcdctl.of(cluster, fleet.inventory()).program();
+        return Etcdctl.of(cluster, PlannedFleet.inventory(fleet)).program();
     }
 
     /** What goes once the new snapshot is whole. Further attempts at one operation replace each other, so they push out neither its first snapshot nor all others. */

@@ -12,6 +12,7 @@ import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.PkiFiles;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
@@ -121,12 +122,13 @@ public interface SnapshotOccasion {
         private static Optional<String> otherEtcd(Seen member, Fleet fleet) {
             var cluster = fleet.cluster();
             if (cluster.etcd().containers(cluster.runtime())) {
-                var container = new EtcdContainer(cluster, member.host(), fleet.inventory());
+                var container = new EtcdContainer(cluster, member.host(), PlannedFleet.inventory(fleet));
                 return Optional.of(container.image(member))
                         .filter(image -> !image.equals(container.imageInUse(member)));
             }
-            return Optional.ofNullable(
-                            Machine.files(member, fleet.inventory()).programs().get("etcd"))
+            return Optional.ofNullable(Machine.files(member, PlannedFleet.inventory(fleet))
+                            .programs()
+                            .get("etcd"))
                     .map(Content::sha256)
                     .filter(sent -> !sent.equals(member.get(ETCD).sha256()));
         }

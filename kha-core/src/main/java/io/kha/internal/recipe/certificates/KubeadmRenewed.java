@@ -23,7 +23,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Providers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
-import io.kha.internal.step.Agenda;
+import io.kha.internal.step.Deferred;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -149,7 +149,7 @@ public final class KubeadmRenewed extends NamedStep implements MaintenanceStep, 
         cluster.masters().stream()
                 .filter(master -> unrepaired.stops(master, fleet)
                         || DiskFault.isOn(master, fleet)
-                        || PlannedFleet.postpones(fleet, Agenda.on(id(), master)))
+                        || PlannedFleet.postpones(fleet, Deferred.on(id(), master)))
                 .forEach(master -> ops.remove(Apiservers.awaitReady(master, cluster)));
         return Decision.change(reason, ops);
     }

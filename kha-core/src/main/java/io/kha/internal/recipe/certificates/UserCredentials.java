@@ -12,9 +12,9 @@ import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.pki.OutsideAuthority;
+import io.kha.internal.step.Cells.Cell;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
-import io.kha.step.Cells.Cell;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
@@ -68,7 +68,7 @@ record UserCredentials(Secret admin, Seen master, Fleet fleet, boolean renewing,
                 "kubeconfig/" + user + "@" + master.host(),
                 "a new certificate",
                 making -> PersonalKubeconfig.reissued(admin, List.of(ADMINISTRATORS), master, fleet.cluster(), making));
-        return fleet.cells().content(cell, fresh -> Content.of(Secret.of(edit.apply(fresh.revealText()))));
+        return PlannedFleet.cells(fleet).content(cell, fresh -> Content.of(Secret.of(edit.apply(fresh.revealText()))));
     }
 
     /** A first kubeconfig need not wait for the group's binding, which the same apply creates. A copy that works does. */

@@ -8,8 +8,9 @@ import io.kha.internal.pki.LeafRequest;
 import io.kha.internal.pki.Profile;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.pki.CaFiles;
+import io.kha.internal.step.Cells;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
-import io.kha.step.Cells;
 import io.kha.step.Fleet;
 import io.kha.transport.Content;
 import io.kha.transport.Op;
@@ -50,7 +51,7 @@ public final class KubeletCertificates {
         return NeededOps.written(
                 path,
                 "0600",
-                fleet.cells()
+                PlannedFleet.cells(fleet)
                         .content(
                                 cell,
                                 leaf -> Content.of(Secret.of(

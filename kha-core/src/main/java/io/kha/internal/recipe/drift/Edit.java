@@ -11,6 +11,7 @@ import io.kha.internal.recipe.settings.FixedSettings;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.JsonTrees;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.SecretRule;
@@ -66,8 +67,9 @@ record Edit(String path, String name, boolean removed, Optional<JsonNode> keptBy
         var definition = FleetCache.get(
                 fleet,
                 Edit.class,
-                () -> SecretRule.maskedTree(Documents.first(
-                        NormalForm.of(fleet.cluster(), fleet.inventory()).yaml())));
+                () -> SecretRule.maskedTree(
+                        Documents.first(NormalForm.of(fleet.cluster(), PlannedFleet.inventory(fleet))
+                                .yaml())));
         var key = key();
         var kept = keptBy.orElseThrow();
         while (!kept.has(key) && kept.isObject() && kept.size() == 1) {

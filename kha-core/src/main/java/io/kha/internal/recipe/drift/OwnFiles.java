@@ -35,6 +35,7 @@ import io.kha.internal.render.ReadyApiservers;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.step.FleetCache;
 import io.kha.internal.step.Harmless;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Trait;
 import io.kha.internal.util.Build;
 import io.kha.internal.util.Lists;
@@ -139,8 +140,9 @@ record OwnFiles(Recipe recipe) implements Comparison {
                                 .newest()
                                 .filter(last -> last.ended()
                                         && related(last.form().yaml())
-                                                .equals(related(NormalForm.of(fleet.cluster(), fleet.inventory())
-                                                        .yaml()))))
+                                                .equals(related(
+                                                        NormalForm.of(fleet.cluster(), PlannedFleet.inventory(fleet))
+                                                                .yaml()))))
                 .filter(last -> !last.absent().contains(seen.host().name()));
     }
 

@@ -108,7 +108,7 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
             Optional.ofNullable(former).ifPresent(url -> dead.putIfAbsent(url, master));
         }
 
-        var etcdctl = Etcdctl.of(cluster, fleet.inventory());
+        var etcdctl = Etcdctl.of(cluster, PlannedFleet.inventory(fleet));
         return Decision.of(
                 "the members of " + dead.values() + " are dead",
                 dead.keySet().stream()

@@ -101,7 +101,7 @@ public final class EtcdAlarmLifted extends FixedReadsStep implements Maintenance
         var cluster = fleet.cluster();
         var members = FullEtcd.members(fleet);
         var now = PlannedFleet.advisory(fleet);
-        var etcdctl = Etcdctl.of(cluster, fleet.inventory());
+        var etcdctl = Etcdctl.of(cluster, PlannedFleet.inventory(fleet));
         var ops = new ArrayList<Op>();
         for (var host : others(fleet)) {
             var list = EtcdJoined.membership(members, now);
@@ -126,7 +126,8 @@ public final class EtcdAlarmLifted extends FixedReadsStep implements Maintenance
         return FullEtcd.members(fleet).stream()
                 .filter(host -> !FullEtcd.status(host, now).member().isEmpty())
                 .findFirst()
-                .map(host -> sizeIfHealthy(member, now.seen(host), Etcdctl.of(fleet.cluster(), fleet.inventory())))
+                .map(host -> sizeIfHealthy(
+                        member, now.seen(host), Etcdctl.of(fleet.cluster(), PlannedFleet.inventory(fleet))))
                 .orElse(0L);
     }
 

@@ -62,7 +62,8 @@ public final class EtcdFlagsKnown extends NamedStep {
     }
 
     private static Decision program(Seen seen, Fleet fleet) {
-        var path = EtcdProgram.path("etcd", fleet.inventory().programs().containsKey("etcd"));
+        var path = EtcdProgram.path(
+                "etcd", PlannedFleet.inventory(fleet).programs().containsKey("etcd"));
         var question = EtcdQuestion.ofProgram(fleet.cluster(), List.of(path));
         var now = PlannedFleet.advisory(fleet);
         if (EtcdProgram.installsEtcd(now.seen(seen.host()), now)) {

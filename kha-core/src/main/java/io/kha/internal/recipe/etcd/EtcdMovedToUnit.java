@@ -39,11 +39,12 @@ public final class EtcdMovedToUnit extends FixedReadsStep implements Maintenance
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        if (!EtcdContainer.isToBecomeUnit(seen, cluster, fleet.inventory())) {
+        if (!EtcdContainer.isToBecomeUnit(seen, cluster, PlannedFleet.inventory(fleet))) {
             return Decision.satisfied();
         }
         var now = PlannedFleet.advisory(fleet);
-        var program = EtcdProgram.path("etcd", fleet.inventory().programs().containsKey("etcd"));
+        var program = EtcdProgram.path(
+                "etcd", PlannedFleet.inventory(fleet).programs().containsKey("etcd"));
         return EtcdVersions.refusal(seen, fleet, program, !EtcdProgram.installsEtcd(now.seen(seen.host()), now))
                 .orElseGet(() -> move(seen, fleet));
     }

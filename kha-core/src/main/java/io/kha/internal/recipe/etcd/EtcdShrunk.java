@@ -177,7 +177,7 @@ public final class EtcdShrunk extends FixedReadsStep implements MaintenanceStep,
     /** Asks all members again from this host, because only its answers are read anew after its operations. */
     private static Decision shrink(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var etcdctl = Etcdctl.of(cluster, fleet.inventory());
+        var etcdctl = Etcdctl.of(cluster, PlannedFleet.inventory(fleet));
         var told = new LinkedHashMap<Host, EtcdStatus>();
         for (var member : cluster.etcdMembers()) {
             told.put(member, EtcdStatus.of(seen.get(status(member, etcdctl))));

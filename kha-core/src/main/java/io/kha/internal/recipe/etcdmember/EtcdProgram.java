@@ -10,6 +10,7 @@ import io.kha.internal.recipe.state.Repairs;
 import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Inventory;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
@@ -17,7 +18,6 @@ import io.kha.internal.step.StepId;
 import io.kha.internal.util.Diagnostics;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Inventory;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
 import io.kha.step.UnknownRead;
@@ -76,7 +76,7 @@ public final class EtcdProgram extends NamedStep {
         var reads = new ArrayList<Read<?>>();
         if (units(scope.cluster())) {
             reads.addAll(EtcdMember.of(scope).reads());
-            if (sent(scope.inventory(), "etcd")) {
+            if (sent(PlannedFleet.inventory(scope), "etcd")) {
                 reads.add(Read.file(NextEtcdSent.PATH));
                 reads.addAll(EarlierEtcd.reads(scope.cluster()));
             } else {
@@ -87,7 +87,7 @@ public final class EtcdProgram extends NamedStep {
             }
             reads.addAll(OsRelease.READS);
             for (var program : PROGRAMS) {
-                if (sent(scope.inventory(), program)) {
+                if (sent(PlannedFleet.inventory(scope), program)) {
                     reads.add(Read.file(path(program, true)));
                 } else {
                     Distribution.reads(Stream.of(packaged(program))).forEach(reads::add);
@@ -99,7 +99,7 @@ public final class EtcdProgram extends NamedStep {
 
     /** The version that is installed, or that apt would install; empty if unknown. A sent etcd is asked only before an upgrade. */
     static String version(Seen seen, Fleet fleet) {
-        if (sent(fleet.inventory(), "etcd")) {
+        if (sent(PlannedFleet.inventory(fleet), "etcd")) {
             var member = EtcdMember.of(seen.host(), fleet);
             return member.configured(seen) && Pending.upgrade(fleet)
                     ? EtcdStatus.of(seen.get(member.statusRead())).version()
@@ -115,7 +115,7 @@ public final class EtcdProgram extends NamedStep {
 
     /** Whether etcd itself will be installed, not only etcdctl. */
     public static boolean installsEtcd(Seen seen, Fleet fleet) {
-        var ours = Machine.files(seen, fleet.inventory()).programs().get("etcd");
+        var ours = Machine.files(seen, PlannedFleet.inventory(fleet)).programs().get("etcd");
         return ours == null
                 ? !Distribution.of(seen).has(seen, packaged("etcd"))
                 : !seen.file(path("etcd", true)).sha256().equals(ours.sha256());
@@ -128,13 +128,13 @@ public final class EtcdProgram extends NamedStep {
                 && installsEtcd(seen, fleet)
                 && seen.file(member.data()).exists()
                 && !member.hasWantedUnit(seen)
-                && !EtcdContainer.isToBecomeUnit(seen, fleet.cluster(), fleet.inventory());
+                && !EtcdContainer.isToBecomeUnit(seen, fleet.cluster(), PlannedFleet.inventory(fleet));
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var decision = unchecked(seen, fleet);
-        var next = Machine.files(seen, fleet.inventory()).programs().get("etcd");
+        var next = Machine.files(seen, PlannedFleet.inventory(fleet)).programs().get("etcd");
         if (next == null || !(decision instanceof Decision.Change) || !replacesEtcd(seen, fleet)) {
             return decision;
         }
@@ -164,7 +164,9 @@ public final class EtcdProgram extends NamedStep {
         var distribution = Distribution.of(seen);
         var packages = new ArrayList<String>();
         for (var program : PROGRAMS) {
-            var ours = Machine.files(seen, fleet.inventory()).programs().get(program);
+            var ours = Machine.files(seen, PlannedFleet.inventory(fleet))
+                    .programs()
+                    .get(program);
             if (ours != null) {
                 ops.addAll(NeededOps.file(seen, path(program, true), "0755", ours));
             } else if (!distribution.has(seen, packaged(program))) {
@@ -191,7 +193,7 @@ public final class EtcdProgram extends NamedStep {
                     Remedies.of("provide a newer etcd: ", Remedy.ETCD_PROGRAMS, orAnImage(fleet.cluster())));
         }
         if (replacesEtcd(seen, fleet)) {
-            if (!sent(fleet.inventory(), "etcd")) {
+            if (!sent(PlannedFleet.inventory(fleet), "etcd")) {
                 return Reported.refused(
                         fleet,
                         seen.host().name(),
@@ -210,7 +212,7 @@ public final class EtcdProgram extends NamedStep {
         var reason = ops.isEmpty() && packages.isEmpty()
                 ? "the package's own etcd unit would start too"
                 : "etcd is missing or has another version";
-        if (!sent(fleet.inventory(), "etcd")) {
+        if (!sent(PlannedFleet.inventory(fleet), "etcd")) {
             var unit = seen.get(PACKAGE_UNIT);
             if (unit.isActive()) {
                 return Reported.refused(

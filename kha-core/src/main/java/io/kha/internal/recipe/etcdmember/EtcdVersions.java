@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.etcdmember;
 
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -43,12 +44,13 @@ public final class EtcdVersions {
             return Optional.of(StackedEtcd.version(cluster));
         }
         if (cluster.etcd().containers(cluster.runtime())) {
-            return EtcdImage.version(new EtcdContainer(cluster, seen.host(), fleet.inventory()).image(seen));
+            return EtcdImage.version(
+                    new EtcdContainer(cluster, seen.host(), PlannedFleet.inventory(fleet)).image(seen));
         }
-        return !fleet.inventory().programs().containsKey("etcd")
+        return !PlannedFleet.inventory(fleet).programs().containsKey("etcd")
                 ? Optional.ofNullable(
                         Semver.coerce(EtcdProgram.version(seen, fleet).replaceAll("[^0-9.].*", "")))
-                : fleet.inventory().binaries().etcdRelease().map(Semver::new);
+                : PlannedFleet.inventory(fleet).binaries().etcdRelease().map(Semver::new);
     }
 
     /** The etcd of a host's external member, if the definition has an earlier minor version. */
@@ -60,7 +62,8 @@ public final class EtcdVersions {
             return Optional.empty();
         }
         var present = cluster.etcd().containers(cluster.runtime())
-                ? EtcdImage.version(new EtcdContainer(cluster, seen.host(), fleet.inventory()).imageInUse(seen))
+                ? EtcdImage.version(
+                        new EtcdContainer(cluster, seen.host(), PlannedFleet.inventory(fleet)).imageInUse(seen))
                 : EtcdProgram.installsEtcd(seen, fleet)
                         ? first(OLD, seen.get(read(""))).map(old -> new Semver(old.group(2)))
                         : Optional.<Semver>empty();

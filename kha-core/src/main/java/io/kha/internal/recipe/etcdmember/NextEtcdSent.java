@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcdmember;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
@@ -21,7 +22,7 @@ public final class NextEtcdSent extends FixedReadsStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var next = Machine.files(seen, fleet.inventory()).programs().get("etcd");
+        var next = Machine.files(seen, PlannedFleet.inventory(fleet)).programs().get("etcd");
         return next == null || !EtcdProgram.replacesEtcd(seen, fleet)
                 ? Decision.satisfied()
                 : Decision.of("the member runs a different etcd binary", NeededOps.file(seen, PATH, "0755", next));

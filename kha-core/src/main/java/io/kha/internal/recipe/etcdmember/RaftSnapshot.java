@@ -6,6 +6,7 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.Templates;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.CommandAnswer;
@@ -54,7 +55,7 @@ public final class RaftSnapshot {
     public static List<Op> ifWanted36(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var given = cluster.etcd().containers(cluster.runtime())
-                || fleet.inventory().programs().containsKey("etcd");
+                || PlannedFleet.inventory(fleet).programs().containsKey("etcd");
         if (cluster.etcd().isStacked()) {
             return List.of();
         }

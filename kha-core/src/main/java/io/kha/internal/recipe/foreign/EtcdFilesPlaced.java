@@ -15,12 +15,12 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.KubeadmDocuments;
+import io.kha.internal.step.Cells;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
-import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -119,7 +119,7 @@ public final class EtcdFilesPlaced extends NamedStep implements Disruptive {
                 "the file that another master has",
                 _ -> Objects.requireNonNull(
                         fleet.seen(keeper).get(Read.secret(path)).secret(), keeper + " has lost " + path));
-        return fleet.cells().content(cell, Content::of);
+        return PlannedFleet.cells(fleet).content(cell, Content::of);
     }
 
     private static List<Op> written(List<String> paths, String suffix, List<Content> contents) {

@@ -7,6 +7,7 @@ import io.kha.internal.recipe.state.DiskFault;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.step.Brief.Rank;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.SymptomCheck;
 import io.kha.internal.util.Lists;
@@ -30,7 +31,7 @@ public final class HostFitCheck extends NamedCheck implements SymptomCheck {
     public List<Read<?>> reads(Scope scope) {
         return Lists.concat(
                 Lists.with(DiskSpace.reads(scope.host(), scope.cluster()), HostFacts.CLOCK),
-                HostMachine.reads(scope.inventory()),
+                HostMachine.reads(PlannedFleet.inventory(scope)),
                 FlagFiles.reads(scope.host(), scope.cluster()),
                 Roles.reads(),
                 KernelSettings.forwarding(scope.cluster()));

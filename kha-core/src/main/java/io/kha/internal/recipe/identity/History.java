@@ -189,7 +189,9 @@ public record History(List<Entry> entries) {
         return entries.stream()
                 .filter(entry -> entry.ended() && !isRestore(entry))
                 .limit(1)
-                .flatMap(last -> Edits.between(last.form(), NormalForm.of(fleet.cluster(), fleet.inventory())).stream())
+                .flatMap(last ->
+                        Edits.between(last.form(), NormalForm.of(fleet.cluster(), PlannedFleet.inventory(fleet)))
+                                .stream())
                 .filter(edit -> !edit.subject()
                         .matches("(kubernetes|masters|workers|leaving|outForRepair|etcd\\.members)(\\..*)?"))
                 .toList();

@@ -2,11 +2,11 @@ package io.kha.internal.recipe.identity;
 
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Roles;
+import io.kha.internal.step.Cells;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
-import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -28,7 +28,7 @@ public final class HostIdentity extends FixedReadsStep implements MaintenanceSte
     public Decision decide(Seen seen, Fleet fleet) {
         var ownership = new Ownership(fleet);
         var has = ownership.of(seen.host());
-        var wanted = fleet.cells().content(cell(fleet), identity -> Content.of(identity.text()));
+        var wanted = PlannedFleet.cells(fleet).content(cell(fleet), identity -> Content.of(identity.text()));
         var right = has.id().isPresent()
                 && (ownership.isInUse(seen.host()) // host/claim has refused the hosts of other clusters
                         || Content.of(has.text()).equals(wanted)

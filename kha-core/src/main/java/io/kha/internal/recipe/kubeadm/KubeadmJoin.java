@@ -18,10 +18,11 @@ import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.KubeadmDocuments;
 import io.kha.internal.render.Kubeconfig;
+import io.kha.internal.step.Cells.Cell;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
-import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -200,6 +201,6 @@ public final class KubeadmJoin extends NamedStep {
                     LeafRequest.bootstrap().commonName(),
                     leaf));
         });
-        return fleet.cells().content(file, content -> content);
+        return PlannedFleet.cells(fleet).content(file, content -> content);
     }
 }

@@ -10,12 +10,13 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Flanneld;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Inventory;
 import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.Symptom.Sign;
 import io.kha.internal.step.SymptomCheck;
 import io.kha.step.Fleet;
-import io.kha.step.Inventory;
 import io.kha.step.Scope;
 import io.kha.transport.CommandAnswer;
 import io.kha.transport.Read;
@@ -44,7 +45,7 @@ public final class FlannelLeasesCheck extends NamedCheck implements SymptomCheck
     @Override
     public List<Read<?>> reads(Scope scope) {
         return scope.cluster().etcdMembers().contains(scope.host())
-                ? List.of(HostAddresses.READ, leases(scope.cluster(), scope.inventory()))
+                ? List.of(HostAddresses.READ, leases(scope.cluster(), PlannedFleet.inventory(scope)))
                 : List.of(HostAddresses.READ);
     }
 
@@ -55,7 +56,7 @@ public final class FlannelLeasesCheck extends NamedCheck implements SymptomCheck
             return List.of();
         }
         var told = fleet.answering(cluster.etcdMembers()).stream()
-                .map(member -> fleet.seen(member).get(leases(cluster, fleet.inventory())))
+                .map(member -> fleet.seen(member).get(leases(cluster, PlannedFleet.inventory(fleet))))
                 .filter(CommandAnswer::ok)
                 .findFirst();
         if (told.isEmpty()) {

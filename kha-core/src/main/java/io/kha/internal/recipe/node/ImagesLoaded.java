@@ -8,6 +8,7 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
@@ -36,16 +37,19 @@ public final class ImagesLoaded extends NamedStep implements Reviewer {
     public List<Read<?>> reads(Scope scope) {
         var notes = List.<Read<?>>of(Read.text(Notes.PINNED_IMAGES), ArrivingImages.NOTE, ArrivingImages.SINCE_BOOT);
         return scope.cluster().images().archives().isEmpty()
-                        && scope.inventory().archives().isEmpty()
+                        && PlannedFleet.inventory(scope).archives().isEmpty()
                 ? notes
                 : Lists.concat(
-                        notes, Machine.reads(scope.inventory()), List.of(ArrivingImages.images(scope.cluster())));
+                        notes,
+                        Machine.reads(PlannedFleet.inventory(scope)),
+                        List.of(ArrivingImages.images(scope.cluster())));
     }
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var whole =
-                fleet.inventory().archives().isEmpty() ? Set.<String>of() : ArrivingImages.whole(seen, fleet.cluster());
+        var whole = PlannedFleet.inventory(fleet).archives().isEmpty()
+                ? Set.<String>of()
+                : ArrivingImages.whole(seen, fleet.cluster());
         return decide(seen, fleet, whole, "images are missing");
     }
 
@@ -57,7 +61,7 @@ public final class ImagesLoaded extends NamedStep implements Reviewer {
 
     private static Decision decide(Seen seen, Fleet fleet, Set<String> whole, String reason) {
         var cluster = fleet.cluster();
-        if (fleet.inventory().archives().isEmpty()
+        if (PlannedFleet.inventory(fleet).archives().isEmpty()
                 && (!cluster.images().archives().isEmpty()
                         || cluster.downloads().flatMap(Downloads::bundle).isPresent())) {
             return Decision.satisfied(); // the job has not read the archives
@@ -66,7 +70,7 @@ public final class ImagesLoaded extends NamedStep implements Reviewer {
         var loads = new ArrayList<Op>();
         var all = new TreeSet<String>();
         var pinned = new TreeSet<String>();
-        var inventory = fleet.inventory();
+        var inventory = PlannedFleet.inventory(fleet);
         for (var archive : (inventory.archives().isEmpty() ? inventory : Machine.files(seen, inventory)).archives()) {
             var needed = archive.images().stream()
                     .filter(name -> ImageNames.isNeeded(name, seen.host(), cluster))

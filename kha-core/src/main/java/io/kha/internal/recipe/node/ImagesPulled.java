@@ -87,7 +87,7 @@ public final class ImagesPulled extends NamedStep implements MaintenanceStep {
     private static Decision pulled(boolean due, Seen seen, Fleet fleet, Supplier<Set<String>> whole, String reason) {
         var cluster = fleet.cluster();
         var names = new ArrayList<>(due ? needed(seen, cluster) : List.of());
-        fleet.inventory().archives().stream()
+        PlannedFleet.inventory(fleet).archives().stream()
                 .flatMap(archive -> archive.images().stream())
                 .forEach(archived -> names.removeIf(name -> is(archived, name, cluster)));
         var missing = names.stream()

@@ -7,13 +7,13 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.releases.Release;
+import io.kha.internal.step.Cells;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.InternalOp;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
-import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -80,7 +80,7 @@ public final class MasterRoles extends FixedReadsStep implements MaintenanceStep
             ops.add(ApiLists.merge(
                     "give " + master + " the label " + (tainting ? "and the taint " : "") + "of a master",
                     ApiLists.node(master).path(),
-                    fleet.cells().content(patch, content -> content),
+                    PlannedFleet.cells(fleet).content(patch, content -> content),
                     ApiLists.NODES));
         }
         return Decision.of("the Node object was recreated without its control plane role", ops);

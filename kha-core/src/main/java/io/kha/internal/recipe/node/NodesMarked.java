@@ -11,6 +11,7 @@ import io.kha.internal.recipe.state.Pending;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import io.kha.internal.step.Cells;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.FleetCache;
@@ -19,7 +20,6 @@ import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
-import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -119,7 +119,7 @@ public final class NodesMarked extends FixedReadsStep implements MaintenanceStep
                 words.isEmpty()
                         ? "record on " + host + " which labels and taints come from the definition"
                         : String.join("; ", words),
-                fleet.cells().content(patch, content -> content));
+                PlannedFleet.cells(fleet).content(patch, content -> content));
         if (restoring
                 || (marks.areFirst() && !unseen(fleet, List::of).contains(host))
                 || losses(host, marks, PlannedFleet.advisory(fleet)).isEmpty()) {

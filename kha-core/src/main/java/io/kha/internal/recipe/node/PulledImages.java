@@ -12,6 +12,7 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Flannel;
 import io.kha.internal.render.KubeRouter;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.userfiles.AllManifests;
 import io.kha.internal.userfiles.ManifestImages;
@@ -92,7 +93,7 @@ public final class PulledImages {
                         .distinct()
                         .forEach(all::add));
         if (Flannel.inPods(cluster)) {
-            var pods = Flannel.Pods.of(cluster, fleet.inventory());
+            var pods = Flannel.Pods.of(cluster, PlannedFleet.inventory(fleet));
             if (cluster.network().image().isEmpty()) {
                 others.add(pods.image());
             }

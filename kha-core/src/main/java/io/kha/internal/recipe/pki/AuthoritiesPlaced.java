@@ -201,7 +201,7 @@ public final class AuthoritiesPlaced extends NamedStep {
                 || !key.mode().equals("0600")
                 || !key.owner().equals(NeededOps.ROOT)) {
             ops.add(NeededOps.written(
-                    ca.key(), "0600", fleet.cells().content(ca.cell(fleet), a -> Content.of(a.key()))));
+                    ca.key(), "0600", PlannedFleet.cells(fleet).content(ca.cell(fleet), a -> Content.of(a.key()))));
         }
         if (!readable(certificate)) {
             ops.add(NeededOps.written(ca.certificate(), "0644", ca.trusted(fleet)));

@@ -10,9 +10,9 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
+import io.kha.internal.step.Cells.Cell;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Matches;
-import io.kha.step.Cells.Cell;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -91,7 +91,8 @@ public final class EncryptionFile {
             var made = List.of(Secret.of(Base64.getEncoder().encodeToString(key)));
             return new BuiltWith(BuiltWith.of(cluster).defaults(), made).on(cluster);
         });
-        return List.of(NeededOps.written(path, "0600", fleet.cells().content(withKey, content.andThen(Content::of))));
+        return List.of(NeededOps.written(
+                path, "0600", PlannedFleet.cells(fleet).content(withKey, content.andThen(Content::of))));
     }
 
     /** The file that a master's apiserver is told to read. */

@@ -21,6 +21,7 @@ import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.HostsFile;
 import io.kha.internal.render.PodRoutes;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer.Draft;
 import io.kha.internal.step.StepId;
@@ -94,7 +95,8 @@ final class ForgottenHosts {
         var dropped = History.of(fleet).entries().stream()
                 .takeWhile(entry -> !entry.ended())
                 .flatMap(entry ->
-                        Edits.between(entry.form(), NormalForm.of(fleet.cluster(), fleet.inventory())).stream())
+                        Edits.between(entry.form(), NormalForm.of(fleet.cluster(), PlannedFleet.inventory(fleet)))
+                                .stream())
                 .filter(edit -> edit.subject().matches("(masters|etcd\\.members)\\..*"))
                 .flatMap(edit -> edit.hosts().stream())
                 .collect(Collectors.toSet());

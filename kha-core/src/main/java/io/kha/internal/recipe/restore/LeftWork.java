@@ -21,10 +21,10 @@ import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.EtcdUnit;
-import io.kha.internal.step.Agenda;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.Area;
 import io.kha.internal.step.Declaration;
+import io.kha.internal.step.Deferred;
 import io.kha.internal.step.InRestore;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
@@ -109,7 +109,7 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
             kept.stream()
                     .filter(seen -> Known.orElse(() -> startsAsItIs(seen), false))
                     .forEach(seen -> unchanged.add(seen.host()));
-            unchanged.forEach(host -> plan.requests().left().add(Agenda.unchanged(host)));
+            unchanged.forEach(host -> plan.requests().left().add(new Deferred.Edits(host.name())));
             if (!changes(edits, USES_EXTRAS) && !drops(edits, "(pools\\.[^.]+\\.)?system")) {
                 leaveExtras(edits, unchanged);
             }
@@ -151,7 +151,7 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
                     || (leaves && (addon || (custom && afterAddons)))
                     || (!restore.swaps() && (addon || needsAddons));
             for (var host : placement.where().apply(cluster)) {
-                var here = Agenda.on(step.id(), host);
+                var here = Deferred.on(step.id(), host);
                 if (nowhere || (unchanged.contains(host) && (custom ? afterLeft : taken == InRestore.ON_NEW_HOSTS))) {
                     plan.requests().left().add(here);
                 }
@@ -175,7 +175,7 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
         for (var edit : edits) {
             var item = EXTRA.matcher(edit.subject().replaceFirst("(debian|rhel)Packages", "packages"));
             if (edit.before().isEmpty() && item.matches()) {
-                hosts.forEach(host -> plan.requests().left().add(Agenda.without(item.group(1), host)));
+                hosts.forEach(host -> plan.requests().left().add(new Deferred.Item(item.group(1), host.name())));
             }
         }
     }

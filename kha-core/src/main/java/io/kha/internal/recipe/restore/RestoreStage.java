@@ -262,12 +262,12 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
         }
         if (cluster.etcdMembers().contains(seen.host()) && !cluster.etcd().isStacked()) {
             if (cluster.etcd().containers(cluster.runtime())
-                    || EtcdContainer.isToBecomeUnit(seen, cluster, fleet.inventory())) {
+                    || EtcdContainer.isToBecomeUnit(seen, cluster, PlannedFleet.inventory(fleet))) {
                 ops.addAll(
                         seen.get(EtcdContainer.READ).exists()
                                 ? NeededOps.containerRemoved(EtcdContainer.NAME)
                                 : List.of());
-            } else if (new EtcdMember(cluster, seen.host(), fleet.inventory()).runs(seen)) {
+            } else if (new EtcdMember(cluster, seen.host(), PlannedFleet.inventory(fleet)).runs(seen)) {
                 ops.add(new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.STOP));
             }
         }

@@ -15,6 +15,7 @@ import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.EtcdUser;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -86,7 +87,8 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
 
     private List<Op> etcdutl() {
         var cluster = fleet.cluster();
-        var etcdutl = Machine.files(seen, fleet.inventory()).programs().get("etcdutl");
+        var etcdutl =
+                Machine.files(seen, PlannedFleet.inventory(fleet)).programs().get("etcdutl");
         return etcdutl == null || cluster.etcd().containers(cluster.runtime())
                 ? List.of()
                 : NeededOps.file(seen, ETCDUTL, "0755", etcdutl);

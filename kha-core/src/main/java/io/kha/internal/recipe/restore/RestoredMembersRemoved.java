@@ -5,6 +5,7 @@ import io.kha.internal.recipe.etcdmember.Etcdctl;
 import io.kha.internal.recipe.etcdmember.StackedEtcd;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -43,7 +44,7 @@ record RestoredMembersRemoved(Step ordinary) implements MaintenanceStep {
         var voters = Apiservers.existing(fleet).stream()
                 .filter(master -> progress.has(fleet.seen(master), "member"))
                 .toList();
-        var etcdctl = Etcdctl.of(cluster, fleet.inventory());
+        var etcdctl = Etcdctl.of(cluster, PlannedFleet.inventory(fleet));
         var dead = Stream.concat(
                         progress.members().stream()
                                 .filter(master -> !progress.has(master, "member")

@@ -7,9 +7,10 @@ import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.components.Components.NewKeys;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.Cells;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
-import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -81,7 +82,7 @@ record PodsListed(Rotation stage) implements Step {
                                 .collect(Collectors.joining()));
         return Decision.change(
                 "this rotation stage has not been applied here yet",
-                NeededOps.written(LIST.path(), "0644", fleet.cells().content(list, Content::of)));
+                NeededOps.written(LIST.path(), "0644", PlannedFleet.cells(fleet).content(list, Content::of)));
     }
 
     static Stream<JsonNode> withCredentials(Fleet fleet, Read.Api pods) {

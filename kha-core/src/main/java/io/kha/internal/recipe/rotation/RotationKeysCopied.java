@@ -5,11 +5,12 @@ import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.state.Apiservers;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
+import io.kha.internal.step.Cells;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
-import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -104,6 +105,6 @@ public final class RotationKeysCopied extends NamedStep implements MaintenanceSt
                         ? Content.of(Objects.requireNonNull(
                                 from.get(Read.secret(path)).secret(), from.host() + " has lost " + path))
                         : Content.of(from.text(path)));
-        return fleet.cells().content(cell, content -> content);
+        return PlannedFleet.cells(fleet).content(cell, content -> content);
     }
 }

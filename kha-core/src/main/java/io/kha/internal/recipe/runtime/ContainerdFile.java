@@ -7,6 +7,7 @@ import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ContainerdRegistries;
 import io.kha.internal.render.TomlText;
 import io.kha.internal.step.FleetCache;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public final class ContainerdFile {
 
     /** The names of the images in the definition's archives. */
     public static List<String> archived(Fleet fleet) {
-        return fleet.inventory().archives().stream()
+        return PlannedFleet.inventory(fleet).archives().stream()
                 .flatMap(archive -> archive.images().stream())
                 .toList();
     }

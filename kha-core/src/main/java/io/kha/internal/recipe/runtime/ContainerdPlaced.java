@@ -18,6 +18,7 @@ import io.kha.internal.render.LoginFiles;
 import io.kha.internal.render.Templates;
 import io.kha.internal.render.TomlText;
 import io.kha.internal.step.FixedReadsStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -52,7 +53,7 @@ public final class ContainerdPlaced extends FixedReadsStep implements Reviewer {
         super(
                 StepId.RUNTIME_PROGRAMS,
                 "containerd and runc are installed",
-                scope -> Lists.concat(hostReads(), Machine.reads(scope.inventory())));
+                scope -> Lists.concat(hostReads(), Machine.reads(PlannedFleet.inventory(scope))));
     }
 
     /** The unit and the drop-in of a containerd that kha has sent, by their paths. Needs {@link #hostReads}. */
@@ -178,7 +179,10 @@ public final class ContainerdPlaced extends FixedReadsStep implements Reviewer {
         for (var project : ContainerdNeed.of(seen, fleet.cluster())) {
             for (var path : project.paths()) {
                 var file = Objects.requireNonNull(
-                        Machine.files(seen, fleet.inventory()).programs().get(RuntimeProject.file(path)), path);
+                        Machine.files(seen, PlannedFleet.inventory(fleet))
+                                .programs()
+                                .get(RuntimeProject.file(path)),
+                        path);
                 programs.addAll(NeededOps.file(seen, path, "0755", file));
                 sent = sent.with(path, project.atHand(fleet), file.sha256());
             }

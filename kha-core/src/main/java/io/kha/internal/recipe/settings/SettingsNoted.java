@@ -9,7 +9,7 @@ import io.kha.internal.recipe.state.ControlPlane;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.upgrade.DrainingStep;
 import io.kha.internal.render.SettingGroup;
-import io.kha.internal.step.Agenda;
+import io.kha.internal.step.Deferred;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
@@ -66,7 +66,7 @@ public final class SettingsNoted extends FixedReadsStep implements MaintenanceSt
     /** Whether a restore leaves a step to the next apply. */
     private static boolean isLeft(StepId step, Fleet fleet) {
         return fleet.cluster().masters().stream()
-                .anyMatch(master -> PlannedFleet.postpones(fleet, Agenda.on(step.id(), master)));
+                .anyMatch(master -> PlannedFleet.postpones(fleet, Deferred.on(step.id(), master)));
     }
 
     private boolean isBeforeDrains(Fleet fleet) {

@@ -13,9 +13,10 @@ import io.kha.internal.recipe.base.PasswordFiles;
 import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.HostFileReaders;
+import io.kha.internal.step.Cells;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.Lists;
-import io.kha.step.Cells;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
 import io.kha.transport.Content;
@@ -127,7 +128,7 @@ public final class DefinedFiles {
 
     /** A secret of the user as the content of an operation. A saved plan has no digest of it, with which it could be guessed. */
     public static Content withoutDigest(Content secret, Fleet fleet) {
-        return fleet.cells().content(WITHHELD, _ -> secret);
+        return PlannedFleet.cells(fleet).content(WITHHELD, _ -> secret);
     }
 
     /** The path of a private document has its fingerprint, which binds a saved plan to it. */

@@ -2,7 +2,7 @@ package io.kha.internal.recipe.state;
 
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.releases.Architecture;
-import io.kha.step.Inventory;
+import io.kha.internal.step.Inventory;
 import io.kha.step.Seen;
 import io.kha.transport.Read;
 import java.util.List;

@@ -17,13 +17,13 @@ import io.kha.internal.recipe.host.KernelSettings;
 import io.kha.internal.recipe.host.SysctlFiles;
 import io.kha.internal.recipe.runtime.ContainerdProfile;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.step.Cells;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
-import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Scope;
@@ -131,7 +131,7 @@ public final class SystemSysctl extends NamedStep implements Reviewer {
         var ops = new ArrayList<>(givenBack(seen, fleet.cluster(), found.keySet()));
         if (!found.equals(noted) && !found.isEmpty()) {
             ops.add(NeededOps.written(
-                    FOUND.path(), "0600", fleet.cells().content(AT_APPLY, _ -> Content.of(text(found)))));
+                    FOUND.path(), "0600", PlannedFleet.cells(fleet).content(AT_APPLY, _ -> Content.of(text(found)))));
         }
         ops.addAll(changes);
         // Last, so that no boot meets what the kernel refuses.

@@ -131,7 +131,7 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
             var endpoint = cluster.endpoint().hostPort();
             var kubelet = cluster.binaries().isEmpty()
                     ? "kubelet"
-                    : ProgramsPlaced.path(UnitProgram.KUBELET, seen, cluster, fleet.inventory());
+                    : ProgramsPlaced.path(UnitProgram.KUBELET, seen, cluster, PlannedFleet.inventory(fleet));
             ops.add(HostScript.of(
                             "await-node",
                             host.name(),

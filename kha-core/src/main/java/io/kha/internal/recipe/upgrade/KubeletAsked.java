@@ -17,6 +17,7 @@ import io.kha.internal.releases.Artifacts;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.MaintenanceStep;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
@@ -111,8 +112,9 @@ public final class KubeletAsked extends FixedReadsStep implements MaintenanceSte
             script = script.with(
                     List.of(Distribution.of(seen).isRedHat() ? "dnf" : "apt", AptPackages.version(apt, version)));
         } else {
-            var kubelet = Objects.requireNonNull(
-                    Machine.files(seen, fleet.inventory()).programs().get("kubelet"));
+            var kubelet = Objects.requireNonNull(Machine.files(seen, PlannedFleet.inventory(fleet))
+                    .programs()
+                    .get("kubelet"));
             ops.addAll(NeededOps.file(seen, Names.NEXT_KUBELET, "0755", kubelet));
             script = script.with(List.of("sent", ""));
         }

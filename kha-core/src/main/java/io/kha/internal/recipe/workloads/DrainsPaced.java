@@ -10,6 +10,7 @@ import io.kha.internal.nodes.NodeRoles;
 import io.kha.internal.objects.Unmet;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.step.Area;
+import io.kha.internal.step.Cells;
 import io.kha.internal.step.Declaration;
 import io.kha.internal.step.FixedReadsStep;
 import io.kha.internal.step.InternalOp;
@@ -17,7 +18,6 @@ import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
-import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -104,7 +104,7 @@ public final class DrainsPaced extends FixedReadsStep implements MaintenanceStep
         var counted = new Cells.Cell<>(id(), "the workloads' numbers of ready pods", _ -> count(fleet, nodes, removed));
         for (var host : hosts) {
             var old = notes.getOrDefault(host.name(), "");
-            var patch = fleet.cells()
+            var patch = PlannedFleet.cells(fleet)
                     .content(
                             counted,
                             now -> patch(ReadyWorkloads.note(

@@ -4,19 +4,20 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Loss;
+import io.kha.internal.step.Cells;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.InternalOp;
+import io.kha.internal.step.Inventory;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.NeedsControlPlane;
+import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reviewer;
 import io.kha.internal.step.Symptom;
 import io.kha.internal.step.SymptomCheck;
-import io.kha.step.Cells;
 import io.kha.step.Check;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
-import io.kha.step.Inventory;
 import io.kha.step.Placement;
 import io.kha.step.Scope;
 import io.kha.step.Seen;
@@ -250,7 +251,7 @@ public final class OlderApi {
         }
     }
 
-    private record FleetOfRelease(Fleet fleet) implements Fleet {
+    private record FleetOfRelease(Fleet fleet) implements PlannedFleet {
         @Override
         public Cluster cluster() {
             return fleet.cluster();
@@ -268,12 +269,12 @@ public final class OlderApi {
 
         @Override
         public Inventory inventory() {
-            return fleet.inventory();
+            return PlannedFleet.inventory(fleet);
         }
 
         @Override
         public Cells cells() {
-            return fleet.cells();
+            return PlannedFleet.cells(fleet);
         }
 
         @Override

@@ -4,13 +4,13 @@ import io.kha.Cluster;
 import io.kha.Secret;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.FieldMarks;
+import io.kha.internal.step.Cells;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.StepId;
 import io.kha.internal.util.Base64Text;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
-import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -102,7 +102,7 @@ final class FieldsNoted extends ApiStep implements MaintenanceStep {
                 .ifPresent(digest -> all.put(versionKey(each, digest), marks(stored, each, digest))));
         kept.stream().map(each -> FoundObjects.key(each.path())).forEach(key -> all.putIfAbsent(key, stored.text(key)));
         var cell = new Cells.Cell<>(id(), CONTENT, _ -> Secret.of(FoundObjects.secret(NAME, all)));
-        return noting(fleet.cells().content(cell, Content::of));
+        return noting(PlannedFleet.cells(fleet).content(cell, Content::of));
     }
 
     private static String marksOf(Desired object) {

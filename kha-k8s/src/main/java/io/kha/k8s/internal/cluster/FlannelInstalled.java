@@ -56,7 +56,7 @@ final class FlannelInstalled extends Manifest implements NamedStep.Restoring {
 
     private static List<Desired> beside(Flannel.Pods running, Fleet fleet) {
         var cluster = fleet.cluster();
-        return Desired.of(Flannel.manifest(cluster, Flannel.Pods.of(cluster, fleet.inventory(), running)));
+        return Desired.of(Flannel.manifest(cluster, Flannel.Pods.of(cluster, PlannedFleet.inventory(fleet), running)));
     }
 
     private static Doc first(Doc containers) {

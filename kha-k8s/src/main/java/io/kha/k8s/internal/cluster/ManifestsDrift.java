@@ -7,6 +7,7 @@ import io.kha.Secret;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.ObjectChanges;
 import io.kha.internal.objects.UnexpectedAnswer;
+import io.kha.internal.step.Cells;
 import io.kha.internal.step.Destructive;
 import io.kha.internal.step.MaintenanceStep;
 import io.kha.internal.step.ParseCache;
@@ -15,7 +16,6 @@ import io.kha.internal.step.StepId;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
-import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -92,7 +92,9 @@ final class ManifestsDrift extends ApiStep implements MaintenanceStep, Destructi
             var body = Secret.of(it.applyingBack(now(fleet)));
             var cell = new Cells.Cell<>(id() + each.path(), "with the values that controllers have set", _ -> body);
             ops.add(ObjectOps.apply(
-                    "apply " + each.name(), each.path(), fleet.cells().content(cell, Content::of)));
+                    "apply " + each.name(),
+                    each.path(),
+                    PlannedFleet.cells(fleet).content(cell, Content::of)));
         });
         return Decision.of(words(byHand), ops);
     }

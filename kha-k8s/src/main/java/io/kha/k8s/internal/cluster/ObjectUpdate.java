@@ -9,13 +9,13 @@ import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.DryRun;
 import io.kha.internal.objects.ManagedFields;
 import io.kha.internal.objects.ObjectChanges;
+import io.kha.internal.step.Cells;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.util.Lists;
 import io.kha.k8s.internal.client.ApiRelease;
 import io.kha.k8s.internal.objects.ChangedFields;
 import io.kha.k8s.internal.objects.Desired;
 import io.kha.k8s.internal.objects.ObjectOps;
-import io.kha.step.Cells;
 import io.kha.step.Decision;
 import io.kha.step.Fleet;
 import io.kha.step.Seen;
@@ -132,7 +132,7 @@ record ObjectUpdate(Desired desired, Doc there, boolean addon, Seen api, Fleet f
                 .ifPresent(cell -> ops.add(ObjectOps.jsonPatch(
                         "take over the fields of " + desired.name() + " that are removed",
                         desired.path(),
-                        fleet.cells().content(cell, Content::of))));
+                        PlannedFleet.cells(fleet).content(cell, Content::of))));
         FoundObjects.givingBack(desired.name(), desired.path(), there, copy, dropped, fleet)
                 .ifPresent(ops::add);
         if (desired.isSecret()

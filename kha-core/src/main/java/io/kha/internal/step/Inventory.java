@@ -1,4 +1,4 @@
-package io.kha.step;
+package io.kha.internal.step;
 
 import io.kha.transport.Content;
 import java.util.HashMap;

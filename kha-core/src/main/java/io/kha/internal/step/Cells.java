@@ -1,5 +1,6 @@
-package io.kha.step;
+package io.kha.internal.step;
 
+import io.kha.step.Step;
 import io.kha.transport.Content;
 import java.util.function.Function;
 
