@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The definition of a cluster: its hosts, versions, addresses and networks. Always valid: building one throws an
@@ -37,11 +38,11 @@ public final class Cluster implements JsonDocument {
     /** The calls of a program that have replaced a list of the builder; see {@link LostSettings}. */
     final List<String> replacing;
 
-    final BuiltWith builtWith;
+    private final @Nullable BuiltWith builtWith; // null for a definition alone
     final Function<BuiltWith, Cluster> asBuilt = built -> new Cluster(this, built, Cluster.this.replacing);
 
     Cluster(Draft draft, List<Diagnostic> warnings, Map<String, String> dnsNames, Wording wording, Sources sources) {
-        this.builtWith = BuiltWith.NEW;
+        this.builtWith = null;
         this.replacing = List.of();
         this.sources = sources.adding(draft.system().origins());
         this.wording = wording;
@@ -51,7 +52,7 @@ public final class Cluster implements JsonDocument {
         this.warnings = Diagnostics.all(ErrorCode.INVALID_DEFINITION, warnings);
     }
 
-    private Cluster(Cluster definition, BuiltWith builtWith, List<String> replacing) {
+    private Cluster(Cluster definition, @Nullable BuiltWith builtWith, List<String> replacing) {
         this.replacing = replacing;
         this.builtWith = builtWith;
         this.sources = definition.sources;
@@ -87,7 +88,10 @@ public final class Cluster implements JsonDocument {
     @CheckReturnValue
     public Cluster with(Consumer<? super Builder> say) {
         var built = Given.changed(new Builder(draft), say).build(wording);
-        return Resolution.changed(this, built).replacing(Lists.concat(replacing, built.replacing));
+        // The copy still knows the names of its secrets, whether its definition was trusted, and what it was built
+        // with.
+        var copy = new Cluster(built.draft, built.warnings, Map.of(), wording, sources.afterChange());
+        return new Cluster(copy, builtWith, List.of()).replacing(Lists.concat(replacing, built.replacing));
     }
 
     private Cluster replacing(Collection<String> calls) {

@@ -151,12 +151,6 @@ final class Resolution {
         return new Cluster(draft, problems, dnsNames, wording, Sources.NONE.afterChange());
     }
 
-    /** A changed copy still knows the names of its secrets, whether its definition was trusted, and what it was built with. */
-    static Cluster changed(Cluster before, Cluster after) {
-        return before.builtWith.on(
-                new Cluster(after.draft, after.warnings(), Map.of(), after.wording(), before.sources.afterChange()));
-    }
-
     private static String title(Draft draft, boolean resolved) {
         return "cluster \"" + Shown.plain(draft.name()) + (resolved ? "\" with the addresses of its DNS names" : "\"");
     }

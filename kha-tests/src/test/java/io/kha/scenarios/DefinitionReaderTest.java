@@ -15,7 +15,7 @@ import io.kha.KhaException;
 import io.kha.Manifests;
 import io.kha.Plan;
 import io.kha.Secret;
-import io.kha.internal.definition.Sources;
+import io.kha.internal.definition.ClusterSources;
 import io.kha.internal.userfiles.ReadErrors;
 import io.kha.internal.util.Diagnostics;
 import io.kha.testing.SimulatedFleet;
@@ -198,7 +198,7 @@ class DefinitionReaderTest {
             all.add(saved.cluster());
             assertEquals(
                     List.of(true, true, true),
-                    all.stream().map(it -> Sources.in(it).confined()).toList());
+                    all.stream().map(it -> ClusterSources.of(it).confined()).toList());
         }
     }
 

@@ -9,6 +9,7 @@ import io.kha.InvalidClusterException;
 import io.kha.KhaException;
 import io.kha.Secret;
 import io.kha.Wording;
+import io.kha.internal.model.ClusterParts;
 import io.kha.internal.model.Draft;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.LineEndings;
@@ -46,7 +47,7 @@ public final class DefinitionEditor {
             Function<DefinitionText, Cluster> checked) {
         /** An editor of a file. */
         public DefinitionEditor of(Path file) {
-            var bytes = Layers.bytes(Objects.requireNonNull(file, "file"));
+            var bytes = LayerFile.bytes(Objects.requireNonNull(file, "file"));
             boolean marked = bytes.length > 1 && bytes[0] == (byte) 0xef && bytes[1] == (byte) 0xbb;
             return new DefinitionEditor(this, new Layer(file), (marked ? BOM : "") + GivenText.verbatim(bytes));
         }
@@ -101,12 +102,12 @@ public final class DefinitionEditor {
 
     /** The text that defines this cluster. */
     public String toward(Cluster wanted) {
-        return toward(wanted, Sources.in(Objects.requireNonNull(wanted, "wanted")), false);
+        return toward(wanted, ClusterSources.of(Objects.requireNonNull(wanted, "wanted")), false);
     }
 
     /** The same for a file's editor. It refuses a cluster that was read from that file before somebody changed it. */
     public String towardCurrent(Cluster wanted) {
-        var sources = Sources.in(Objects.requireNonNull(wanted, "wanted"));
+        var sources = ClusterSources.of(Objects.requireNonNull(wanted, "wanted"));
         boolean read = sources.seen().knows(layer.file());
         var text = toward(wanted, sources, read);
         if (read) {
@@ -117,7 +118,7 @@ public final class DefinitionEditor {
 
     String toward(Cluster wanted, Sources sources, boolean onlyIfSeen) {
         readable(original);
-        var draft = Draft.of(wanted)
+        var draft = ClusterParts.draft(wanted)
                 .withHosts(host -> wanted.dnsName(host)
                         .map(name -> new Host(host.name(), name, host.port()))
                         .orElse(host));

@@ -6,7 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Secret;
-import io.kha.internal.model.Draft;
+import io.kha.internal.model.ClusterParts;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.NewFile;
 import java.io.IOException;
@@ -41,18 +41,18 @@ public final class DefinitionWriter implements SecretReferences {
 
     /** Edits the file with its editor, or creates it if there is none. Returns its new text. */
     public static String write(Path file, Cluster cluster, Optional<DefinitionEditor> editor) throws IOException {
-        var writer = new DefinitionWriter(file.toAbsolutePath(), Sources.in(cluster), editor.isEmpty());
+        var writer = new DefinitionWriter(file.toAbsolutePath(), ClusterSources.of(cluster), editor.isEmpty());
         var created = new ArrayList<Path>();
         try {
             String text;
             if (editor.isEmpty()) {
-                text = DefinitionText.yaml(Draft.of(cluster), writer)
+                text = DefinitionText.yaml(ClusterParts.draft(cluster), writer)
                         .replaceFirst("(?m)^network:\n  none: .*", "$0 # kha leaves the CNI plugin to you");
                 writer.writeSecrets(created);
                 create(file, text);
                 created.clear();
             } else {
-                DefinitionText.document(Draft.of(cluster), writer); // collects the secrets
+                DefinitionText.document(ClusterParts.draft(cluster), writer); // collects the secrets
                 writer.writeSecrets(created); // the editor reads its result
                 text = editor.get().toward(cluster, writer.known.with(writer.origins), true);
                 replace(file, editor.get(), text);

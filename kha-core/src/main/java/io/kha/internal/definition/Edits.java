@@ -302,7 +302,8 @@ public final class Edits {
     }
 
     private void add(Place place, String before, String after, String text) {
-        var edit = edit(place.path(), before, after, place.hosts(), text.replace(NormalForm.WITHHELD, "(hidden)"));
+        var edit =
+                edit(place.path(), before, after, place.hosts(), text.replace(SecretReferences.WITHHELD, "(hidden)"));
         found.add(place.addons().isEmpty() ? edit : edit.withAction(edit.action(), place.addons()));
     }
 

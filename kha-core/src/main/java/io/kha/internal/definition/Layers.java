@@ -2,9 +2,7 @@ package io.kha.internal.definition;
 
 import io.kha.ErrorCode;
 import io.kha.KhaException;
-import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.GivenText;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +14,6 @@ import java.util.Set;
 /** Gathers the documents of a definition: each once, and after those that it extends. */
 final class Layers {
     static final String EXTENDS = "extends";
-    private static final int LARGEST = 16 << 20;
     private static final int MOST = 32;
 
     private final ReadContext context;
@@ -31,11 +28,11 @@ final class Layers {
 
     /** Throws a {@link KhaException} if the file cannot be read. */
     void add(Path file) {
-        var real = real(file);
+        var real = LayerFile.real(file);
         if (ended.contains(real) || context.totals.exceeded) {
             return;
         }
-        var bytes = bytes(file);
+        var bytes = LayerFile.bytes(file);
         if (!begun.add(real)) {
             throw ErrorCode.INVALID_DEFINITION.exception(
                     file + " would extend itself", "remove the cycle from the files' extends keys");
@@ -46,20 +43,6 @@ final class Layers {
         }
         add(new Layer(file), GivenText.of(bytes));
         ended.add(real);
-    }
-
-    /** Throws a {@link KhaException} unless the file is a text that can be read. */
-    static byte[] bytes(Path file) {
-        var given = GivenFile.read(file, LARGEST);
-        if (!given.trouble().isEmpty()) {
-            throw ErrorCode.LOCAL_IO.exception("the definition cannot be read: " + given.trouble());
-        }
-        var garbled = GivenText.trouble(given.bytes());
-        if (garbled.isPresent()) {
-            throw ErrorCode.INVALID_DEFINITION.exception(
-                    file + " cannot be read: " + garbled.get() + ": " + GivenText.REMEDY);
-        }
-        return given.bytes();
     }
 
     void add(Layer layer, String text) {
@@ -106,14 +89,6 @@ final class Layers {
         } catch (KhaException e) {
             whole = false;
             context.error(named.position(), key, String.valueOf(e.getMessage()), "correct the path or that file");
-        }
-    }
-
-    static Path real(Path file) {
-        try {
-            return file.toRealPath();
-        } catch (IOException _) {
-            return file; // a pipe, or reading it will tell
         }
     }
 

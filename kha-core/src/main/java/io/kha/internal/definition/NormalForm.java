@@ -8,6 +8,7 @@ import io.kha.Host;
 import io.kha.Kubeadm;
 import io.kha.internal.model.ChartValues;
 import io.kha.internal.model.Charts;
+import io.kha.internal.model.ClusterParts;
 import io.kha.internal.model.Draft;
 import io.kha.internal.step.AllAddons;
 import io.kha.internal.step.Inventory;
@@ -35,7 +36,7 @@ import tools.jackson.databind.JsonNode;
 /**
  * A definition as a cluster's history has it. Equal definitions have equal forms, whatever their layout, logins and download proxy, and wherever their folder is.
  *
- * @param yaml the settings that differ from their defaults. Paths and references are as the document had them, and {@link #WITHHELD}
+ * @param yaml the settings that differ from their defaults. Paths and references are as the document had them, and {@link SecretReferences#WITHHELD}
  *     stands for each plain value that looks secret, and for values of charts that may be in a Secret
  * @param contents digests of what the definition takes from files that are not secret: {@code addons.NAME} for a chart or manifests,
  *     {@code addons.NAME.values}, {@code system.files.PATH}, {@code kubeadm.files.PROGRAM.NAME}, {@code network.manifest}, {@code
@@ -44,8 +45,6 @@ import tools.jackson.databind.JsonNode;
  * @param needs what the text names or lacks, in words, by its setting
  */
 public record NormalForm(String yaml, Map<String, String> contents, Map<String, String> needs) {
-    /** No definition with this text can be read, so it never becomes a password. */
-    public static final String WITHHELD = "<not-recorded>";
 
     /** After {@code addons.NAME.values}, the key of the digest of the hidden inline values alone. */
     static final String HIDDEN = " (hidden)";
@@ -58,7 +57,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
 
     /** The same with all inline values that do not look secret. Store only what {@link #keeping} leaves of it. */
     public static NormalForm withValues(Cluster cluster, Inventory inventory) {
-        var sources = Sources.in(cluster);
+        var sources = ClusterSources.of(cluster);
         var writer = new Writer(sources, contents(cluster, inventory, sources, false), new TreeMap<>(), true);
         return new NormalForm(writer.yaml(named(cluster)), writer.contents, writer.needs).withoutProxy();
     }
@@ -140,7 +139,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
 
     /** Without logins, and with the DNS names that the addresses came from. */
     private static Draft named(Cluster cluster) {
-        return Draft.of(cluster)
+        return ClusterParts.draft(cluster)
                 .withoutLogins()
                 .withHosts(host -> cluster.dnsName(host)
                         .map(name -> new Host(host.name(), name, host.port()))
@@ -161,7 +160,7 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
                     .ifPresent(archive -> all.put("addons." + chart.name(), digest(archive.file())));
             if (!chart.values().isEmpty() || !chart.valuesSources().isEmpty()) {
                 Object values = masked
-                        ? ChartValues.masked(JSON.valueToTree(chart.values()), WITHHELD, _ -> false)
+                        ? ChartValues.masked(JSON.valueToTree(chart.values()), SecretReferences.WITHHELD, _ -> false)
                         : chart.values();
                 all.put("addons." + chart.name() + ".values", ofText.apply(ChartValues.json(values)));
             }
@@ -292,12 +291,12 @@ public record NormalForm(String yaml, Map<String, String> contents, Map<String, 
                 return reference.get();
             }
             boolean whole = SecretRule.looksSecret(key, "x") && SecretRule.looksSecret(key, text);
-            var masked = whole ? WITHHELD : SecretRule.masked(text);
-            if (masked.equals(text) && !text.contains(WITHHELD)) {
+            var masked = whole ? SecretReferences.WITHHELD : SecretRule.masked(text);
+            if (masked.equals(text) && !text.contains(SecretReferences.WITHHELD)) {
                 return where.startsWith("pki.") && value instanceof String ? LineEndings.toLf(text) : value;
             }
-            needs.put(where, "a value that looks secret, in place of " + WITHHELD);
-            return masked.replace(SecretRule.MASK, WITHHELD);
+            needs.put(where, "a value that looks secret, in place of " + SecretReferences.WITHHELD);
+            return masked.replace(SecretRule.MASK, SecretReferences.WITHHELD);
         }
     }
 }

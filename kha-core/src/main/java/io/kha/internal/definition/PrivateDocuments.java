@@ -1,7 +1,7 @@
 package io.kha.internal.definition;
 
 import io.kha.Cluster;
-import io.kha.internal.model.Draft;
+import io.kha.internal.model.ClusterParts;
 import io.kha.internal.render.AuditLog;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.util.Lists;
@@ -96,7 +96,7 @@ public final class PrivateDocuments {
 
     /** Whether kha writes a private document to this path of a host. */
     public static boolean isAt(String path, Cluster cluster) {
-        var sources = Sources.in(cluster);
+        var sources = ClusterSources.of(cluster);
         return sources.origins().stream()
                 .map(Sources.Origin::where)
                 .anyMatch(setting -> has(sources, setting) && isFileOf(setting, path));
@@ -111,8 +111,8 @@ public final class PrivateDocuments {
 
     /** Returns a cluster as YAML for other people, with the name of its setting in place of each secret and private document. */
     public static String yamlWithoutThem(Cluster cluster) {
-        var sources = Sources.in(cluster);
-        return DefinitionText.yaml(Draft.of(cluster), new SecretReferences() {
+        var sources = ClusterSources.of(cluster);
+        return DefinitionText.yaml(ClusterParts.draft(cluster), new SecretReferences() {
             @Override
             public Map<String, String> of(String where, Object secret) {
                 return Map.of("file", where);

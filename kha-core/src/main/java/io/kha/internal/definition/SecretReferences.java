@@ -8,6 +8,9 @@ import java.util.Optional;
 /** Returns what to write into a document instead of a secret. */
 @FunctionalInterface
 public interface SecretReferences {
+    /** No definition with this text can be read, so it never becomes a password. */
+    String WITHHELD = "<not-recorded>";
+
     /** Returns the reference to the secret of a setting, such as {@code {file: ca.key}}. */
     Map<String, String> of(String where, Object secret);
 
@@ -26,13 +29,13 @@ public interface SecretReferences {
         return SshLogin.defaults();
     }
 
-    /** Whether a text with secrets is written as {@link NormalForm#WITHHELD}. Otherwise it is refused. */
+    /** Whether a text with secrets is written as {@link #WITHHELD}. Otherwise it is refused. */
     default boolean withholds() {
         return false;
     }
 
     /** Returns what stands for an inline manifest with a Secret's data. Without it, the manifest is refused. */
     default Optional<String> standIn(String where, String manifest) {
-        return withholds() ? Optional.of(NormalForm.WITHHELD) : Optional.empty();
+        return withholds() ? Optional.of(WITHHELD) : Optional.empty();
     }
 }

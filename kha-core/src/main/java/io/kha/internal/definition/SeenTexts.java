@@ -24,7 +24,7 @@ public final class SeenTexts {
         }
 
         boolean isOf(Path other) {
-            return Layers.real(file).equals(Layers.real(other.toAbsolutePath()));
+            return LayerFile.real(file).equals(LayerFile.real(other.toAbsolutePath()));
         }
     }
 
@@ -77,7 +77,7 @@ public final class SeenTexts {
     /** Refuses if one of the files no longer has its text. */
     void requireUnchanged(Path file) {
         for (var text : all()) {
-            if (!text.equals(Text.of(text.file(), GivenText.of(Layers.bytes(text.file()))))) {
+            if (!text.equals(Text.of(text.file(), GivenText.of(LayerFile.bytes(text.file()))))) {
                 throw changed(text, file);
             }
         }

@@ -1,11 +1,8 @@
 package io.kha.internal.definition;
 
-import io.kha.Cluster;
 import io.kha.Secret;
-import io.kha.internal.model.Draft;
 import io.kha.internal.pki.PemText;
 import io.kha.internal.util.Lists;
-import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Map;
 
@@ -24,18 +21,12 @@ public record Sources(
     /** Of no document. A cluster that a program can write takes {@link #afterChange()} of it, to have its own {@link #seen()}. */
     public static final Sources NONE = new Sources(Map.of(), Map.of(), List.of(), false, new SeenTexts(null));
 
-    private static final VarHandle OF_CLUSTER = Draft.field("sources", Sources.class);
-
     /** The reference by which a setting got its content. */
     public record Origin(String where, Object content, Map<String, String> reference) {
         boolean gave(Object secret) {
             return content.equals(secret)
                     || (content instanceof Secret key && PemText.of(key).equals(secret));
         }
-    }
-
-    public static Sources in(Cluster cluster) {
-        return (Sources) OF_CLUSTER.get(cluster);
     }
 
     /** The sources of a cluster that an import has made from this one. */

@@ -85,7 +85,7 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
         if (masked.equals(tree)) {
             return values;
         }
-        var text = ChartValues.json(masked).replace(SecretRule.MASK, NormalForm.WITHHELD) + "\n";
+        var text = ChartValues.json(masked).replace(SecretRule.MASK, SecretReferences.WITHHELD) + "\n";
         return new Values(
                 mapping(YamlTrees.read(text).getFirst()),
                 values.files(),
@@ -121,13 +121,13 @@ final class ValuesCodec implements Codec<ValuesCodec.Values> {
             } else if (value.isObject() || asText(value).contains("\n")) {
                 var tree =
                         YamlTrees.ifReadable(asText(value)).stream().findFirst().orElse(value);
-                var masked = ChartValues.masked(tree, NormalForm.WITHHELD, plain);
+                var masked = ChartValues.masked(tree, SecretReferences.WITHHELD, plain);
                 if (!masked.equals(tree)) {
                     field.setValue(tree.equals(value) ? masked : StringNode.valueOf(ChartValues.json(masked) + "\n"));
                     needs.keySet().removeIf(key -> key.startsWith(place + "."));
                     needs.put(
                             place,
-                            "a value for each " + NormalForm.WITHHELD
+                            "a value for each " + SecretReferences.WITHHELD
                                     + ", which may be in a Secret; `helm get values NAME -n NAMESPACE` shows today's, which may differ");
                 }
             }

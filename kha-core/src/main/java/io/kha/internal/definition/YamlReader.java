@@ -198,10 +198,10 @@ final class YamlReader {
         var text = new Value.Scalar(where, position, content, scalar.getScalarStyle() == ScalarStyle.PLAIN);
         if (SecretRule.hasPrivateKey(text.text())) {
             ContentCodec.refuse(text, context);
-        } else if (text.text().contains(NormalForm.WITHHELD)) {
+        } else if (text.text().contains(SecretReferences.WITHHELD)) {
             context.error(
                     text,
-                    "the cluster's history has " + NormalForm.WITHHELD
+                    "the cluster's history has " + SecretReferences.WITHHELD
                             + " here, because the value looks secret or may be in a chart's Secret",
                     "replace the placeholder with the value that the cluster uses");
         } else if (text.plain() && CURLY_QUOTES.matcher(text.text()).matches()) {

@@ -3,6 +3,8 @@ package io.kha.internal.engine;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.BuiltWith;
+import io.kha.internal.model.ClusterParts;
+import io.kha.internal.model.SafeDefault;
 import io.kha.internal.render.ContentNames;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.PkiFiles;
@@ -94,12 +96,10 @@ final class MastersRecord {
         if (built == null || cluster != definition) {
             var all = Stream.concat(backup.stream(), inUse.values().stream())
                     .reduce(BuiltWith::and)
-                    .orElse(BuiltWith.NEW);
+                    .orElse(SafeDefault.ALL);
             var keys = backup.map(BuiltWith::keys).filter(it -> !it.isEmpty()).orElse(all.keys());
             definition = cluster;
-            built = new BuiltWith(all.defaults(), keys, all.names())
-                    .withNames(names)
-                    .on(cluster);
+            built = ClusterParts.asBuilt(cluster, new BuiltWith(all.defaults(), keys, all.names()).withNames(names));
         }
         return built;
     }

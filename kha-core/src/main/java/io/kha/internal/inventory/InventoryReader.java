@@ -6,7 +6,7 @@ import io.kha.ErrorCode;
 import io.kha.KhaException;
 import io.kha.Programs;
 import io.kha.internal.model.Charts;
-import io.kha.internal.model.Draft;
+import io.kha.internal.model.ClusterParts;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.Inventory.Binaries;
@@ -54,7 +54,7 @@ public final class InventoryReader implements AutoCloseable {
     /** Reads the programs and images of a cluster. */
     public Inventory read(Cluster cluster) {
         cache.requireOpen();
-        if (Draft.of(cluster).forRenewal()) {
+        if (ClusterParts.draft(cluster).forRenewal()) {
             throw ErrorCode.INVALID_CALL.exception(
                     "the definition was read for a certificate renewal, and may lack files that this call needs",
                     "read it with DefinitionFiles.read()");

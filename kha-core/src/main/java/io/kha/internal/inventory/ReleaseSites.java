@@ -11,7 +11,7 @@ import io.kha.internal.download.Fetched;
 import io.kha.internal.download.Network;
 import io.kha.internal.download.Wanted;
 import io.kha.internal.download.Watcher;
-import io.kha.internal.model.Draft;
+import io.kha.internal.model.ClusterParts;
 import io.kha.internal.releases.ReleaseFile;
 import io.kha.internal.remedy.Remedies;
 import java.net.URI;
@@ -30,7 +30,7 @@ public final class ReleaseSites implements ReleaseSource {
 
     /** The proxy and the CAs of this machine. */
     public static Network network(Cluster cluster) {
-        var network = Network.direct().in(Draft.of(cluster).downloadEnvironment());
+        var network = Network.direct().in(ClusterParts.draft(cluster).downloadEnvironment());
         return cluster.downloads()
                 .flatMap(Downloads::proxy)
                 .map(network::through)

@@ -1,19 +1,16 @@
 package io.kha.internal.model;
 
-import io.kha.Cluster;
 import io.kha.Secret;
 import io.kha.internal.util.Lists;
-import java.lang.invoke.VarHandle;
 import java.util.Collection;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * What a cluster has beyond its definition: the {@link SafeDefault}s of its first build, the key that kha has made for its Secrets,
  * and the names that its files have.
  *
- * <p>A definition alone counts as a {@link #NEW} cluster's, so placements and reads cover all that can be on. The cluster of a
+ * <p>A definition alone counts as a new cluster's, so placements and reads cover all that can be on. The cluster of a
  * {@code Fleet} has what the masters show, and decisions follow that.
  *
  * @param defaults their stored names, sorted. Those of a later kha are kept too
@@ -24,12 +21,6 @@ public record BuiltWith(List<String> defaults, List<Secret> keys, List<String> n
     /** The record on masters. Clusters that were adopted, or built before there was one, have none. */
     public static final String PATH = "/var/lib/kha/settings/defaults";
 
-    public static final BuiltWith NEW = new BuiltWith(
-            Stream.of(SafeDefault.values()).map(SafeDefault::stored).toList(), List.of());
-
-    private static final VarHandle OF_CLUSTER = Draft.field("builtWith", BuiltWith.class);
-    private static final VarHandle COPY = Draft.field("asBuilt", Function.class);
-
     public BuiltWith {
         defaults = defaults.stream().distinct().sorted().toList();
         keys = keys.stream().distinct().toList();
@@ -38,10 +29,6 @@ public record BuiltWith(List<String> defaults, List<Secret> keys, List<String> n
 
     public BuiltWith(List<String> defaults, List<Secret> keys) {
         this(defaults, keys, List.of());
-    }
-
-    public static BuiltWith of(Cluster cluster) {
-        return (BuiltWith) OF_CLUSTER.get(cluster);
     }
 
     /** The reverse of {@link #text}. */
@@ -57,14 +44,9 @@ public record BuiltWith(List<String> defaults, List<Secret> keys, List<String> n
         return String.join(" ", defaults);
     }
 
-    /** A cluster that has the key goes on encrypting, even if its record is lost. */
-    boolean has(SafeDefault safe) {
-        return defaults.contains(safe.stored()) || (safe == SafeDefault.ENCRYPTION && !keys.isEmpty());
-    }
-
-    public BuiltWith without(SafeDefault safe) {
+    public BuiltWith without(String stored) {
         return new BuiltWith(
-                defaults.stream().filter(name -> !name.equals(safe.stored())).toList(), keys, names);
+                defaults.stream().filter(name -> !name.equals(stored)).toList(), keys, names);
     }
 
     public BuiltWith withNames(Collection<String> more) {
@@ -74,11 +56,5 @@ public record BuiltWith(List<String> defaults, List<Secret> keys, List<String> n
     public BuiltWith and(BuiltWith other) {
         return new BuiltWith(Lists.concat(defaults, other.defaults), Lists.concat(keys, other.keys), names)
                 .withNames(other.names);
-    }
-
-    /** A copy of a cluster that has this. */
-    @SuppressWarnings("unchecked") // the field has this type
-    public Cluster on(Cluster cluster) {
-        return equals(of(cluster)) ? cluster : ((Function<BuiltWith, Cluster>) COPY.get(cluster)).apply(this);
     }
 }

@@ -3,7 +3,6 @@ package io.kha.internal.model;
 import io.kha.Addons;
 import io.kha.Binaries;
 import io.kha.CloudProvider;
-import io.kha.Cluster;
 import io.kha.Cni;
 import io.kha.ContainerRuntime;
 import io.kha.Dns;
@@ -26,8 +25,6 @@ import io.kha.Version;
 import io.kha.internal.util.Ip;
 import io.kha.internal.util.Lists;
 import io.kha.transport.Engine;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -71,23 +68,6 @@ public record Draft(
         SshLogin ssh,
         @Nullable DownloadEnvironment downloadEnvironment,
         boolean forRenewal) {
-
-    private static final VarHandle OF_CLUSTER = field("draft", Draft.class);
-
-    /** A field of a cluster. These are not public, so that no internal type is in the API. */
-    public static VarHandle field(String name, Class<?> type) {
-        try {
-            return MethodHandles.privateLookupIn(Cluster.class, MethodHandles.lookup())
-                    .findVarHandle(Cluster.class, name, type);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
-    /** What a cluster was built from. */
-    public static Draft of(Cluster cluster) {
-        return (Draft) OF_CLUSTER.get(cluster);
-    }
 
     /** A definition with a name and defaults only. */
     public static Draft named(String name) {

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 public record IpFamily(String podSubnet, String serviceSubnet, int nodePrefix, Optional<DualStack> second) {
     /** The family of the hosts' addresses, then the other one if the cluster has both. */
     public static List<IpFamily> of(Cluster cluster) {
-        return of(Draft.of(cluster));
+        return of(ClusterParts.draft(cluster));
     }
 
     /** The same for a definition that has a network. */

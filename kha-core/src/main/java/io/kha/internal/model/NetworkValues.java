@@ -75,7 +75,7 @@ public final class NetworkValues {
 
     /** Adds those that the user's values lack. */
     static void addTo(ObjectNode given, NetworkChart project, Cluster cluster) {
-        for (var each : of(project, given, Draft.of(cluster))) {
+        for (var each : of(project, given, ClusterParts.draft(cluster))) {
             if (ChartValues.at(given, each.path()).isMissingNode()) {
                 ChartValues.put(given, each.path(), each.value());
             }

@@ -7,6 +7,7 @@ import io.kha.Kubeadm.Component;
 import io.kha.Oidc;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -40,6 +41,10 @@ public enum SafeDefault {
 
     public static final String GROUPS_PREFIX = "oidc:";
 
+    /** What a new cluster is built with. */
+    public static final BuiltWith ALL =
+            new BuiltWith(Stream.of(values()).map(SafeDefault::stored).toList(), List.of());
+
     /** Not the flag that ends in {@code -automatic-reload}, which names no file. */
     private static final Pattern ENCRYPTION_FLAG = Pattern.compile("encryption-provider-config(?!-)");
 
@@ -59,8 +64,13 @@ public enum SafeDefault {
     }
 
     public boolean isOn(Cluster cluster) {
-        return asked(cluster)
-                .orElseGet(() -> applies(cluster) && BuiltWith.of(cluster).has(this));
+        return asked(cluster).orElseGet(() -> applies(cluster) && isIn(ClusterParts.builtWith(cluster)));
+    }
+
+    /** A cluster that has the key goes on encrypting, even if its record is lost. */
+    private boolean isIn(BuiltWith built) {
+        return built.defaults().contains(stored())
+                || (this == ENCRYPTION && !built.keys().isEmpty());
     }
 
     /** Whether a new cluster of this definition would have it, and this one does not. */
@@ -116,7 +126,7 @@ public enum SafeDefault {
     }
 
     /** The name in the masters' record and in backups. */
-    String stored() {
+    public String stored() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -22,7 +22,7 @@ import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.adoption.Obstacles;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.FailureRemedies;
-import io.kha.internal.model.BuiltWith;
+import io.kha.internal.model.ClusterParts;
 import io.kha.internal.recipe.backup.TimerFiles;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
@@ -139,7 +139,7 @@ public record AdoptionRun(Engine engine, Cluster entry, Set<String> referenced) 
         }
         var cluster = FoundDefinition.of(
                 claim.isEmpty() ? FoundDefinition.name(found) : claim, found, masters, workers, nodes, entry.wording());
-        cluster = BuiltWith.of(first.cluster()).on(cluster);
+        cluster = ClusterParts.asBuilt(cluster, ClusterParts.builtWith(first.cluster()));
         if (claim.isEmpty()) { // on kha's own nodes these are edits, and importing them would restart kubelets
             cluster = FoundNodes.added(cluster, nodes);
         }

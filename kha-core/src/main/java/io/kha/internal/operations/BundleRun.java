@@ -9,7 +9,7 @@ import io.kha.internal.bundle.Gathering;
 import io.kha.internal.bundle.Index;
 import io.kha.internal.bundle.Probing;
 import io.kha.internal.bundle.Wishes;
-import io.kha.internal.definition.Sources;
+import io.kha.internal.definition.ClusterSources;
 import io.kha.internal.download.TemporaryFolder;
 import io.kha.internal.inventory.InventoryReader;
 import io.kha.internal.progress.DownloadEvents;
@@ -27,7 +27,7 @@ public final class BundleRun {
     private BundleRun() {}
 
     private static void requireTrusted(Cluster cluster) {
-        if (Sources.in(cluster).confined()) {
+        if (ClusterSources.of(cluster).confined()) {
             throw new KhaException(
                     ErrorCode.NOT_ALLOWED,
                     "the definition was loaded as untrusted: for a bundle, this machine would run the binaries named in `programs` and `addons.helm` of the definition, and contact its"

@@ -10,6 +10,7 @@ import io.kha.Secret;
 import io.kha.internal.engine.Engine;
 import io.kha.internal.engine.HostLocks;
 import io.kha.internal.engine.Redactor;
+import io.kha.internal.model.ClusterParts;
 import io.kha.internal.recipe.backup.BackupContents;
 import io.kha.internal.recipe.backup.RehearsalHost;
 import io.kha.internal.recipe.backup.SavedEtcd;
@@ -206,7 +207,7 @@ public final class RehearsalRun {
                     path.substring(PkiFiles.FOLDER.length()),
                     Objects.requireNonNull(contents.keys().get(path)));
         }
-        var saved = contents.builtWith().on(cluster);
+        var saved = ClusterParts.asBuilt(cluster, contents.builtWith());
         var encryption = EncryptionConfig.isUsed(saved)
                 ? Optional.of(EncryptionConfig.of(saved, EncryptionConfig.PLAIN))
                 : running.encryptionFile().map(contents.keys()::get);

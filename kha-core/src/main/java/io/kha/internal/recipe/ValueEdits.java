@@ -7,7 +7,7 @@ import io.kha.CloudProvider;
 import io.kha.Cluster;
 import io.kha.Highlight;
 import io.kha.internal.definition.Edits;
-import io.kha.internal.definition.NormalForm;
+import io.kha.internal.definition.SecretReferences;
 import io.kha.internal.model.Charts;
 import io.kha.internal.model.PublicValues;
 import io.kha.internal.recipe.addons.Releases;
@@ -91,8 +91,8 @@ final class ValueEdits {
                 && edit.after().equals(UNTOLD));
         for (var change : changes.stream().filter(it -> !it.isHidden()).toList()) {
             var subject = place + "." + change.key().replace("\\", "");
-            all.removeIf(edit ->
-                    edit.subject().equals(subject) && (edit.before() + edit.after()).contains(NormalForm.WITHHELD));
+            all.removeIf(edit -> edit.subject().equals(subject)
+                    && (edit.before() + edit.after()).contains(SecretReferences.WITHHELD));
             if (all.stream().noneMatch(edit -> edit.subject().equals(subject))) {
                 var edit = edit(chart, subject, side(change.before()), side(change.after()), words + " " + change);
                 all.add(Math.min(at++, all.size()), edit);

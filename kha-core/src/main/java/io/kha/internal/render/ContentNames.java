@@ -3,7 +3,8 @@ package io.kha.internal.render;
 import io.kha.Cluster;
 import io.kha.ConfigFile;
 import io.kha.Secret;
-import io.kha.internal.model.BuiltWith;
+import io.kha.internal.model.ClusterParts;
+import io.kha.internal.model.SafeDefault;
 import io.kha.internal.util.Fingerprints;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.TextDigest;
@@ -76,7 +77,7 @@ public final class ContentNames {
 
     /** The salted name, unless the masters have only one of the earlier names. */
     static String chosen(Cluster cluster, String salted, String... earlier) {
-        var present = BuiltWith.of(cluster).names();
+        var present = ClusterParts.builtWith(cluster).names();
         return present.contains(salted)
                 ? salted
                 : Stream.of(earlier).filter(present::contains).findFirst().orElse(salted);
@@ -123,11 +124,11 @@ public final class ContentNames {
     /** The paths that the masters have in place of those which the definition alone gives, by the latter. */
     public static Map<String, String> kept(Cluster cluster) {
         var kept = new TreeMap<String, String>();
-        if (!BuiltWith.of(cluster).names().isEmpty()) {
+        if (!ClusterParts.builtWith(cluster).names().isEmpty()) {
             var paths =
                     new ArrayList<Function<Cluster, Optional<String>>>(List.of(Patches::folder, AuditLog::policyPath));
             ControlPlaneFiles.PROGRAMS.forEach(program -> paths.add(it -> ControlPlaneFiles.folder(it, program)));
-            var alone = BuiltWith.NEW.on(cluster);
+            var alone = ClusterParts.asBuilt(cluster, SafeDefault.ALL);
             paths.forEach(path -> path.apply(alone)
                     .ifPresent(name -> kept.put(name, path.apply(cluster).orElse(name))));
             kept.entrySet().removeIf(it -> it.getKey().equals(it.getValue()));

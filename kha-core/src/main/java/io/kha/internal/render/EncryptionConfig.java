@@ -2,7 +2,7 @@ package io.kha.internal.render;
 
 import io.kha.Cluster;
 import io.kha.Secret;
-import io.kha.internal.model.BuiltWith;
+import io.kha.internal.model.ClusterParts;
 import io.kha.internal.model.SafeDefault;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
@@ -51,7 +51,7 @@ public final class EncryptionConfig {
 
     /** kha's own key; empty before it is made. */
     public static Optional<Secret> ownKey(Cluster cluster) {
-        return BuiltWith.of(cluster).keys().stream().findFirst();
+        return ClusterParts.builtWith(cluster).keys().stream().findFirst();
     }
 
     /** kha's own key in the file at {@link #PATH} or {@link #KEY_PATH}. */

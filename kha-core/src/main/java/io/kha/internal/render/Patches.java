@@ -2,7 +2,7 @@ package io.kha.internal.render;
 
 import io.kha.Cluster;
 import io.kha.ConfigFile;
-import io.kha.internal.model.BuiltWith;
+import io.kha.internal.model.ClusterParts;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +71,7 @@ public final class Patches {
         Function<String, String> plain = pod -> ContentNames.plain(DIGEST, of(cluster, pod), cluster);
         var folder = ContentNames.plain(FOLDER, named(cluster, plain), cluster);
         var value = ContentNames.of(DIGEST, patches, name -> !isOwn(name), cluster);
-        var present = BuiltWith.of(cluster).names();
+        var present = ClusterParts.builtWith(cluster).names();
         return present.contains(folder) && !present.contains(value) ? plain.apply(target) : value;
     }
 

@@ -6,7 +6,7 @@ import io.kha.Cluster;
 import io.kha.Definition;
 import io.kha.HttpProxy;
 import io.kha.Secret;
-import io.kha.internal.model.Draft;
+import io.kha.internal.model.ClusterParts;
 import io.kha.internal.step.Inventory;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ class DownloadProxyFormTest {
                     plain.with(c -> c.downloads(d -> d.proxy(proxy)).downloadEnvironment(Map.of("HTTPS_PROXY", "p:1")));
             assertEquals(NormalForm.digest(plain), NormalForm.digest(behind));
             assertEquals(form, NormalForm.of(behind, Inventory.EMPTY));
-            var earlier = NormalForm.yaml(Draft.of(behind), Sources.NONE);
+            var earlier = NormalForm.yaml(ClusterParts.draft(behind), Sources.NONE);
             assertTrue(earlier.contains("proxy.test"));
             assertTrue(
                     new NormalForm(earlier, Map.of(), Map.of()).withoutProxy().matches(form));

@@ -76,7 +76,7 @@ class NormalFormTest {
                         + CHART + "{to: Zq7vX2mK, replicas: 2, share: 0.5}}]}");
         var form = NormalForm.of(Definition.read(file), Inventory.EMPTY);
         var whole = DefinitionFiles.of(file).toYaml();
-        assertEquals(whole, form.yaml().replace(NormalForm.WITHHELD, "Zq7vX2mK"));
+        assertEquals(whole, form.yaml().replace(SecretReferences.WITHHELD, "Zq7vX2mK"));
         assertEquals(form, new NormalForm(whole, form.contents(), Map.of()).keeping(_ -> false));
     }
 

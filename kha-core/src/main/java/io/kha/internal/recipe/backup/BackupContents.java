@@ -10,6 +10,7 @@ import io.kha.Kubeadm;
 import io.kha.Rotation;
 import io.kha.Secret;
 import io.kha.internal.model.BuiltWith;
+import io.kha.internal.model.ClusterParts;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.pki.CertificateAuthority;
 import io.kha.internal.recipe.base.Where;
@@ -279,8 +280,8 @@ public record BackupContents(
     }
 
     private static void putDefaults(Map<String, String> settings, Cluster cluster) {
-        if (!BuiltWith.of(cluster).defaults().isEmpty()) {
-            settings.put(DEFAULTS, BuiltWith.of(cluster).text());
+        if (!ClusterParts.builtWith(cluster).defaults().isEmpty()) {
+            settings.put(DEFAULTS, ClusterParts.builtWith(cluster).text());
         }
     }
 

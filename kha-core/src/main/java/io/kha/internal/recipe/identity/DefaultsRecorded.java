@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.identity;
 
 import io.kha.internal.model.BuiltWith;
+import io.kha.internal.model.ClusterParts;
 import io.kha.internal.model.SafeDefault;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.render.KubeRouter;
@@ -28,13 +29,13 @@ public final class DefaultsRecorded extends FixedReadsStep {
 
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
-        var built = BuiltWith.of(fleet.cluster());
+        var built = ClusterParts.builtWith(fleet.cluster());
         // A first build without the controller records none, or a later bundle or upgrade would drop traffic unasked.
         if (!restoring
                 && fleet.cluster().network().enforcePolicies().isEmpty()
                 && !KubeRouter.isWanted(fleet)
                 && new Ownership(fleet).masters().isEmpty()) {
-            built = built.without(SafeDefault.NETWORK_POLICIES);
+            built = built.without(SafeDefault.NETWORK_POLICIES.stored());
         }
         return Decision.of(
                 "the record is missing",

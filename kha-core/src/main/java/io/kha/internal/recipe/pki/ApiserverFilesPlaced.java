@@ -1,7 +1,7 @@
 package io.kha.internal.recipe.pki;
 
 import io.kha.Cluster;
-import io.kha.internal.model.BuiltWith;
+import io.kha.internal.model.ClusterParts;
 import io.kha.internal.model.SafeDefault;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Settled;
@@ -103,7 +103,7 @@ public final class ApiserverFilesPlaced extends NamedStep {
         if (!EncryptionConfig.isUsed(cluster)) {
             return Optional.empty();
         }
-        if (BuiltWith.of(cluster).keys().size() > 1) {
+        if (ClusterParts.builtWith(cluster).keys().size() > 1) {
             return Optional.of(Reported.refused(
                     fleet,
                     "masters",

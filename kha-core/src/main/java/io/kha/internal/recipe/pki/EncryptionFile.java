@@ -3,6 +3,7 @@ package io.kha.internal.recipe.pki;
 import io.kha.Cluster;
 import io.kha.Secret;
 import io.kha.internal.model.BuiltWith;
+import io.kha.internal.model.ClusterParts;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.state.Apiservers;
@@ -89,7 +90,8 @@ public final class EncryptionFile {
             var key = new byte[32];
             making.random().nextBytes(key);
             var made = List.of(Secret.of(Base64.getEncoder().encodeToString(key)));
-            return new BuiltWith(BuiltWith.of(cluster).defaults(), made).on(cluster);
+            return ClusterParts.asBuilt(
+                    cluster, new BuiltWith(ClusterParts.builtWith(cluster).defaults(), made));
         });
         return List.of(NeededOps.written(
                 path, "0600", PlannedFleet.cells(fleet).content(withKey, content.andThen(Content::of))));
