@@ -1,5 +1,5 @@
 use: kubectl-user
 answers:
   id *: exit 1
-calls: [id -u ann, id -g ann]
+calls: [id -u ann]
 exit: 1

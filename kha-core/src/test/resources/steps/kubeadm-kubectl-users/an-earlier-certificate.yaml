@@ -6,6 +6,7 @@ given:
 proof: false
 expect:
   change: a kubeconfig is missing, or has an outdated certificate
-  ops: [write /home/ops/.kube/config 0600]
+  ops:
+    - 'run setpriv --reuid=1000 --regid=1000 --init-groups sh -c set -e; mkdir -p -m 750 "$1"; new=$(mktemp "$1/.config.XXXXXX"); trap ''rm -f "$new"'' EXIT; cat >"$new"; chown "$2" "$new"; sync "$new"; mv -T "$new" "$1/config" write-kubeconfig /home/ops/.kube 1000:1000'
 # The home directory is known only from the first answer.
 plan-asks: ["m1 File[path=/home/ops/.kube/config, depth=SECRET]"]

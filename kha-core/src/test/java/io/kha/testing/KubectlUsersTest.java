@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import io.kha.internal.render.Kubeconfig;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,27 @@ class KubectlUsersTest {
         }
         assertTrue(
                 lab.fleet.host("ip-10-0-0-11").text("/root/.kube/config").isEmpty(), "workers have no administrators");
+    }
+
+    @Test
+    void aFileThatOnlyRootCanReadIsRefusedBeforeAnythingIsDone() {
+        lab.fleet.host("ip-10-0-0-2").write("/home/ops/.kube/config", "0600", "root:root", new byte[1]);
+        var errors = lab.plan().errors();
+        assertEquals(1, errors.size(), errors::toString);
+        assertTrue(errors.getFirst().what().contains("ops cannot read or replace"), errors::toString);
+    }
+
+    @Test
+    void aFileThatOthersCanReadIsWrittenAgain_withItsNamespace() {
+        lab.apply().orThrow();
+        var host = lab.fleet.host("ip-10-0-0-2");
+        var text = host.text("/home/ops/.kube/config").replaceFirst("(?m)^( +)user: (?=\\S)", "$1namespace: shop\n$1user: ");
+        assertTrue(text.contains("shop"), text);
+        host.write("/home/ops/.kube/config", "0644", "1000:1000", text.getBytes(StandardCharsets.UTF_8));
+        lab.apply().orThrow();
+        lab.isDone();
+        assertEquals("0600", host.file("/home/ops/.kube/config").mode());
+        assertTrue(host.text("/home/ops/.kube/config").contains("shop"));
     }
 
     @Test

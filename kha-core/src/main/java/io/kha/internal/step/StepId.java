@@ -205,7 +205,7 @@ public enum StepId {
     KUBEADM_ETCD_SERVERS_STORED(vital(CONFIGURATION).coded(ErrorCode.NODE_PROBLEM)),
     KUBEADM_EXPIRED(vital(CERTIFICATES, IN_RENEWAL)),
     KUBEADM_KUBECTL_USERS(followsJoins(CONFIGURATION, IN_RENEWAL, ADDS_MASTERS).inRestore(ON_NEW_HOSTS).coded(ErrorCode.HOST_UNFIT)
-            .harmless("the step changes only this cluster's entries in a kubeconfig", "write */.kube/config")),
+            .harmless("the step changes only this cluster's entries in a kubeconfig", "write */.kube/config", "run setpriv * write-kubeconfig *")),
     KUBEADM_INIT(vital(INIT, RUNS_KUBEADM, CHANGES_NODES, SETS_KUBELET, NEEDS_ONE_AUTHORITY)),
     KUBEADM_JOIN(joins(JOIN, RUNS_KUBEADM, SETS_KUBELET)
             .harmless("the new worker gets the proxy that the others have", "write /etc/kubernetes/manifests/*.yml", "script set-endpoint")),

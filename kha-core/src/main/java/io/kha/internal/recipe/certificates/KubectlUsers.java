@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.certificates;
 
+import io.kha.internal.remedy.Remedy;
 import io.kha.Cluster;
 import io.kha.Secret;
 import io.kha.internal.recipe.base.Known;
@@ -41,53 +42,7 @@ import java.util.stream.Collectors;
  * as a namespace or a second cluster, stays.
  */
 public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing {
-    /** Prints a user's ids and home, and of the user's kubeconfig whether it is behind a link, its mode, its owner and what is no secret. */
-    private static final String SCRIPT =
-            "id=$(id -u \"$0\"):$(id -g \"$0\") && home=$(getent passwd \"$0\" | cut -d: -f6)"
-                    + " && [ -n \"$home\" ] || exit 1; echo \"$id\"; echo \"$home\"; kube=$home/.kube;"
-                    + " if [ -L \"$kube\" ] || [ -L \"$kube/config\" ]; then echo link; elif [ -d \"$kube\" ]; then echo; fi;"
-                    + " cd \"$kube\" 2>/dev/null || exit 0;"
-                    + " [ ! -e config ] || { stat -L -c '%a %u:%g' config; grep -aoE '"
-                    + KubeconfigFields.PATTERN + "' config; }; exit 0";
-
     private static final String REASON = "a kubeconfig is missing, or has an outdated certificate";
-
-    /** What {@link #SCRIPT} has printed; nothing for a user who does not exist. */
-    private record Home(String user, List<String> lines) {
-        static Home of(String user, Seen seen) {
-            var answer = seen.get(read(user));
-            return new Home(user, answer.ok() ? answer.out().lines().toList() : List.of());
-        }
-
-        String owner() {
-            return lines.getFirst();
-        }
-
-        String directory() {
-            return lines.get(1) + "/.kube";
-        }
-
-        String path() {
-            return directory() + "/config";
-        }
-
-        /** Whether the file or its directory is a symbolic link. The user decides where that leads, so root must not write there. */
-        boolean isLink() {
-            return lines.size() > 2 && lines.get(2).equals("link");
-        }
-
-        boolean hasFile() {
-            return lines.size() > 3;
-        }
-
-        boolean isPrivate() {
-            return hasFile() && lines.get(3).equals("600 " + owner());
-        }
-
-        KubeconfigFields fields() {
-            return new KubeconfigFields(lines.stream().skip(4).toList());
-        }
-    }
 
     private final boolean renewing;
     private final boolean bindingFollows;
@@ -119,14 +74,10 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
                 .allMatch(tree -> tree.at("/kubeadm/kubectlUsers").toString().contains('"' + user + '"'));
     }
 
-    private static Read.Command read(String user) {
-        return Read.command("sh", "-c", SCRIPT, user);
-    }
-
     /** The reads for {@link #certificates}. */
     static List<Read<?>> userReads(Scope scope) {
         return scope.cluster().kubeadm().kubectlUsers().stream()
-                .<Read<?>>map(KubectlUsers::read)
+                .<Read<?>>map(UserHome::read)
                 .toList();
     }
 
@@ -134,7 +85,7 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
     static Map<String, String> certificates(Seen master, Cluster cluster, String ca) {
         var all = new TreeMap<String, String>();
         for (var user : cluster.kubeadm().kubectlUsers()) {
-            var home = Home.of(user, master);
+            var home = UserHome.of(user, master);
             home.fields().administrator(List.of(ca)).ifPresent(pem -> all.put(home.path(), pem));
         }
         return all;
@@ -144,9 +95,9 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
     public static Map<Read<?>, Object> afterReset(Seen master, Cluster cluster) {
         var answers = new HashMap<Read<?>, Object>();
         for (var user : cluster.kubeadm().kubectlUsers()) {
-            var now = master.get(read(user));
+            var now = master.get(UserHome.read(user));
             var home = now.out().lines().limit(3).collect(Collectors.joining("\n", "", "\n"));
-            answers.put(read(user), new CommandAnswer(now.exit(), home, now.err()));
+            answers.put(UserHome.read(user), new CommandAnswer(now.exit(), home, now.err()));
         }
         return answers;
     }
@@ -180,7 +131,7 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
         var ours = KubeconfigFields.of(admin.revealText());
         var ops = new ArrayList<Op>();
         for (var home : homes(seen, fleet, ours)) {
-            if (home.lines().size() < 2) {
+            if (!home.exists()) {
                 return noUser(home, seen);
             }
             if (home.isPrivate()
@@ -188,7 +139,17 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
                     && credentials.areIn(home.fields())) {
                 continue;
             }
-            var own = entries(home, seen, admin);
+            var file = home.hasFile()
+                    ? Known.asked(() -> seen.get(Read.secret(home.path()))).filter(it -> it.secret() != null)
+                    : Optional.<FileState>empty();
+            // Root has read this text, so it counts only if the user has read the same.
+            if (file.filter(it -> !home.hasRead(it.sha256())).isPresent()) {
+                if (renewing) {
+                    continue;
+                }
+                return changed(home, seen, fleet);
+            }
+            var own = file.map(FileState::secret).map(text -> OwnEntries.in(text.revealText(), admin.revealText()));
             var kept = own.filter(OwnEntries::areComplete);
             var fields = kept.map(OwnEntries::fields).orElseGet(home::fields);
             if (kept.isPresent() && home.isPrivate() && credentials.areIn(fields)) {
@@ -196,14 +157,13 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
             }
             boolean replaceable = fields.hasOnlyClusterOf(ours)
                     && own.filter(it -> it.servers().isEmpty()).isEmpty();
-            if (kept.isEmpty() && home.hasFile() && !replaceable) {
+            if (home.isDenied() || (kept.isEmpty() && home.hasFile() && !replaceable)) {
                 if (renewing) {
                     continue; // it must not hold up the cluster's own certificates
                 }
-                return foreign(home, seen);
+                return home.isDenied() ? denied(home, seen) : foreign(home, seen);
             }
-            ops.addAll(written(
-                    home,
+            ops.addAll(home.written(
                     credentials.content(
                             home.user(),
                             fields,
@@ -212,31 +172,24 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
         return Decision.of(REASON, ops);
     }
 
-    /** This cluster's entries in a user's kubeconfig, if there is one and its text is known. */
-    private static Optional<OwnEntries> entries(Home home, Seen seen, Secret admin) {
-        if (!home.hasFile()) {
-            return Optional.empty();
-        }
-        return Known.asked(() -> seen.get(Read.secret(home.path())))
-                .map(FileState::secret)
-                .map(text -> OwnEntries.in(text.revealText(), admin.revealText()));
-    }
-
     /** A master that has no kubeconfig yet gets one in the same apply. The CA of a cluster that exists is known before. */
     @Override
     public Decision bound(Seen seen, Fleet fleet, UnknownRead unknown) {
         var ours = existing(fleet).orElseGet(() -> authority(seen));
         var ops = new ArrayList<Op>();
         for (var home : homes(seen, fleet, ours)) {
-            if (home.lines().size() < 2) {
+            if (!home.exists()) {
                 return noUser(home, seen);
+            }
+            if (home.isDenied()) {
+                return denied(home, seen);
             }
             if (home.hasFile()
                     && !home.fields().isFor(ours)
                     && !(ours.lines().isEmpty() && RotationNote.of(seen).isPresent())) { // then the apply checks
                 return foreign(home, seen);
             }
-            ops.addAll(written(home, new Content.Later("a new kubeconfig")));
+            ops.addAll(home.written(new Content.Later("a new kubeconfig")));
         }
         return Decision.of(REASON, ops);
     }
@@ -266,23 +219,16 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
     }
 
     /** The homes of the users whom this plan concerns. */
-    private List<Home> homes(Seen seen, Fleet fleet, KubeconfigFields ours) {
+    private List<UserHome> homes(Seen seen, Fleet fleet, KubeconfigFields ours) {
         return fleet.cluster().kubeadm().kubectlUsers().stream()
                 .filter(user -> !PlannedFleet.omits(fleet, "kubectlUsers." + user, seen.host()))
-                .map(user -> Home.of(user, seen))
+                .map(user -> UserHome.of(user, seen))
                 .filter(home -> !home.isLink())
-                .filter(home -> !renewing || (home.fields().isFor(ours) && wasApplied(home.user(), fleet)))
+                .filter(home -> !renewing || (!home.isDenied() && home.fields().isFor(ours) && wasApplied(home.user(), fleet)))
                 .toList();
     }
 
-    private static List<Op> written(Home home, Content content) {
-        var file = new Op.WriteFile(home.path(), "0600", home.owner(), content);
-        return home.lines().size() < 3
-                ? List.of(new Op.MakeDirectory(home.directory(), "0750", home.owner()), file)
-                : List.of(file);
-    }
-
-    private static Decision noUser(Home home, Seen seen) {
+    private static Decision noUser(UserHome home, Seen seen) {
         return Decision.refused(
                 seen.host().name(),
                 "the user " + home.user()
@@ -290,7 +236,19 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
                 "create the user, or remove the name from the definition's kubectlUsers");
     }
 
-    private static Decision foreign(Home home, Seen seen) {
+    private static Decision denied(UserHome home, Seen seen) {
+        return Decision.refused(
+                seen.host().name(),
+                "the user " + home.user() + " cannot read or replace " + home.path() + ", and kha writes it as that user",
+                "make " + home.user() + " the owner of the home directory, of " + home.directory()
+                        + " and of the file; or remove the name from the definition's kubectlUsers");
+    }
+
+    private static Decision changed(UserHome home, Seen seen, Fleet fleet) {
+        return Reported.refused(fleet, seen.host().name(), home.path() + " has changed while kha was reading it", Remedy.RETRY.of());
+    }
+
+    private static Decision foreign(UserHome home, Seen seen) {
         return Decision.refused(
                 seen.host().name(),
                 home.path() + " is the kubeconfig of another cluster, and kha does not overwrite it",

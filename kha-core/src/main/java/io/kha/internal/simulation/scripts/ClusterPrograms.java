@@ -95,6 +95,7 @@ public final class ClusterPrograms {
         });
         fleet.programWhenInstalled("kubectl", new KubectlProgram());
         fleet.program("sh", (host, argv, input) -> sh(fleet, host, argv, input));
+        fleet.program("setpriv", HomeProgram::write);
         fleet.program("journalctl", SnapshotTimers::journal);
         fleet.program("ip", (host, argv, _) -> ip(fleet, host, argv));
     }

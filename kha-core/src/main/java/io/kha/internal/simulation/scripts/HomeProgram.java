@@ -7,7 +7,7 @@ import io.kha.transport.FileState;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The script that looks for a user's kubeconfig. The users are root and those of {@code /etc/passwd}. */
+/** The scripts that read and write a user's kubeconfig. The users are root and those of {@code /etc/passwd}. */
 final class HomeProgram {
     private HomeProgram() {}
 
@@ -35,7 +35,19 @@ final class HomeProgram {
                 .map(String::strip)
                 .filter(line -> line.matches("(server|certificate-authority-data|client-certificate-data): .*"))
                 .collect(Collectors.joining("\n"));
-        return Program.ok(owner + "\n" + home + "\n" + (link ? "link\n" : folder ? "\n" : "")
-                + (file.isFile() ? file.mode().substring(1) + " " + file.owner() + "\n" + fields + "\n" : ""));
+        boolean denied = !owner.startsWith("0:") && file.owner().equals("root:root") && file.mode().equals("0600");
+        var state = file.isFile() && !denied
+                ? file.mode().substring(1) + " " + file.owner() + " " + file.sha256() + "\n" + fields + "\n"
+                : "";
+        return Program.ok(owner + "\n" + home + "\n" + (link ? "link\n" : denied ? "denied\n" : folder ? "\n" : "") + state);
+    }
+
+    /** Stands in for {@code setpriv}, which kha runs only to write that file. */
+    static CommandAnswer write(SimulatedHost host, List<String> argv, byte[] input) {
+        if (argv.size() != 10 || !argv.get(7).equals("write-kubeconfig")) {
+            return Program.failed(127, "setpriv: this command is not simulated\n");
+        }
+        host.write(argv.get(8) + "/config", "0600", argv.get(9), input);
+        return Program.ok("");
     }
 }

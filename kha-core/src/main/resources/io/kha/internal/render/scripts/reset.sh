@@ -133,7 +133,10 @@ for authority in /etc/kubernetes/pki/ca.cr[t] /var/lib/kha/ca.cr[t]; do
     ! is_remote "$file" || continue
     { timeout -k 1 5 grep -qsF "$encoded" "$file" && [ "$(grep -c ' server:' "$file")" = 1 ]; } || continue
     holder "$(realpath -m "$file")"
-    if [ "${points[at]}" != "$(realpath -m "$file")" ] && timeout -k 1 5 df --local "$file" >/dev/null 2>&1; then rm "$file"; fi
+    if [ "${points[at]}" != "$(realpath -m "$file")" ] && timeout -k 1 5 df --local "$file" >/dev/null 2>&1; then
+      # Checked again inside the directory, because its user can replace it with a link at any moment.
+      (cd "$home/.kube"; ! grep -qsF "$encoded" config || rm config)
+    fi
   done
 done
 ! grep -qs '^# Written by kha' /etc/keepalived/keepalived.conf || rm /etc/keepalived/keepalived.conf
