@@ -2,6 +2,7 @@ package io.kha.scenarios;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.kha.internal.pki.Issuer;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kha;
@@ -90,9 +91,10 @@ final class Internals {
 
     /** The serial numbers of the certificates that the simulated kubeadm issues, on which the digests of a saved plan depend. */
     static void seed(SimulatedFleet fleet, SecureRandom random) {
-        var issuer = field(field(FleetParts.of(fleet), "clients"), "issuer");
+        var clients = field(FleetParts.of(fleet), "clients");
+        var issuer = (Issuer) field(clients, "issuer");
         try {
-            accessible(issuer, "random").set(issuer, random);
+            accessible(clients, "issuer").set(clients, new Issuer(random, issuer.keys()));
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("the simulation takes its serial numbers from elsewhere now", e);
         }
