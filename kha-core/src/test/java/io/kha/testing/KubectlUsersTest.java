@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
 import io.kha.internal.render.Kubeconfig;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +48,8 @@ class KubectlUsersTest {
     void aFileThatOthersCanReadIsWrittenAgain_withItsNamespace() {
         lab.apply().orThrow();
         var host = lab.fleet.host("ip-10-0-0-2");
-        var text = host.text("/home/ops/.kube/config").replaceFirst("(?m)^( +)user: (?=\\S)", "$1namespace: shop\n$1user: ");
+        var text = host.text("/home/ops/.kube/config")
+                .replaceFirst("(?m)^( +)user: (?=\\S)", "$1namespace: shop\n$1user: ");
         assertTrue(text.contains("shop"), text);
         host.write("/home/ops/.kube/config", "0644", "1000:1000", text.getBytes(StandardCharsets.UTF_8));
         lab.apply().orThrow();

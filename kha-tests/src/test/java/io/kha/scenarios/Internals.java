@@ -2,7 +2,6 @@ package io.kha.scenarios;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.kha.internal.pki.Issuer;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kha;
@@ -13,6 +12,7 @@ import io.kha.internal.engine.Job;
 import io.kha.internal.operations.ClusterJob;
 import io.kha.internal.operations.Inventories;
 import io.kha.internal.operations.Restores;
+import io.kha.internal.pki.Issuer;
 import io.kha.internal.recipe.backup.BackupContents;
 import io.kha.internal.recipe.binaries.RequestsMade;
 import io.kha.internal.recipe.removal.ResetRecipe;

@@ -1,8 +1,6 @@
 package io.kha.internal.recipe.certificates;
 
-import io.kha.internal.remedy.Remedy;
 import io.kha.Cluster;
-import io.kha.Secret;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Settled;
 import io.kha.internal.recipe.identity.History;
@@ -10,6 +8,7 @@ import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.recipe.state.Roles;
 import io.kha.internal.recipe.state.RotationNote;
 import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Remedy;
 import io.kha.internal.render.Kubeconfig;
 import io.kha.internal.step.NamedStep;
 import io.kha.internal.step.PlannedFleet;
@@ -163,11 +162,10 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
                 }
                 return home.isDenied() ? denied(home, seen) : foreign(home, seen);
             }
-            ops.addAll(home.written(
-                    credentials.content(
-                            home.user(),
-                            fields,
-                            fresh -> kept.map(it -> it.updated(fresh)).orElse(fresh))));
+            ops.addAll(home.written(credentials.content(
+                    home.user(),
+                    fields,
+                    fresh -> kept.map(it -> it.updated(fresh)).orElse(fresh))));
         }
         return Decision.of(REASON, ops);
     }
@@ -224,7 +222,8 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
                 .filter(user -> !PlannedFleet.omits(fleet, "kubectlUsers." + user, seen.host()))
                 .map(user -> UserHome.of(user, seen))
                 .filter(home -> !home.isLink())
-                .filter(home -> !renewing || (!home.isDenied() && home.fields().isFor(ours) && wasApplied(home.user(), fleet)))
+                .filter(home ->
+                        !renewing || (!home.isDenied() && home.fields().isFor(ours) && wasApplied(home.user(), fleet)))
                 .toList();
     }
 
@@ -239,13 +238,15 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
     private static Decision denied(UserHome home, Seen seen) {
         return Decision.refused(
                 seen.host().name(),
-                "the user " + home.user() + " cannot read or replace " + home.path() + ", and kha writes it as that user",
+                "the user " + home.user() + " cannot read or replace " + home.path()
+                        + ", and kha writes it as that user",
                 "make " + home.user() + " the owner of the home directory, of " + home.directory()
                         + " and of the file; or remove the name from the definition's kubectlUsers");
     }
 
     private static Decision changed(UserHome home, Seen seen, Fleet fleet) {
-        return Reported.refused(fleet, seen.host().name(), home.path() + " has changed while kha was reading it", Remedy.RETRY.of());
+        return Reported.refused(
+                fleet, seen.host().name(), home.path() + " has changed while kha was reading it", Remedy.RETRY.of());
     }
 
     private static Decision foreign(UserHome home, Seen seen) {

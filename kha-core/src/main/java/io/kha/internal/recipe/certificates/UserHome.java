@@ -99,8 +99,16 @@ record UserHome(String user, List<String> lines) {
         }
         var ids = owner().split(":", 2);
         var argv = List.of(
-                "setpriv", "--reuid=" + ids[0], "--regid=" + ids[1], "--init-groups",
-                "sh", "-c", WRITE, "write-kubeconfig", directory(), owner());
+                "setpriv",
+                "--reuid=" + ids[0],
+                "--regid=" + ids[1],
+                "--init-groups",
+                "sh",
+                "-c",
+                WRITE,
+                "write-kubeconfig",
+                directory(),
+                owner());
         return List.of(new Op.Exec(argv, content, null, Duration.ofMinutes(1), Map.of()));
     }
 }

@@ -35,11 +35,14 @@ final class HomeProgram {
                 .map(String::strip)
                 .filter(line -> line.matches("(server|certificate-authority-data|client-certificate-data): .*"))
                 .collect(Collectors.joining("\n"));
-        boolean denied = !owner.startsWith("0:") && file.owner().equals("root:root") && file.mode().equals("0600");
+        boolean denied = !owner.startsWith("0:")
+                && file.owner().equals("root:root")
+                && file.mode().equals("0600");
         var state = file.isFile() && !denied
                 ? file.mode().substring(1) + " " + file.owner() + " " + file.sha256() + "\n" + fields + "\n"
                 : "";
-        return Program.ok(owner + "\n" + home + "\n" + (link ? "link\n" : denied ? "denied\n" : folder ? "\n" : "") + state);
+        return Program.ok(
+                owner + "\n" + home + "\n" + (link ? "link\n" : denied ? "denied\n" : folder ? "\n" : "") + state);
     }
 
     /** Stands in for {@code setpriv}, which kha runs only to write that file. */

@@ -35,8 +35,10 @@ class UserHomeTest {
         Needs.program("setpriv");
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         home = Files.createDirectory(directory.resolve("the home"));
-        Files.setOwner(home, home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
-        ofRoot = Files.writeString(Files.createDirectory(directory.resolve("etc")).resolve("config"), "server: root\n");
+        Files.setOwner(
+                home, home.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
+        ofRoot = Files.writeString(
+                Files.createDirectory(directory.resolve("etc")).resolve("config"), "server: root\n");
         Files.setPosixFilePermissions(ofRoot, PosixFilePermissions.fromString("rw-------"));
         var getent = Files.writeString(directory.resolve("getent"), "#!/bin/sh\necho 'nobody:x::::" + home + ":'\n");
         Files.setPosixFilePermissions(getent, PosixFilePermissions.fromString("rwxr-xr-x"));
