@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.userfiles.GivenFile;
 import io.kha.internal.util.CheckReturnValue;
-import io.kha.internal.util.Fingerprints;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.GivenText;
 import io.kha.internal.util.LineEndings;
@@ -124,21 +123,6 @@ public final class ConfigFile extends Setting {
     /** Whether this is a private copy without a {@link #mode(String)}, which some hosts may keep readable, as {@link #copy} describes. */
     public boolean hasAutomaticMode() {
         return privateCopy && mode.isEmpty();
-    }
-
-    /** Why the file could not be read; empty if it could, and always empty in a {@link Cluster}. */
-    public String trouble() {
-        return readError;
-    }
-
-    /**
-     * Returns a digest of the content for names that others see. That of a public text is its SHA-256. That of a secret or a private copy
-     * comes from PBKDF2 with the salt, so that each guess of the content takes as long as the first call, some tenths of a second.
-     */
-    public String fingerprint(String salt) {
-        return content() instanceof Content.Hidden
-                ? Fingerprints.of(content().sha256(), salt)
-                : content().sha256();
     }
 
     private boolean isSecret() {

@@ -28,17 +28,6 @@ public final class ContainerRuntime {
         return engine;
     }
 
-    /** The runtime's socket in the form that kubeadm expects: a path before Kubernetes 1.24, a URL from 1.24 on. */
-    public String criSocket(Version kubernetes) {
-        var path = engine == Engine.DOCKER ? "/var/run/dockershim.sock" : "/run/containerd/containerd.sock";
-        return kubernetes.atLeast(1, 24) ? "unix://" + path : path;
-    }
-
-    /** The name of the runtime's systemd unit. */
-    public String unit() {
-        return engine == Engine.DOCKER ? "docker.service" : "containerd.service";
-    }
-
     @Override
     public String toString() {
         return engine == Engine.DOCKER ? "docker" : "containerd";

@@ -14,7 +14,6 @@ import io.kha.internal.util.LineEndings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -222,11 +221,6 @@ public final class Definition {
             return draft(definition);
         };
         return new DefinitionEditor.Reading(secrets, confinement, wording, offline, it -> cluster(it, wording));
-    }
-
-    /** Returns {@link Cluster#warnings()} with their codes, and with the details of those from {@link Kha#adopt(Host)}. */
-    public static List<Diagnostic> diagnostics(Cluster cluster) {
-        return cluster.warnings();
     }
 
     /**

@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
-import io.kha.transport.Engine;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
@@ -170,23 +169,9 @@ public final class Etcd extends Setting {
         return programs;
     }
 
-    /** Returns whether members run in containers if this is the cluster's runtime. */
-    public boolean containers(ContainerRuntime runtime) {
-        return mode == Mode.CONTAINER
-                || (mode == Mode.AUTO && !stacked && existing.isEmpty() && runtime.engine() == Engine.DOCKER);
-    }
-
     /** The image of members in containers; empty if none was set. */
     public Optional<String> image() {
         return image;
-    }
-
-    /**
-     * The image of new members in containers: the one set, otherwise {@code quay.io/coreos/etcd} in a version that suits this Kubernetes
-     * version. If no image was set, existing members keep their patch release.
-     */
-    public String image(Version kubernetes) {
-        return image.orElse("quay.io/coreos/etcd:" + (kubernetes.atLeast(1, 22) ? "v3.5.36" : "v3.4.37"));
     }
 
     /** The directory for the members' data. The default is {@code /var/lib/etcd}. */

@@ -2,7 +2,6 @@ package io.kha;
 
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
-import io.kha.transport.Engine;
 
 /**
  * The load balancer behind a {@link Vip} or a {@link NodeProxy}: a separate nginx ({@code kha-nginx}), which does not touch any other nginx on the host. Immutable:
@@ -46,11 +45,6 @@ public final class Nginx extends Setting {
     /** How the load balancer runs. */
     public Mode mode() {
         return mode;
-    }
-
-    /** Returns whether the load balancer runs in a container if this is the cluster's runtime. */
-    public boolean containers(ContainerRuntime runtime) {
-        return mode == Mode.CONTAINER || (mode == Mode.AUTO && runtime.engine() == Engine.DOCKER);
     }
 
     /** The image of the container. The default is {@link #IMAGE}. */

@@ -23,16 +23,6 @@ public record Taint(String key, String value, String effect) {
         return new Taint(pair[0], pair.length > 1 ? pair[1] : "", parts.length > 1 ? parts[1] : "");
     }
 
-    /** Whether the other taint has the same key and effect. A node has only one of such taints. */
-    public boolean replaces(Taint other) {
-        return key.equals(other.key) && effect.equals(other.effect);
-    }
-
-    /** Whether the taint keeps pods away, which one with the effect {@code PreferNoSchedule} only tries. */
-    public boolean isStrict() {
-        return effect.equals("NoSchedule") || effect.equals("NoExecute");
-    }
-
     /** The taint as kubectl takes it. */
     @Override
     public String toString() {

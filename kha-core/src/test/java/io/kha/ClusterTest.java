@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.nodes.Runtimes;
 import io.kha.transport.Engine;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,8 +62,8 @@ class ClusterTest {
         assertEquals(Engine.CONTAINERD, cluster.runtime().engine());
         assertEquals(24, cluster.network().nodePrefix());
 
-        assertFalse(cluster.etcd().containers(cluster.runtime()));
-        assertEquals("quay.io/coreos/etcd:v3.5.36", cluster.etcd().image(cluster.kubernetes()));
+        assertFalse(Runtimes.runsEtcd(cluster));
+        assertEquals("quay.io/coreos/etcd:v3.5.36", Runtimes.etcdImage(cluster));
     }
 
     @Test
@@ -98,7 +99,7 @@ class ClusterTest {
     void with_changesOnlyWhatIsSaid_andDefaultsFollowTheVersion() {
         var old = sample().with(c -> c.kubernetes("1.23.17"));
         assertEquals(Engine.DOCKER, old.runtime().engine());
-        assertTrue(old.etcd().containers(old.runtime()));
+        assertTrue(Runtimes.runsEtcd(old));
         assertEquals(
                 Engine.CONTAINERD,
                 old.with(c -> c.kubernetes("1.24.0")).runtime().engine());

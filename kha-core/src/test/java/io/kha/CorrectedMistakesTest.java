@@ -69,7 +69,7 @@ class CorrectedMistakesTest {
 
     private static List<Diagnostic> problems(String text) {
         try {
-            return Definition.diagnostics(Definition.parse(text));
+            return Definition.parse(text).warnings();
         } catch (KhaException e) {
             return e.diagnostics();
         }

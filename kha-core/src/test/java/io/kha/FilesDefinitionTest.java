@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kha.internal.engine.Redactor;
 import io.kha.internal.render.ControlPlaneFiles;
+import io.kha.internal.userfiles.ReadErrors;
 import io.kha.transport.Content;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -231,7 +232,7 @@ class FilesDefinitionTest {
     void anEmptyFileIsRefused_butNotAnEmptyText(@TempDir Path folder) throws IOException {
         var empty = ConfigFile.file(Files.createFile(folder.resolve("empty")));
         refusedAs("1.34.3", c -> c.system(s -> s.file("/etc/shop/flag", empty)), "the file is empty");
-        assertEquals("", ConfigFile.text("").trouble());
+        assertEquals("", ReadErrors.of(ConfigFile.text("")));
     }
 
     @Test

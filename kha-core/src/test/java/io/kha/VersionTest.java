@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.kha.internal.nodes.Runtimes;
 import org.jspecify.annotations.NullUnmarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,11 +42,13 @@ class VersionTest {
 
     @Test
     void criSocket_isAPathBefore124() {
-        assertEquals("/var/run/dockershim.sock", ContainerRuntime.docker().criSocket(Version.parse("1.23.0")));
         assertEquals(
-                "/run/containerd/containerd.sock", ContainerRuntime.containerd().criSocket(Version.parse("1.23.0")));
+                "/var/run/dockershim.sock", Runtimes.criSocket(ContainerRuntime.docker(), Version.parse("1.23.0")));
+        assertEquals(
+                "/run/containerd/containerd.sock",
+                Runtimes.criSocket(ContainerRuntime.containerd(), Version.parse("1.23.0")));
         assertEquals(
                 "unix:///run/containerd/containerd.sock",
-                ContainerRuntime.containerd().criSocket(Version.parse("1.24.0")));
+                Runtimes.criSocket(ContainerRuntime.containerd(), Version.parse("1.24.0")));
     }
 }

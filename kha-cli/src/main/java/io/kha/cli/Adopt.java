@@ -66,7 +66,7 @@ final class Adopt extends HostsCommand {
                 return Main.DONE;
             }
             var cluster = kha.adopt(Host.of(master).port(port), Wording.COMMAND);
-            var problems = Definition.diagnostics(cluster);
+            var problems = cluster.warnings();
             terminal().warn(problems);
             Definition.write(file, cluster);
             var _ = Definition.toYaml(
@@ -108,7 +108,7 @@ final class Adopt extends HostsCommand {
         var cluster = definition();
         try (var kha = Kha.over(hosts(login, folder -> SimulatedFleet.keptIn(folder, cluster)), log::addTo)) {
             var edited = kha.adoptEdits(cluster);
-            var problems = Definition.diagnostics(edited);
+            var problems = edited.warnings();
             terminal().warn(problems);
             var diff = Definition.write(file, edited);
             var text = diff.isEmpty()

@@ -18,6 +18,7 @@ import io.kha.Outcome;
 import io.kha.Programs;
 import io.kha.Secret;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.transport.Op;
 import java.util.List;
 import java.util.Map;
@@ -64,8 +65,7 @@ class ProxyTest {
         lab.isDone();
         assertFalse(PASSWORD.matcher(plan.diff() + plan.toJson() + fleet.log()).find());
         return fleet.log().stream()
-                .filter(done ->
-                        done.what().contains("restart " + cluster.runtime().unit() + " if"))
+                .filter(done -> done.what().contains("restart " + Runtimes.unit(cluster.runtime()) + " if"))
                 .map(Executed::host)
                 .toList();
     }
@@ -94,8 +94,7 @@ class ProxyTest {
 
         var changed = behind(grown, "sesame'@ ü");
         fleet.failAt(
-                point -> point.op() instanceof Op.Exec exec
-                        && exec.argv().contains(small.runtime().unit()),
+                point -> point.op() instanceof Op.Exec exec && exec.argv().contains(Runtimes.unit(small.runtime())),
                 Fault.exit(1, "no"));
         assertInstanceOf(Outcome.Failed.class, new Lab(changed, fleet).apply());
         assertEquals(
@@ -105,7 +104,7 @@ class ProxyTest {
                 "http://corp%5Cme:sesame%27%40%20%C3%BC@proxy.example.org:3128",
                 fleet.host(MASTER)
                         .running()
-                        .get(small.runtime().unit())
+                        .get(Runtimes.unit(small.runtime()))
                         .environment()
                         .get("HTTPS_PROXY"));
 

@@ -19,6 +19,7 @@ import io.kha.Outcome;
 import io.kha.Programs;
 import io.kha.fixtures.HistoryWrites;
 import io.kha.fixtures.SlowAfterFirstCase;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.simulation.base.Json;
 import io.kha.internal.simulation.etcd.EtcdClusters;
 import io.kha.internal.simulation.etcd.EtcdctlProgram;
@@ -247,7 +248,7 @@ class ScenariosTest {
         lab.fleet.registry(image -> !image.contains("etcd"));
         var failed = assertInstanceOf(Outcome.Failed.class, lab.apply());
         assertTrue(failed.failure().message().contains("etcd"), failed.failure().message());
-        lab.fleet.hosts().forEach(h -> h.addImage(Engine.DOCKER, Etcd.external().image(lab.cluster.kubernetes())));
+        lab.fleet.hosts().forEach(h -> h.addImage(Engine.DOCKER, Runtimes.etcdImage(lab.cluster)));
         lab.apply().orThrow();
     }
 

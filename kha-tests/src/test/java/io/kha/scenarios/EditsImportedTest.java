@@ -340,7 +340,7 @@ class EditsImportedTest {
         fleet.advance(Duration.ofMinutes(2));
         var edited = kha.adoptEdits(cluster);
         assertEquals(Map.of("v", "4"), edited.kubeadm().extraArgs(Component.SCHEDULER));
-        var named = Definition.diagnostics(edited).stream()
+        var named = edited.warnings().stream()
                 .filter(it -> it.code().equals(ErrorCode.DRIFT))
                 .toList();
         says(named, "not imported: " + file, "--max-pods");

@@ -9,6 +9,7 @@ import io.kha.ExistingEtcd;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.Secret;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.render.BridgeCni;
 import io.kha.internal.render.EncryptionConfig;
 import io.kha.internal.render.EtcdArguments;
@@ -126,7 +127,7 @@ public final class FoundOwn {
                         .orElse(plain.peerPort()))
                 .dataDir(flags.getOrDefault("data-dir", plain.dataDir()));
         var own = found.with(c -> {
-            c.etcd(unit.isEmpty() || !plain.containers(found.runtime()) ? etcd : etcd.unit());
+            c.etcd(unit.isEmpty() || !Runtimes.runs(found.runtime(), plain) ? etcd : etcd.unit());
             if (unit.contains("ExecStart=/usr/local/bin/")) { // which kha has sent
                 c.downloads(downloads -> downloads);
             }

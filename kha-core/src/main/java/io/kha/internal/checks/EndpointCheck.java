@@ -8,6 +8,7 @@ import io.kha.Nginx;
 import io.kha.NodeProxy;
 import io.kha.Vip;
 import io.kha.internal.model.Draft;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
@@ -108,7 +109,9 @@ final class EndpointCheck implements Check {
                     Remedies.of("use ", findings.edit(Remedy.NGINX_PACKAGED)));
         }
         if (!nginx.image().equals(Nginx.IMAGE)
-                && draft.effectiveRuntime().filter(r -> !nginx.containers(r)).isPresent()) {
+                && draft.effectiveRuntime()
+                        .filter(r -> !Runtimes.runs(r, nginx))
+                        .isPresent()) {
             findings.error(
                     "endpoint.nginx.image",
                     "nginx runs from the distribution's package, which uses no image",

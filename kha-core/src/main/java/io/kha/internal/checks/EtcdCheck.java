@@ -3,6 +3,7 @@ package io.kha.internal.checks;
 import io.kha.ContainerRuntime;
 import io.kha.Etcd;
 import io.kha.internal.model.Draft;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.releases.Architecture;
 import io.kha.internal.releases.EtcdFlags;
 import io.kha.internal.releases.Release;
@@ -115,13 +116,13 @@ final class EtcdCheck implements Check {
 
     /** Reports settings that have no effect in the mode in which etcd runs. */
     private static void withoutEffect(Etcd etcd, ContainerRuntime runtime, Findings findings) {
-        if (etcd.containers(runtime) && etcd.programs().isPresent()) {
+        if (Runtimes.runs(runtime, etcd) && etcd.programs().isPresent()) {
             findings.error(
                     "etcd.programs",
                     "etcd runs in containers, which use the binaries in their image",
                     Remedies.of("remove `programs`", Remedies.remove("etcd.programs"))
                             .orAfter(", ", "or use ", findings.edit(Remedy.ETCD_UNIT)));
-        } else if (!etcd.containers(runtime) && etcd.image().isPresent()) {
+        } else if (!Runtimes.runs(runtime, etcd) && etcd.image().isPresent()) {
             findings.error(
                     "etcd.image",
                     "etcd runs as a systemd unit, which uses no image",

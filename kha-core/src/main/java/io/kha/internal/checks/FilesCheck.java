@@ -11,6 +11,7 @@ import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.ControlPlaneFiles;
 import io.kha.internal.render.PkiFiles;
 import io.kha.internal.render.RegistryHosts;
+import io.kha.internal.userfiles.ReadErrors;
 import io.kha.internal.util.LineEndings;
 import io.kha.internal.util.SecretRule;
 import io.kha.internal.util.Shown;
@@ -166,10 +167,10 @@ final class FilesCheck implements Check {
 
     private static void content(String where, ConfigFile file, Findings findings) {
         var secret = findings.syntax(Remedy.SECRET_FILE);
-        if (!file.trouble().isEmpty()) {
+        if (!ReadErrors.of(file).isEmpty()) {
             findings.error(
                     where,
-                    Shown.plain(file.trouble()),
+                    Shown.plain(ReadErrors.of(file)),
                     "give the path of a readable file in UTF-8; give an empty file as a text, and other bytes as "
                             + secret);
         } else if (file.content() instanceof Content.Text text

@@ -7,6 +7,7 @@ import io.kha.Pool;
 import io.kha.Taint;
 import io.kha.internal.model.Draft;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.nodes.Taints;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.releases.Release;
 import io.kha.internal.remedy.KeyEdits;
@@ -275,6 +276,6 @@ final class PoolCheck implements Check {
     }
 
     private static boolean keepsDnsAway(Taint taint, Draft draft) {
-        return taint.isStrict() && !(taint.key().equals("CriticalAddonsOnly") && draft.binaries() == null);
+        return Taints.isStrict(taint) && !(taint.key().equals("CriticalAddonsOnly") && draft.binaries() == null);
     }
 }

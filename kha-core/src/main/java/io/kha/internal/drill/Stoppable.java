@@ -3,6 +3,7 @@ package io.kha.internal.drill;
 import io.kha.Cluster;
 import io.kha.Drill;
 import io.kha.Leader;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.internal.render.Keepalived;
 import io.kha.internal.render.NginxConfig;
@@ -28,7 +29,7 @@ record Stoppable(String kind, String name, String component) {
             case Drill.ETCD ->
                 cluster.etcd().isStacked()
                         ? new Stoppable("pod", "etcd", Leader.ETCD)
-                        : program(cluster.etcd().containers(cluster.runtime()), "kha-etcd", EtcdUnit.NAME, Leader.ETCD);
+                        : program(Runtimes.runsEtcd(cluster), "kha-etcd", EtcdUnit.NAME, Leader.ETCD);
             default -> new Stoppable("host", "", Leader.VIP);
         };
     }
@@ -36,7 +37,7 @@ record Stoppable(String kind, String name, String component) {
     private static boolean inContainer(Cluster cluster) {
         return cluster.endpoint()
                 .vip()
-                .filter(vip -> vip.loadBalancer().containers(cluster.runtime()))
+                .filter(vip -> Runtimes.runs(cluster.runtime(), vip.loadBalancer()))
                 .isPresent();
     }
 

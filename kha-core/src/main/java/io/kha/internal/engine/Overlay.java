@@ -2,6 +2,7 @@ package io.kha.internal.engine;
 
 import io.kha.ContainerRuntime;
 import io.kha.Host;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.render.DigestDropIn;
 import io.kha.internal.step.CommandNote;
 import io.kha.internal.step.ImageList;
@@ -183,7 +184,7 @@ final class Overlay {
                     .filter(asked -> asked instanceof InternalRead.Images && facts.find(host, asked) == null)
                     .forEach(asked -> map.putIfAbsent(asked, Op.Unsettled.UNSETTLED));
         }
-        if (u.name().equals(ContainerRuntime.docker().unit()) && next.isActive() && !was.isActive()) {
+        if (u.name().equals(Runtimes.unit(ContainerRuntime.docker())) && next.isActive() && !was.isActive()) {
             // A Docker that is off tells nothing. kha starts it only where it has made no container.
             facts.asked(host).stream()
                     .filter(asked -> asked instanceof Read.Container && facts.find(host, asked) == null)

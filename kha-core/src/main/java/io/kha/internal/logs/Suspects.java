@@ -1,6 +1,7 @@
 package io.kha.internal.logs;
 
 import io.kha.Cluster;
+import io.kha.internal.nodes.Runtimes;
 import java.util.List;
 
 /**
@@ -17,6 +18,6 @@ public record Suspects(List<String> programs, boolean stoppable) {
 
     /** The programs that run the pods of a node. */
     public static List<String> ofNode(Cluster cluster) {
-        return List.of("kubelet", cluster.runtime().unit().replace(".service", ""));
+        return List.of("kubelet", Runtimes.unit(cluster.runtime()).replace(".service", ""));
     }
 }

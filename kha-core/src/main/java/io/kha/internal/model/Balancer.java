@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Nginx;
 import io.kha.NodeProxy;
+import io.kha.internal.nodes.Runtimes;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,7 +26,7 @@ public record Balancer(Nginx nginx, List<Integer> ports, boolean inContainer) {
     }
 
     private static Balancer of(Nginx nginx, List<Integer> ports, Cluster cluster) {
-        return new Balancer(nginx, ports, nginx.containers(cluster.runtime()));
+        return new Balancer(nginx, ports, Runtimes.runs(cluster.runtime(), nginx));
     }
 
     /** Empty if the host runs none. */

@@ -3,7 +3,7 @@ package io.kha.internal.recipe;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
-import io.kha.Taint;
+import io.kha.internal.nodes.Taints;
 import io.kha.internal.recipe.base.Outage;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.removal.RemovedHosts;
@@ -86,7 +86,7 @@ public final class Outages {
         return Where.takingPods(cluster).stream()
                 .filter(other -> !other.equals(host) && !cluster.outForRepair().contains(other))
                 .noneMatch(other -> cluster.node(other).taints().stream()
-                        .filter(Taint::isStrict)
+                        .filter(Taints::isStrict)
                         .allMatch(cluster.node(host).taints()::contains));
     }
 }

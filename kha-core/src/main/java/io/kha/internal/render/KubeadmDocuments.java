@@ -7,6 +7,7 @@ import io.kha.Kubeadm.Component;
 import io.kha.internal.model.IpFamily;
 import io.kha.internal.model.KubeletServing;
 import io.kha.internal.model.ProtectiveValues;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.releases.Release;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -116,7 +117,7 @@ public final class KubeadmDocuments {
     private static Tree node(Cluster cluster, Host host, KubeadmApi api) {
         return new Tree()
                 .set("name", host.name())
-                .set("criSocket", cluster.runtime().criSocket(cluster.kubernetes()))
+                .set("criSocket", Runtimes.criSocket(cluster.runtime(), cluster.kubernetes()))
                 .set("kubeletExtraArgs", api.extraArgs(flags(cluster, host, Component.KUBELET)))
                 .set(
                         "taints",

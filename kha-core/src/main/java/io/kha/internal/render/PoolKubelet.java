@@ -5,6 +5,7 @@ import io.kha.Host;
 import io.kha.Pool;
 import io.kha.Taint;
 import io.kha.internal.model.ProtectiveValues;
+import io.kha.internal.nodes.Taints;
 import io.kha.internal.util.Given;
 import io.kha.internal.util.TextDigest;
 import java.util.Map;
@@ -59,7 +60,7 @@ public final class PoolKubelet {
             var given = Stream.of(others.getOrDefault(TAINTS, "").split(","))
                     .filter(text -> !text.isEmpty())
                     .map(Taint::of)
-                    .filter(other -> taints.stream().noneMatch(other::replaces));
+                    .filter(other -> !Taints.isReplacedBy(other, taints));
             flags.put(
                     TAINTS,
                     Stream.concat(given, taints.stream())

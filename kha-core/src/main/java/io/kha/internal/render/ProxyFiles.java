@@ -5,6 +5,7 @@ import io.kha.ContainerRuntime;
 import io.kha.HttpProxy;
 import io.kha.Secret;
 import io.kha.internal.model.IpFamily;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.util.Lists;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +65,7 @@ public final class ProxyFiles {
 
     /** The path of {@link #dropIn} on the host. */
     public static String dropInPath(ContainerRuntime runtime) {
-        return "/etc/systemd/system/" + runtime.unit() + ".d/kha-proxy.conf";
+        return "/etc/systemd/system/" + Runtimes.unit(runtime) + ".d/kha-proxy.conf";
     }
 
     /** The runtime's drop-in. It names files, because `systemctl show` tells every user what {@code Environment} has. Its comment makes other exceptions a change. */

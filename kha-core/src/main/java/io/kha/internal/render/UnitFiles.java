@@ -3,6 +3,7 @@ package io.kha.internal.render;
 import io.kha.Binaries;
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.releases.Release;
 import io.kha.internal.util.Lists;
 import java.util.ArrayList;
@@ -117,7 +118,7 @@ public final class UnitFiles {
                         .stream()
                         .toList(),
                 "runtime",
-                cluster.runtime().unit(),
+                Runtimes.unit(cluster.runtime()),
                 "http2",
                 Release.of(cluster).joins());
         files.put(program.unitPath(), HEAD + Text.PROGRAM_UNIT.with(values));

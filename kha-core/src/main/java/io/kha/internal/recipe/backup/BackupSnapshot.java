@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Notes;
@@ -157,7 +158,7 @@ public record BackupSnapshot(SnapshotFolder folder, String prefix, Work work) im
                     .map(word -> word.equals(cluster.etcd().dataDir()) ? path : word)
                     .toList();
         }
-        if (cluster.etcd().containers(cluster.runtime())) {
+        if (Runtimes.runsEtcd(cluster)) {
             return EtcdContainer.once(
                     "none",
                     "--entrypoint=",

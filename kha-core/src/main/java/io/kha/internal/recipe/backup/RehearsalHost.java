@@ -3,6 +3,7 @@ package io.kha.internal.recipe.backup;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.model.ReadName;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.identity.Ownership;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.recipe.state.Repairs;
@@ -52,7 +53,7 @@ public record RehearsalHost(Host master, Cluster cluster, Inventory inventory) {
             return cluster.runtime().toString();
         }
         if (cluster.etcdMembers().contains(master)) {
-            return cluster.etcd().containers(cluster.runtime()) ? "container" : "installed";
+            return Runtimes.runsEtcd(cluster) ? "container" : "installed";
         }
         return inventory.programs().keySet().containsAll(List.of("etcd", "etcdctl")) ? "sent" : "installed";
     }

@@ -5,6 +5,7 @@ import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
 import io.kha.PlannedStep;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Known;
@@ -343,7 +344,7 @@ public record SnapshotBefore(SnapshotOccasion occasion) implements MaintenanceSt
     /** How the master runs etcdctl. Adds the operations that bring it to a master without a member. */
     private static List<String> etcdctl(Seen seen, Fleet fleet, List<Op> ops) {
         var cluster = fleet.cluster();
-        if (cluster.etcd().containers(cluster.runtime()) && !cluster.etcd().isStacked()) {
+        if (Runtimes.runsEtcd(cluster) && !cluster.etcd().isStacked()) {
             var source = fleet.answering(cluster.etcdMembers()).stream()
                     .filter(host -> fleet.seen(host).get(EtcdContainer.READ).exists())
                     .findFirst()

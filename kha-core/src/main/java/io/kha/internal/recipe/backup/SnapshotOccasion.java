@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.backup;
 
 import io.kha.Host;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.etcdmember.EtcdContainer;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
 import io.kha.internal.recipe.etcdmember.SurvivingMembers;
@@ -121,7 +122,7 @@ public interface SnapshotOccasion {
         /** The image or the program's digest that a member is to get; empty if it keeps its own. */
         private static Optional<String> otherEtcd(Seen member, Fleet fleet) {
             var cluster = fleet.cluster();
-            if (cluster.etcd().containers(cluster.runtime())) {
+            if (Runtimes.runsEtcd(cluster)) {
                 var container = new EtcdContainer(cluster, member.host(), PlannedFleet.inventory(fleet));
                 return Optional.of(container.image(member))
                         .filter(image -> !image.equals(container.imageInUse(member)));

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.base;
 
 import io.kha.Cluster;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.render.EtcdUnit;
 import io.kha.transport.Read;
 
@@ -20,7 +21,7 @@ public final class EtcdFolder {
 
     /** The command with which an operator stops an external member and deletes its data. */
     public static String wiping(Cluster cluster) {
-        var container = cluster.etcd().containers(cluster.runtime());
+        var container = Runtimes.runsEtcd(cluster);
         return (container ? "docker rm -f " + CONTAINER : "systemctl stop " + EtcdUnit.NAME) + "; rm -rf "
                 + path(cluster);
     }

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.base;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.util.Lists;
 import java.util.List;
 import java.util.function.Function;
@@ -83,6 +84,6 @@ public final class Where {
 
     /** The hosts that need a container runtime. */
     public static List<Host> runtimes(Cluster cluster) {
-        return cluster.etcd().containers(cluster.runtime()) ? cluster.hosts() : nodes(cluster);
+        return Runtimes.runsEtcd(cluster) ? cluster.hosts() : nodes(cluster);
     }
 }

@@ -22,6 +22,7 @@ import io.kha.internal.render.UnitFiles;
 import io.kha.internal.render.UnitProgram;
 import io.kha.internal.step.Inventory;
 import io.kha.internal.step.PlannedFleet;
+import io.kha.internal.util.Fingerprints;
 import io.kha.internal.util.Lists;
 import io.kha.internal.util.Matches;
 import io.kha.step.Fleet;
@@ -134,7 +135,9 @@ public record HostUnit(UnitProgram program, Host host, Cluster cluster, Inventor
                     var file = Objects.requireNonNull(cluster.system().files().get(path));
                     if (gets.test(path, file)) {
                         // The certificates salt a copy's digest. Its fingerprint would restart existing units.
-                        uses.add(file.isPrivateCopy() ? file.content().sha256() : file.fingerprint(cluster.name()));
+                        var digest = file.content().sha256();
+                        boolean secret = file.content() instanceof Content.Hidden && !file.isPrivateCopy();
+                        uses.add(secret ? Fingerprints.of(digest, cluster.name()) : digest);
                     }
                 });
         proxy().forEach(file -> uses.add(seen.get(file).sha256()));

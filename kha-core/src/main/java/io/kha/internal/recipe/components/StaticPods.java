@@ -6,6 +6,7 @@ import io.kha.Kubeadm;
 import io.kha.Rotation;
 import io.kha.internal.adoption.Neighbours;
 import io.kha.internal.logs.Awaiting;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.HostScript;
@@ -293,7 +294,8 @@ public record StaticPods(Cluster cluster) implements Components {
     }
 
     public static Op instanceConfig(Cluster cluster) {
-        var text = "containerRuntimeEndpoint: \"" + cluster.runtime().criSocket(cluster.kubernetes()) + "\"\n";
+        var text =
+                "containerRuntimeEndpoint: \"" + Runtimes.criSocket(cluster.runtime(), cluster.kubernetes()) + "\"\n";
         return NeededOps.written(INSTANCE_CONFIG, HardenedFiles.mode(cluster), Content.of(text));
     }
 

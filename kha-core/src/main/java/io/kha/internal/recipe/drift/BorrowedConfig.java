@@ -2,6 +2,7 @@ package io.kha.internal.recipe.drift;
 
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.adoption.NodeFiles;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.kubeadm.SettingNotes;
 import io.kha.internal.recipe.runtime.RuntimeReady;
@@ -49,7 +50,7 @@ record BorrowedConfig(Seen seen, Fleet fleet, boolean asksApi) {
                 .put("kind", "KubeletConfiguration")
                 .put("cgroupDriver", "systemd");
         if (kubelet.writesInstanceConfig()) {
-            document.put("containerRuntimeEndpoint", cluster.runtime().criSocket(kubelet.version()));
+            document.put("containerRuntimeEndpoint", Runtimes.criSocket(cluster.runtime(), kubelet.version()));
         }
         document.setAll(own());
         return text(document.properties());

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.drift;
 import io.kha.Cluster;
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.StaticPod;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.objects.LiveObjects;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.EtcdFolder;
@@ -343,7 +344,7 @@ public final class FilesRewritten extends NamedStep implements MaintenanceStep {
             flags.put("network-plugin", "cni");
             flags.put("pod-infra-container-image", ContainerdConfig.sandbox(cluster, List.of()));
         } else if (!kubelet.writesInstanceConfig()) {
-            flags.put("container-runtime-endpoint", cluster.runtime().criSocket(kubelet.version()));
+            flags.put("container-runtime-endpoint", Runtimes.criSocket(cluster.runtime(), kubelet.version()));
             if (!kubelet.version().atLeast(1, 24)) {
                 flags.put("container-runtime", "remote");
             }

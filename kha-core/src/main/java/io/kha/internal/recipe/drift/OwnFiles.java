@@ -9,6 +9,7 @@ import io.kha.Kubeadm;
 import io.kha.internal.adoption.Documents;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.nodes.KubeletSkew;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.binaries.HostUnit;
@@ -255,9 +256,7 @@ record OwnFiles(Recipe recipe) implements Comparison {
     }
 
     private static boolean hasEtcdUnit(Host host, Cluster cluster) {
-        return cluster.etcdMembers().contains(host)
-                && !cluster.etcd().isStacked()
-                && !cluster.etcd().containers(cluster.runtime());
+        return cluster.etcdMembers().contains(host) && !cluster.etcd().isStacked() && !Runtimes.runsEtcd(cluster);
     }
 
     /** The binary and its digest are taken from the unit. Earlier releases wrote the flags in another order. */

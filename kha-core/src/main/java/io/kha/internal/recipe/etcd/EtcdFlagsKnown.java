@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcd;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Version;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.etcdmember.EtcdProgram;
 import io.kha.internal.recipe.etcdmember.EtcdQuestion;
@@ -57,8 +58,7 @@ public final class EtcdFlagsKnown extends NamedStep {
             return Decision.satisfied();
         }
         return removed(seen, fleet)
-                .orElseGet(
-                        () -> cluster.etcd().containers(cluster.runtime()) ? image(seen, fleet) : program(seen, fleet));
+                .orElseGet(() -> Runtimes.runsEtcd(cluster) ? image(seen, fleet) : program(seen, fleet));
     }
 
     private static Decision program(Seen seen, Fleet fleet) {

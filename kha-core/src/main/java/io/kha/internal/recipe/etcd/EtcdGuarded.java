@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.etcd;
 
 import io.kha.Cluster;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
@@ -34,7 +35,7 @@ public final class EtcdGuarded extends NamedStep implements MaintenanceStep {
         if (cluster.etcd().isStacked()) {
             return Names.KUBELET;
         }
-        return cluster.etcd().containers(cluster.runtime()) ? EtcdGuard.DOCKER : EtcdUnit.NAME;
+        return Runtimes.runsEtcd(cluster) ? EtcdGuard.DOCKER : EtcdUnit.NAME;
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.render.EtcdArguments;
 import io.kha.internal.render.EtcdUnit;
@@ -32,7 +33,7 @@ public record EtcdContainer(Cluster cluster, Host host, Inventory inventory) {
      * new kha restarts no etcd, and a new member uses an image from the archives.
      */
     public String image(Seen seen) {
-        var choice = cluster.etcd().image(cluster.kubernetes());
+        var choice = Runtimes.etcdImage(cluster);
         if (cluster.etcd().image().isPresent()) {
             return choice;
         }
@@ -92,7 +93,7 @@ public record EtcdContainer(Cluster cluster, Host host, Inventory inventory) {
 
     /** Whether a member still runs in a container, and the definition has a unit. Docker is asked last: most hosts have none. */
     public static boolean isToBecomeUnit(Seen seen, Cluster cluster, Inventory inventory) {
-        return !cluster.etcd().containers(cluster.runtime())
+        return !Runtimes.runsEtcd(cluster)
                 && cluster.binaries().isEmpty()
                 && seen.text(EtcdUnit.PATH).isEmpty()
                 && (cluster.runtime().engine() == Engine.DOCKER

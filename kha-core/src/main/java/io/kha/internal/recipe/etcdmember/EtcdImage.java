@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcdmember;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Wording;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.state.Machine;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
@@ -49,8 +50,8 @@ public final class EtcdImage {
     }
 
     private static boolean old(Cluster cluster) {
-        return cluster.etcd().containers(cluster.runtime())
-                && OLD.matcher(cluster.etcd().image(cluster.kubernetes())).matches();
+        return Runtimes.runsEtcd(cluster)
+                && OLD.matcher(Runtimes.etcdImage(cluster)).matches();
     }
 
     /** Refuses an etcd before 3.5 on arm64, where it exits at once unless a variable allows the experiment. */
@@ -60,7 +61,7 @@ public final class EtcdImage {
                 ? Optional.of(Reported.refused(
                         fleet,
                         seen.host().name(),
-                        "etcd up to 3.4 (" + cluster.etcd().image(cluster.kubernetes())
+                        "etcd up to 3.4 (" + Runtimes.etcdImage(cluster)
                                 + ") does not start on arm64, the architecture of this host",
                         Remedies.of("use an image of etcd 3.5 for all members: ", Remedy.ETCD_IMAGE.of(EXAMPLE))))
                 : Optional.empty();

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcdmember;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.ModeChange;
@@ -52,7 +53,7 @@ public record EtcdMember(Cluster cluster, Host host, Inventory inventory) {
     }
 
     private boolean container() {
-        return cluster.etcd().containers(cluster.runtime());
+        return Runtimes.runsEtcd(cluster);
     }
 
     private EtcdArguments arguments(boolean existing) {

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.etcdmember;
 
 import io.kha.Cluster;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.OsRelease;
@@ -61,7 +62,7 @@ public final class EtcdProgram extends NamedStep {
     }
 
     private static boolean units(Cluster cluster) {
-        return !cluster.etcd().containers(cluster.runtime());
+        return !Runtimes.runsEtcd(cluster);
     }
 
     /** The oldest version that kubeadm accepts, if this version is older. */

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.etcdmember;
 
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.step.PlannedFleet;
 import io.kha.internal.step.Reported;
@@ -43,7 +44,7 @@ public final class EtcdVersions {
         if (cluster.etcd().isStacked()) {
             return Optional.of(StackedEtcd.version(cluster));
         }
-        if (cluster.etcd().containers(cluster.runtime())) {
+        if (Runtimes.runsEtcd(cluster)) {
             return EtcdImage.version(
                     new EtcdContainer(cluster, seen.host(), PlannedFleet.inventory(fleet)).image(seen));
         }
@@ -61,7 +62,7 @@ public final class EtcdVersions {
                 || !EtcdData.exists(seen, cluster)) {
             return Optional.empty();
         }
-        var present = cluster.etcd().containers(cluster.runtime())
+        var present = Runtimes.runsEtcd(cluster)
                 ? EtcdImage.version(
                         new EtcdContainer(cluster, seen.host(), PlannedFleet.inventory(fleet)).imageInUse(seen))
                 : EtcdProgram.installsEtcd(seen, fleet)

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcdmember;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.Awaiting;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.pki.CaFiles;
 import io.kha.internal.render.EtcdArguments;
@@ -34,7 +35,7 @@ public record Etcdctl(Cluster cluster, List<String> program) {
         }
         return new Etcdctl(
                 cluster,
-                cluster.etcd().containers(cluster.runtime())
+                Runtimes.runsEtcd(cluster)
                         ? List.of("docker", "exec", "-e", "ETCDCTL_API=3", EtcdContainer.NAME, "etcdctl")
                         : List.of(
                                 "env",
@@ -45,7 +46,7 @@ public record Etcdctl(Cluster cluster, List<String> program) {
     /** An etcdctl that also works while the host's own member does not run. */
     public static Etcdctl apart(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        if (!cluster.etcd().containers(cluster.runtime())) {
+        if (!Runtimes.runsEtcd(cluster)) {
             return of(cluster, PlannedFleet.inventory(fleet));
         }
         var image = new EtcdContainer(cluster, seen.host(), PlannedFleet.inventory(fleet)).image(seen);
@@ -64,7 +65,7 @@ public record Etcdctl(Cluster cluster, List<String> program) {
         if (cluster.etcd().isStacked()) {
             return StackedEtcd.TOOLS;
         }
-        if (!cluster.etcd().containers(cluster.runtime())) {
+        if (!Runtimes.runsEtcd(cluster)) {
             return List.of(
                     "env",
                     "ETCDCTL_API=3",

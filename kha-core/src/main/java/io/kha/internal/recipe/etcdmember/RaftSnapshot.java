@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.etcdmember;
 
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.pki.CaFiles;
@@ -54,7 +55,7 @@ public final class RaftSnapshot {
     /** The same for an external member, if the definition's image or binary, or the members' package, is 3.6. */
     public static List<Op> ifWanted36(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        var given = cluster.etcd().containers(cluster.runtime())
+        var given = Runtimes.runsEtcd(cluster)
                 || PlannedFleet.inventory(fleet).programs().containsKey("etcd");
         if (cluster.etcd().isStacked()) {
             return List.of();

@@ -3,6 +3,7 @@ package io.kha.internal.recipe.etcdmember;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.logs.LastErrors;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.Expiry;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Names;
@@ -75,7 +76,7 @@ public record StartFault(Rank rank, Cause cause, Remedies byHand, Cure cure) {
     }
 
     public static List<Read<?>> nodeReads(Cluster cluster) {
-        return List.of(new Read.Unit(cluster.runtime().unit()), new Read.Unit(Names.KUBELET));
+        return List.of(new Read.Unit(Runtimes.unit(cluster.runtime())), new Read.Unit(Names.KUBELET));
     }
 
     /** The container runtime or the kubelet, if it does not run. */
@@ -84,7 +85,7 @@ public record StartFault(Rank rank, Cause cause, Remedies byHand, Cure cure) {
     }
 
     public static Optional<StartFault> ofRuntime(Seen seen, Cluster cluster) {
-        return ofUnit(seen, cluster.runtime().unit(), Rank.RUNTIME);
+        return ofUnit(seen, Runtimes.unit(cluster.runtime()), Rank.RUNTIME);
     }
 
     private static Optional<StartFault> ofUnit(Seen seen, String unit, Rank rank) {
@@ -205,7 +206,7 @@ public record StartFault(Rank rank, Cause cause, Remedies byHand, Cure cure) {
     private static Optional<StartFault> ofStarter(Seen seen, Cluster cluster) {
         if (!cluster.etcd().isStacked()) {
             // etcd's unit is activating while it waits for a quorum, so only its log tells whether it fails.
-            return cluster.etcd().containers(cluster.runtime())
+            return Runtimes.runsEtcd(cluster)
                     ? ofRuntime(seen, cluster)
                     : ofUnit(seen, EtcdUnit.NAME, Rank.COMPONENT).filter(fault -> fault.cure() == Cure.APPLY);
         }

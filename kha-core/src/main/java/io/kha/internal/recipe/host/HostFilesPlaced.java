@@ -6,6 +6,7 @@ import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.Kubeadm.Component;
 import io.kha.Loss;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Unfinished;
 import io.kha.internal.recipe.base.Where;
@@ -151,7 +152,7 @@ public final class HostFilesPlaced extends NamedStep implements Destructive, Rev
                 .removeIf(path -> ContainerdConfig.isDropIn(path)
                         && cluster.runtime().engine() == Engine.CONTAINERD
                         && Where.isNode(cluster, seen.host())
-                        && seen.unit(cluster.runtime().unit()).isActive());
+                        && seen.unit(Runtimes.unit(cluster.runtime())).isActive());
         return files;
     }
 

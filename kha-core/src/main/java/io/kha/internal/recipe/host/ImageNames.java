@@ -2,6 +2,7 @@ package io.kha.internal.recipe.host;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.etcdmember.EtcdImage;
 import java.util.Set;
 
@@ -18,10 +19,10 @@ public final class ImageNames {
 
     /** Whether only masters or etcd members need an image. Other images of nginx or etcd may belong to workloads. */
     private static boolean mastersAlone(String name, Cluster cluster) {
-        if (EtcdImage.differOnlyInPatch(full(name), full(cluster.etcd().image(cluster.kubernetes())))
+        if (EtcdImage.differOnlyInPatch(full(name), full(Runtimes.etcdImage(cluster)))
                 || cluster.endpoint()
                         .vip()
-                        .filter(v -> v.loadBalancer().containers(cluster.runtime()))
+                        .filter(v -> Runtimes.runs(cluster.runtime(), v.loadBalancer()))
                         .filter(v -> full(v.loadBalancer().image()).equals(full(name)))
                         .isPresent()) {
             return true;

@@ -6,6 +6,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Taint;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.nodes.Taints;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.workloads.MarkLosses;
 import io.kha.internal.util.Lists;
@@ -58,7 +59,7 @@ final class Scheduling {
         }
         var labels = labels(node, cluster);
         return taints.stream()
-                        .filter(Taint::isStrict)
+                        .filter(Taints::isStrict)
                         .allMatch(taint -> Lists.stream(pod.path("tolerations"))
                                 .anyMatch(toleration -> MarkLosses.tolerates(toleration, taint)))
                 && pod.path("nodeSelector").properties().stream()

@@ -7,6 +7,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Taint;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.nodes.Taints;
 import io.kha.internal.recipe.workloads.MarkLosses;
 import io.kha.internal.releases.Release;
 import io.kha.internal.util.Lists;
@@ -65,7 +66,7 @@ public final class Marks {
         newTaints.addAll(taints);
         newTaints.removeAll(taints(node));
         taints(node).stream()
-                .filter(taint -> taints.stream().noneMatch(taint::replaces))
+                .filter(taint -> !Taints.isReplacedBy(taint, taints))
                 .filter(taint -> noted.contains(entry(taint)) || (open && NodeRoles.KEYS.contains(taint.key())))
                 .forEach(droppedTaints::add);
     }
@@ -178,7 +179,7 @@ public final class Marks {
             var taints = op(patch, "add", "/spec/taints").putArray("value");
             for (var there : node.at("/spec/taints")) {
                 var taint = NodeRoles.taint(there);
-                if (!droppedTaints.contains(taint) && newTaints.stream().noneMatch(taint::replaces)) {
+                if (!droppedTaints.contains(taint) && !Taints.isReplacedBy(taint, newTaints)) {
                     taints.add(there);
                 }
             }

@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.model.SafeDefault;
 import io.kha.internal.nodes.DnsImage;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.releases.Release;
 import io.kha.internal.render.ContainerdConfig;
 import io.kha.internal.render.Flannel;
@@ -56,8 +57,8 @@ public final class NeededImages {
         if (SafeDefault.NETWORK_POLICIES.isOn(cluster)) {
             all.add(KubeRouter.image(cluster));
         }
-        if (cluster.etcd().containers(cluster.runtime())) {
-            all.add(cluster.etcd().image(cluster.kubernetes()));
+        if (Runtimes.runsEtcd(cluster)) {
+            all.add(Runtimes.etcdImage(cluster));
         }
         Balancer.of(cluster)
                 .filter(Balancer::inContainer)

@@ -3,8 +3,8 @@ package io.kha.internal.recipe.node;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.PlannedStep;
-import io.kha.Taint;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.nodes.Taints;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.state.Apiservers;
@@ -33,7 +33,7 @@ public final class NoWorkers {
         return !Trait.CHANGES_NODES.isAmong(steps)
                         || Where.takingPods(cluster).stream()
                                 .map(cluster::node)
-                                .anyMatch(node -> node.taints().stream().noneMatch(Taint::isStrict))
+                                .anyMatch(node -> node.taints().stream().noneMatch(Taints::isStrict))
                         || !isClosed(fleet)
                 ? List.of()
                 : List.of(Reported.warning(

@@ -4,6 +4,7 @@ import io.kha.Diagnostic;
 import io.kha.Nginx;
 import io.kha.internal.model.Balancer;
 import io.kha.internal.model.SafeDefault;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.host.ImageNames;
 import io.kha.internal.recipe.runtime.ContainerdFile;
@@ -104,9 +105,8 @@ public final class PulledImages {
         if (KubeRouter.isWanted(fleet) && cluster.network().policyImage().isEmpty()) {
             others.add(KubeRouter.IMAGE.replace("docker.io/", ""));
         }
-        if (cluster.etcd().containers(cluster.runtime())
-                && cluster.etcd().image().isEmpty()) {
-            others.add(cluster.etcd().image(cluster.kubernetes()));
+        if (Runtimes.runsEtcd(cluster) && cluster.etcd().image().isEmpty()) {
+            others.add(Runtimes.etcdImage(cluster));
         }
         Balancer.of(cluster)
                 .filter(Balancer::inContainer)

@@ -6,6 +6,7 @@ import io.kha.Host;
 import io.kha.PlannedStep;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.model.KubeletServing;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.components.ServingCertificate;
@@ -210,7 +211,8 @@ public record LeftWork(Restore restore, Draft plan, Fleet fleet) {
     /** A runtime or an etcd that does not run may need the definition's settings, and so does another etcd binary or a new container. */
     private boolean startsAsItIs(Seen seen) {
         var cluster = fleet.cluster();
-        return (!Roles.isNode(seen) || seen.unit(cluster.runtime().unit()).isActive())
+        return (!Roles.isNode(seen)
+                        || seen.unit(Runtimes.unit(cluster.runtime())).isActive())
                 && (cluster.etcd().isStacked()
                         || !cluster.etcdMembers().contains(seen.host())
                         || (seen.unit(EtcdUnit.NAME).isActive() && !EtcdProgram.installsEtcd(seen, fleet)));

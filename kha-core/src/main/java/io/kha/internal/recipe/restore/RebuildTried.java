@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.restore;
 
 import io.kha.Diagnostic;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
@@ -53,7 +54,7 @@ final class RebuildTried extends FixedReadsStep implements MaintenanceStep, Revi
     private boolean canFetch(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         boolean runs = !Where.runtimes(cluster).contains(seen.host())
-                || (seen.unit(cluster.runtime().unit()).isActive() && !Pending.moveToContainerd(seen, cluster));
+                || (seen.unit(Runtimes.unit(cluster.runtime())).isActive() && !Pending.moveToContainerd(seen, cluster));
         return runs
                 && recipe.placements().stream()
                         .filter(it -> Trait.SETS_SOURCES.isOf(it.step().id()))

@@ -7,6 +7,7 @@ import io.kha.Kubeadm;
 import io.kha.Loss;
 import io.kha.PlannedStep;
 import io.kha.internal.logs.Awaiting;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.AddonScripts;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.Disruptive;
@@ -261,7 +262,7 @@ record RestoreStage(Restore restore, Restore.Stage stage) implements StepWithId,
             ops.addAll(PodAddresses.release(restore, seen, fleet));
         }
         if (cluster.etcdMembers().contains(seen.host()) && !cluster.etcd().isStacked()) {
-            if (cluster.etcd().containers(cluster.runtime())
+            if (Runtimes.runsEtcd(cluster)
                     || EtcdContainer.isToBecomeUnit(seen, cluster, PlannedFleet.inventory(fleet))) {
                 ops.addAll(
                         seen.get(EtcdContainer.READ).exists()

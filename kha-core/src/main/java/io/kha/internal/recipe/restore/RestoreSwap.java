@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.restore;
 
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.Names;
@@ -89,7 +90,7 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var etcdutl =
                 Machine.files(seen, PlannedFleet.inventory(fleet)).programs().get("etcdutl");
-        return etcdutl == null || cluster.etcd().containers(cluster.runtime())
+        return etcdutl == null || Runtimes.runsEtcd(cluster)
                 ? List.of()
                 : NeededOps.file(seen, ETCDUTL, "0755", etcdutl);
     }
@@ -99,7 +100,9 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
         var etcd = cluster.etcd();
         boolean asks = fetches
-                && (etcd.isStacked() || etcd.containers(cluster.runtime()) || !EtcdProgram.installsEtcd(seen, fleet));
+                && (etcd.isStacked()
+                        || Runtimes.runs(cluster.runtime(), etcd)
+                        || !EtcdProgram.installsEtcd(seen, fleet));
         var extent = !asks ? "room" : etcd.isStacked() && etcd.image().isEmpty() ? "image" : "tool";
         long bytes = leaves ? 0 : restore.backup().orElseThrow().bytes();
         var script = HostScript.of("restore-try", data(), String.valueOf(bytes), extent);
@@ -146,7 +149,7 @@ record RestoreSwap(Restore restore, Seen seen, Fleet fleet) {
     /** Makes a member without the former data look like a new host, which {@code EtcdJoined} adds in the place of its former self. */
     private List<Op> forgetMembership() {
         var ops = new ArrayList<Op>();
-        if (fleet.cluster().etcd().containers(fleet.cluster().runtime())) {
+        if (Runtimes.runsEtcd(fleet.cluster())) {
             ops.addAll(
                     seen.get(EtcdContainer.READ).exists() ? NeededOps.containerRemoved(EtcdContainer.NAME) : List.of());
         } else if (seen.unit(EtcdUnit.NAME).exists()) {

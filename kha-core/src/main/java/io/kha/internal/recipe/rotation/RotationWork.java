@@ -3,6 +3,7 @@ package io.kha.internal.recipe.rotation;
 import io.kha.Cluster;
 import io.kha.Rotation;
 import io.kha.internal.logs.Awaiting;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
@@ -95,7 +96,7 @@ record RotationWork(Rotation stage, Set<Rotation.Key> keys, Seen seen, Fleet fle
         if (!issues()) {
             ops.addAll(0, member.awaitOthers(seen));
             ops.add(
-                    cluster().etcd().containers(cluster().runtime())
+                    Runtimes.runsEtcd(cluster())
                             ? NeededOps.command(
                                     List.of("docker", "restart", EtcdContainer.NAME), Duration.ofMinutes(2), Map.of())
                             : new Op.Unit(EtcdUnit.NAME, Op.Unit.Action.RESTART));

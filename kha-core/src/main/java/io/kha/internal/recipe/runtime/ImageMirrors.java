@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
@@ -48,7 +49,7 @@ public final class ImageMirrors extends NamedStep {
                 Read.text(CONFIGURATION),
                 RuntimeCheck.CONTAINERD,
                 Roles.KUBELET,
-                new Read.Unit(cluster.runtime().unit())));
+                new Read.Unit(Runtimes.unit(cluster.runtime()))));
         cluster.images()
                 .mirrors()
                 .keySet()
@@ -179,7 +180,7 @@ public final class ImageMirrors extends NamedStep {
                                 + " (containerd's documentation: registry configuration), and remove them from "
                                 + CONFIGURATION);
             }
-            if (seen.unit(cluster.runtime().unit()).isActive()) {
+            if (seen.unit(Runtimes.unit(cluster.runtime())).isActive()) {
                 ops.addAll(NeededOps.text(seen, Notes.CONTAINERD_UNREAD, ""));
             }
             ops.add(NeededOps.rewritten(seen, CONFIGURATION, wanted));

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
 import io.kha.Host;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.base.Where;
@@ -60,7 +61,7 @@ public final class MirrorsUsed extends NamedStep {
         return seen.get(Read.text(Notes.CONTAINERD_UNREAD)).exists()
                 ? Decision.change(
                         "containerd runs with its earlier configuration",
-                        new Op.Unit(cluster.runtime().unit(), Op.Unit.Action.RESTART),
+                        new Op.Unit(Runtimes.unit(cluster.runtime()), Op.Unit.Action.RESTART),
                         new Op.Remove(Notes.CONTAINERD_UNREAD))
                 : Decision.satisfied();
     }

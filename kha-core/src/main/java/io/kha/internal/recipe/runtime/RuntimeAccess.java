@@ -5,6 +5,7 @@ import io.kha.ContainerRuntime;
 import io.kha.HttpProxy;
 import io.kha.RegistryLogin;
 import io.kha.Secret;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.PasswordFiles;
@@ -96,7 +97,7 @@ public record RuntimeAccess(ContainerRuntime runtime, Optional<HttpProxy> proxy,
         if (ops.isEmpty() && !seen.get(UNFINISHED.read()).exists()) {
             return List.of();
         }
-        ops.add(HostScript.of("restart-running", runtime.unit()).attached(Duration.ofMinutes(5), makes));
+        ops.add(HostScript.of("restart-running", Runtimes.unit(runtime)).attached(Duration.ofMinutes(5), makes));
         return UNFINISHED.around(ops);
     }
 

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
 import io.kha.Kubeadm;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.Distribution;
 import io.kha.internal.recipe.base.HostFiles;
@@ -56,7 +57,7 @@ public final class RuntimeReady extends NamedStep {
     @Override
     public List<Read<?>> reads(Scope scope) {
         var reads = new ArrayList<Read<?>>(
-                List.of(new Read.Unit(scope.cluster().runtime().unit()), driver(scope.cluster())));
+                List.of(new Read.Unit(Runtimes.unit(scope.cluster().runtime())), driver(scope.cluster())));
         reads.add(Roles.KUBELET);
         reads.addAll(OsRelease.READS);
         Distribution.reads(needed(scope.cluster()).stream()).forEach(reads::add);
@@ -200,7 +201,7 @@ public final class RuntimeReady extends NamedStep {
     /** The packages that are missing, as Debian calls them. */
     private static Set<String> packages(Seen seen, Cluster cluster) {
         var docker = cluster.runtime().engine() == Engine.DOCKER;
-        var there = seen.unit(cluster.runtime().unit()).exists();
+        var there = seen.unit(Runtimes.unit(cluster.runtime())).exists();
         var names = new TreeSet<String>();
         if (docker
                 && RuntimeCheck.dockerIsSeparate(seen)
@@ -219,7 +220,7 @@ public final class RuntimeReady extends NamedStep {
     @Override
     public Decision decide(Seen seen, Fleet fleet) {
         var runtime = fleet.cluster().runtime();
-        var unit = seen.unit(runtime.unit());
+        var unit = seen.unit(Runtimes.unit(runtime));
         var refusal = StoppedDocker.refusal(seen, fleet)
                 .or(() -> RuntimeCheck.refusal(seen, fleet).map(it -> it.refusal(seen, fleet)));
         if (refusal.isPresent()) {
@@ -253,14 +254,14 @@ public final class RuntimeReady extends NamedStep {
             ops.addAll(repository);
             ops.add(distribution.install(packages));
         }
-        ops.addAll(NeededOps.unmasked(seen, runtime.unit()));
-        ops.add(new Op.Unit(runtime.unit(), Op.Unit.Action.ENABLE));
-        ops.add(new Op.Unit(runtime.unit(), restart ? Op.Unit.Action.RESTART : Op.Unit.Action.START));
+        ops.addAll(NeededOps.unmasked(seen, Runtimes.unit(runtime)));
+        ops.add(new Op.Unit(Runtimes.unit(runtime), Op.Unit.Action.ENABLE));
+        ops.add(new Op.Unit(Runtimes.unit(runtime), restart ? Op.Unit.Action.RESTART : Op.Unit.Action.START));
         return Decision.change(reason(seen, fleet.cluster(), packages), restart ? RESTART.around(seen, ops) : ops);
     }
 
     private static String reason(Seen seen, Cluster cluster, Set<String> packages) {
-        if (!seen.unit(cluster.runtime().unit()).exists()) {
+        if (!seen.unit(Runtimes.unit(cluster.runtime())).exists()) {
             return "the runtime is not installed";
         }
         if (!packages.isEmpty()) {

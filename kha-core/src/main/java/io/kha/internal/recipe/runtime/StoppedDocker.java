@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.runtime;
 
 import io.kha.Cluster;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.EtcdFolder;
 import io.kha.internal.recipe.base.NeededOps;
 import io.kha.internal.recipe.base.Notes;
@@ -28,7 +29,7 @@ public final class StoppedDocker {
         return cluster.runtime().engine() != Engine.DOCKER
                 ? List.of()
                 : List.of(
-                        new Read.Unit(cluster.runtime().unit()),
+                        new Read.Unit(Runtimes.unit(cluster.runtime())),
                         CONTAINERS,
                         Read.file(NginxConfig.PATH),
                         Read.file(NginxConfig.UNIT_PATH),
@@ -42,7 +43,7 @@ public final class StoppedDocker {
         if (cluster.runtime().engine() != Engine.DOCKER) {
             return Optional.empty();
         }
-        var unit = seen.unit(cluster.runtime().unit());
+        var unit = seen.unit(Runtimes.unit(cluster.runtime()));
         var kept = unit.exists() || seen.get(CONTAINERS).exists();
         if (unit.isActive() || !kept || !(hasNginx(seen) || hasEtcd(seen, cluster))) {
             return Optional.empty();

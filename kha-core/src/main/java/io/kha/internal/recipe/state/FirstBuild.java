@@ -3,6 +3,7 @@ package io.kha.internal.recipe.state;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Host;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.pki.BadPemException;
 import io.kha.internal.pki.Lifetimes;
 import io.kha.internal.recipe.base.EtcdFolder;
@@ -46,7 +47,7 @@ final class FirstBuild {
                             && !run.path("ended").asBoolean(false));
         }
         // A run that is killed leaves no history on new hosts.
-        boolean units = !cluster.etcd().isStacked() && !cluster.etcd().containers(cluster.runtime());
+        boolean units = !cluster.etcd().isStacked() && !Runtimes.runsEtcd(cluster);
         if (units && cluster.etcdMembers().equals(cluster.masters())) {
             return any(
                     seen -> seen.get(EtcdFolder.read(cluster)).exists()

@@ -1,6 +1,7 @@
 package io.kha.internal.recipe.upgrade;
 
 import io.kha.Cluster;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.Notes;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.runtime.RuntimeAccess;
@@ -55,7 +56,7 @@ public final class DockerProxyChanged extends DrainingStep {
     /** The member of etcd that a restart of the host's runtime may stop: containerd spares it only with KillMode=process. */
     static Optional<EtcdMember> member(Seen seen, Fleet fleet) {
         var cluster = fleet.cluster();
-        return (cluster.etcd().containers(cluster.runtime()) || cluster.etcd().isStacked())
+        return (Runtimes.runsEtcd(cluster) || cluster.etcd().isStacked())
                         && cluster.etcdMembers().contains(seen.host())
                         && seen.file(Notes.ETCD_FORMED).exists()
                 ? Optional.of(new EtcdMember(cluster, seen.host(), PlannedFleet.inventory(fleet)))

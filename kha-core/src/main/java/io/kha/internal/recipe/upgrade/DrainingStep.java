@@ -4,6 +4,7 @@ import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.logs.Awaiting;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.recipe.base.BatchedStep;
 import io.kha.internal.recipe.base.Disruptive;
@@ -219,7 +220,7 @@ public abstract class DrainingStep extends NamedStep implements BatchedStep, Evi
                         || cluster.workers().isEmpty())) {
             outages.add(Outage.EVICTION);
         }
-        boolean inContainer = cluster.etcd().isStacked() || cluster.etcd().containers(cluster.runtime());
+        boolean inContainer = cluster.etcd().isStacked() || Runtimes.runsEtcd(cluster);
         if (cluster.etcdMembers().contains(host)
                 && (inContainer || !HostScript.subjects(Reboot.SCRIPT, ops).isEmpty())) {
             outages.add(Outage.ETCD_RESTART);

@@ -2,6 +2,7 @@ package io.kha.internal.recipe.upgrade;
 
 import io.kha.ContainerRuntime;
 import io.kha.Secret;
+import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.CommandOutput;
 import io.kha.internal.recipe.base.HostScript;
 import io.kha.internal.recipe.base.NeededOps;
@@ -57,7 +58,7 @@ public final class MovedToContainerd extends DrainingStep {
         ops.addAll(access.proxyFiles(seen));
         ops.addAll(NeededOps.removed(seen, ProxyFiles.dropInPath(ContainerRuntime.docker())));
         ops.addAll(new DockerLogins(cluster).removed(seen));
-        var socket = cluster.runtime().criSocket(cluster.kubernetes());
+        var socket = Runtimes.criSocket(cluster.runtime(), cluster.kubernetes());
         ops.add(HostScript.of(
                         "leave-docker", seen.host().name(), cluster.endpoint().hostPort(), socket)
                 .detached(Duration.ofMinutes(10), access.foretold(configuration)));

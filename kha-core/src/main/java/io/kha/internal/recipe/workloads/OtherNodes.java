@@ -5,6 +5,7 @@ import static io.kha.internal.util.JsonTrees.asText;
 import io.kha.Taint;
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.nodes.Taints;
 import io.kha.internal.recipe.base.ApiLists;
 import io.kha.internal.util.Lists;
 import java.util.HashMap;
@@ -187,7 +188,7 @@ final class OtherNodes {
     private Stream<Taint> untolerated(Pod pod, String node) {
         return Lists.stream(node(node).at("/spec/taints"))
                 .map(NodeRoles::taint)
-                .filter(taint -> taint.isStrict() && !pod.tolerates(taint));
+                .filter(taint -> Taints.isStrict(taint) && !pod.tolerates(taint));
     }
 
     /** A node that an interrupted run has left cordoned is back before the next drain. */

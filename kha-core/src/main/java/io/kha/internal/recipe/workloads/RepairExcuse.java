@@ -4,6 +4,7 @@ import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.internal.model.ReadyWorkloads;
 import io.kha.internal.nodes.NodeRoles;
+import io.kha.internal.nodes.Taints;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.objects.RolloutStatus;
 import io.kha.internal.recipe.base.ApiLists;
@@ -87,7 +88,8 @@ public final class RepairExcuse {
         return MarkLosses.fits(pod.json, node)
                 && Lists.stream(node.at("/spec/taints"))
                         .map(NodeRoles::taint)
-                        .allMatch(taint -> !taint.isStrict() || taint.key().startsWith("node.") || pod.tolerates(taint))
+                        .allMatch(taint ->
+                                !Taints.isStrict(taint) || taint.key().startsWith("node.") || pod.tolerates(taint))
                 && Stream.of("cpu", "memory")
                         .allMatch(it -> pod.requests.getOrDefault(it, 0.0) <= room.getOrDefault(it, Double.MAX_VALUE))
                 && LocalVolumes.claims(pod.json)
