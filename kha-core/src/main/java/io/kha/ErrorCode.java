@@ -42,6 +42,8 @@ public final class ErrorCode implements Serializable {
     public static final ErrorCode UNREADABLE_STATE = code("unreadable-state", false);
     /** The definition has a mistake or, as a warning, a risky setting. */
     public static final ErrorCode INVALID_DEFINITION = code("invalid-definition", false);
+    /** A kubelet field has a value of the wrong type. This is a warning of reading a definition: validating and applying refuse the value. */
+    public static final ErrorCode INVALID_KUBELET_VALUE = code("invalid-kubelet-value", false);
     /** The definition names a file, variable or address that the caller does not allow. */
     public static final ErrorCode NOT_ALLOWED = code("not-allowed", false);
     /** An argument or option is wrong, or the call is not possible now, as on a closed Kha. */

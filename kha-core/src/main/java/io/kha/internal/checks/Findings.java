@@ -73,7 +73,11 @@ final class Findings {
     }
 
     void warning(String where, String what, Object remedy) {
-        var problem = Diagnostic.warning(where, what, "").withCode(ErrorCode.INVALID_DEFINITION);
+        warning(ErrorCode.INVALID_DEFINITION, where, what, remedy);
+    }
+
+    void warning(ErrorCode code, String where, String what, Object remedy) {
+        var problem = Diagnostic.warning(where, what, "").withCode(code);
         problems.add(Remedies.of(remedy).to(problem, wording));
     }
 

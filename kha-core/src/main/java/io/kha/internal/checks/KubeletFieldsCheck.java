@@ -1,6 +1,7 @@
 package io.kha.internal.checks;
 
 import io.kha.Diagnostic;
+import io.kha.ErrorCode;
 import io.kha.internal.releases.KubeletFields;
 import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.remedy.Remedies;
@@ -15,11 +16,12 @@ import java.util.Map;
  */
 public record KubeletFieldsCheck(Findings findings) {
     private static final String DURATION = "[-+]?(0|([0-9.]++(ns|[u\u00b5\u03bc]s|ms|s|m|h))++)";
-    private static final String UNLOADABLE = " here. It cannot load a configuration with this value";
 
     /** Turns the warning about a value of the wrong type into an error. */
     public static Diagnostic strict(Diagnostic it) {
-        return it.what().endsWith(UNLOADABLE) ? it.as(Diagnostic.Severity.ERROR, it.where()) : it;
+        return it.code().equals(ErrorCode.INVALID_KUBELET_VALUE)
+                ? it.as(Diagnostic.Severity.ERROR, it.where()).withCode(ErrorCode.INVALID_DEFINITION)
+                : it;
     }
 
     void check(String where, Map<String, Object> fields) {
@@ -30,7 +32,11 @@ public record KubeletFieldsCheck(Findings findings) {
 
     private void value(String where, Object value, String type) {
         if (!fits(value, type)) {
-            findings.warning(where, "the kubelet expects " + described(type) + UNLOADABLE, remedy(value, type));
+            findings.warning(
+                    ErrorCode.INVALID_KUBELET_VALUE,
+                    where,
+                    "the kubelet expects " + described(type) + " here. It cannot load a configuration with this value",
+                    remedy(value, type));
         } else if (value instanceof List<?> items && type.startsWith("[]")) {
             for (int i = 0; i < items.size(); i++) {
                 value(where + "[" + i + "]", items.get(i), type.substring(2));
