@@ -17,20 +17,10 @@ import java.util.function.UnaryOperator;
  */
 @CheckReturnValue
 public final class Etcd extends Setting {
-    /** How etcd members run. */
-    public enum Mode {
-        /** In Docker containers if the runtime is Docker, otherwise as systemd units. */
-        AUTO,
-        /** In Docker containers. */
-        CONTAINER,
-        /** As systemd units. */
-        UNIT
-    }
-
     private Optional<ExistingEtcd> existing = Optional.empty();
     private boolean stacked;
     private List<Host> members = List.of();
-    private Mode mode = Mode.AUTO;
+    private Optional<Boolean> inContainer = Optional.empty();
     private Optional<String> image = Optional.empty();
     private Optional<Path> programs = Optional.empty();
     private String dataDir = "/var/lib/etcd";
@@ -85,12 +75,12 @@ public final class Etcd extends Setting {
 
     /** Runs members in Docker containers. */
     public Etcd container() {
-        return with(this, v -> v.mode = Mode.CONTAINER);
+        return with(this, v -> v.inContainer = Optional.of(true));
     }
 
     /** Runs members as systemd units. */
     public Etcd unit() {
-        return with(this, v -> v.mode = Mode.UNIT);
+        return with(this, v -> v.inContainer = Optional.of(false));
     }
 
     /**
@@ -159,9 +149,9 @@ public final class Etcd extends Setting {
         return existing;
     }
 
-    /** How members run, unless they are stacked. */
-    public Mode mode() {
-        return mode;
+    /** Whether members run in Docker containers, and not as systemd units. The default is empty: in containers if the runtime is Docker. */
+    public Optional<Boolean> inContainer() {
+        return inContainer;
     }
 
     /** The directory with etcd's binaries; empty if none was set. */

@@ -2,6 +2,7 @@ package io.kha;
 
 import io.kha.internal.util.CheckReturnValue;
 import io.kha.internal.util.Given;
+import java.util.Optional;
 
 /**
  * The load balancer behind a {@link Vip} or a {@link NodeProxy}: a separate nginx ({@code kha-nginx}), which does not touch any other nginx on the host. Immutable:
@@ -9,32 +10,22 @@ import io.kha.internal.util.Given;
  */
 @CheckReturnValue
 public final class Nginx extends Setting {
-    /** How the load balancer runs. */
-    public enum Mode {
-        /** In a Docker container if the runtime is Docker, otherwise as the distribution's package. */
-        AUTO,
-        /** In a Docker container. */
-        CONTAINER,
-        /** As the distribution's package. */
-        PACKAGE
-    }
-
     /** The default image of the container. */
     public static final String IMAGE = "nginx:1.28";
 
-    private Mode mode = Mode.AUTO;
+    private Optional<Boolean> inContainer = Optional.empty();
     private String image = IMAGE;
 
     Nginx() {}
 
     /** Runs the load balancer in a Docker container. */
     public Nginx container() {
-        return with(this, v -> v.mode = Mode.CONTAINER);
+        return with(this, v -> v.inContainer = Optional.of(true));
     }
 
     /** Runs the load balancer as the distribution's package. */
     public Nginx packaged() {
-        return with(this, v -> v.mode = Mode.PACKAGE);
+        return with(this, v -> v.inContainer = Optional.of(false));
     }
 
     /** Sets the image of the container, a full name with a tag. Only for a load balancer in a container. */
@@ -42,9 +33,9 @@ public final class Nginx extends Setting {
         return with(this, v -> v.image = Given.word("image", image));
     }
 
-    /** How the load balancer runs. */
-    public Mode mode() {
-        return mode;
+    /** Whether the load balancer runs in a Docker container, and not as the distribution's package. The default is empty: in a container if the runtime is Docker. */
+    public Optional<Boolean> inContainer() {
+        return inContainer;
     }
 
     /** The image of the container. The default is {@link #IMAGE}. */

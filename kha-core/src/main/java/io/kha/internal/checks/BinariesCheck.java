@@ -1,7 +1,6 @@
 package io.kha.internal.checks;
 
 import io.kha.Cni;
-import io.kha.Etcd;
 import io.kha.Kubeadm;
 import io.kha.Programs;
 import io.kha.Version;
@@ -29,7 +28,7 @@ final class BinariesCheck implements Check {
         if (binaries == null) {
             return;
         }
-        if (draft.etcd().mode() == Etcd.Mode.CONTAINER) {
+        if (draft.etcd().inContainer().orElse(false)) {
             findings.error(
                     "etcd",
                     "etcd is set to run in containers, but a cluster from binaries uses systemd units",

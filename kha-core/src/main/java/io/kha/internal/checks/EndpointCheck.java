@@ -102,7 +102,7 @@ final class EndpointCheck implements Check {
 
     private static void nginx(Nginx nginx, Draft draft, Findings findings) {
         findings.image("endpoint.nginx.image", nginx.image());
-        if (nginx.mode() == Nginx.Mode.CONTAINER && draft.uses(Engine.CONTAINERD)) {
+        if (nginx.inContainer().orElse(false) && draft.uses(Engine.CONTAINERD)) {
             findings.error(
                     "endpoint.nginx",
                     "nginx in a container needs Docker, but the runtime is containerd",

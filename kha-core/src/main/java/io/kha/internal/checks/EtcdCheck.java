@@ -85,7 +85,7 @@ final class EtcdCheck implements Check {
         etcd.image().ifPresent(i -> findings.image("etcd.image", i));
         etcd.programs().ifPresent(given -> Architecture.all(given).forEach(folder -> programs(folder, findings)));
         draft.effectiveRuntime().ifPresent(runtime -> withoutEffect(etcd, runtime, findings));
-        if (etcd.mode() == Etcd.Mode.CONTAINER && draft.uses(Engine.CONTAINERD)) {
+        if (etcd.inContainer().orElse(false) && draft.uses(Engine.CONTAINERD)) {
             findings.error(
                     "etcd",
                     "etcd in a container needs Docker, but the runtime is containerd",

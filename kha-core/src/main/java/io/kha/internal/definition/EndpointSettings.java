@@ -26,12 +26,9 @@ final class EndpointSettings {
                     "mode",
                     "packaged",
                     "How nginx runs: in a Docker container, or as the distribution's package. Default: container if the runtime is Docker, otherwise packaged.",
-                    word(
-                            m -> m == Nginx.Mode.CONTAINER ? "container" : "packaged",
-                            Nginx.Mode.CONTAINER,
-                            Nginx.Mode.PACKAGE),
-                    nginx -> Section.unless(nginx.mode(), Nginx.Mode.AUTO),
-                    (nginx, mode) -> mode == Nginx.Mode.CONTAINER ? nginx.container() : nginx.packaged())
+                    word(container -> container ? "container" : "packaged", true, false),
+                    Nginx::inContainer,
+                    (nginx, container) -> container ? nginx.container() : nginx.packaged())
             .key(
                     "image",
                     Nginx.IMAGE,

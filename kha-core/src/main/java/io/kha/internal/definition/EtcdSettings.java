@@ -9,7 +9,6 @@ import io.kha.Etcd;
 import io.kha.ExistingEtcd;
 import io.kha.ExistingEtcd.Credentials;
 import io.kha.Secret;
-import java.util.Locale;
 
 /** The keys for etcd. */
 final class EtcdSettings {
@@ -103,9 +102,9 @@ final class EtcdSettings {
                     "mode",
                     "unit",
                     "How etcd members run: in Docker containers, or as systemd units. Default: container if the runtime is Docker, otherwise unit.",
-                    word(m -> m.name().toLowerCase(Locale.ROOT), Etcd.Mode.CONTAINER, Etcd.Mode.UNIT),
-                    etcd -> Section.unless(etcd.mode(), Etcd.Mode.AUTO),
-                    (etcd, mode) -> mode == Etcd.Mode.CONTAINER ? etcd.container() : etcd.unit())
+                    word(container -> container ? "container" : "unit", true, false),
+                    Etcd::inContainer,
+                    (etcd, container) -> container ? etcd.container() : etcd.unit())
             .optional(
                     "image",
                     "quay.io/coreos/etcd:v3.5.36",

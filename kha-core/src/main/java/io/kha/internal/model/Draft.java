@@ -82,7 +82,7 @@ public record Draft(
     /** The normalised definition with a change of each host, wherever it is named. */
     public Draft withHosts(UnaryOperator<Host> change) {
         var mode = binaries != null
-                        && etcd.mode() == Etcd.Mode.AUTO
+                        && etcd.inContainer().isEmpty()
                         && etcd.existing().isEmpty()
                         && !etcd.isStacked()
                 ? etcd.unit()

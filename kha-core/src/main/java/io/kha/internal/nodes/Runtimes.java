@@ -28,16 +28,12 @@ public final class Runtimes {
     }
 
     public static boolean runs(ContainerRuntime runtime, Etcd etcd) {
-        return etcd.mode() == Etcd.Mode.CONTAINER
-                || (etcd.mode() == Etcd.Mode.AUTO
-                        && !etcd.isStacked()
-                        && etcd.existing().isEmpty()
-                        && runtime.engine() == Engine.DOCKER);
+        return etcd.inContainer()
+                .orElse(!etcd.isStacked() && etcd.existing().isEmpty() && runtime.engine() == Engine.DOCKER);
     }
 
     public static boolean runs(ContainerRuntime runtime, Nginx nginx) {
-        return nginx.mode() == Nginx.Mode.CONTAINER
-                || (nginx.mode() == Nginx.Mode.AUTO && runtime.engine() == Engine.DOCKER);
+        return nginx.inContainer().orElse(runtime.engine() == Engine.DOCKER);
     }
 
     /**
