@@ -67,11 +67,11 @@ public final class Cluster implements JsonDocument {
      * Creates a cluster.
      *
      * @param name the name of the cluster, an RFC 1123 label
-     * @param say sets the properties of the cluster
+     * @param settings sets the properties of the cluster
      * @throws InvalidClusterException if the definition has errors; the exception lists all of them
      */
-    public static Cluster of(String name, Consumer<? super Builder> say) {
-        return Given.changed(builder(name), say).build();
+    public static Cluster of(String name, Consumer<? super Builder> settings) {
+        return Given.changed(builder(name), settings).build();
     }
 
     /** Returns a builder for a cluster of this name, an RFC 1123 label. */
@@ -82,12 +82,12 @@ public final class Cluster implements JsonDocument {
     /**
      * Returns a copy of this cluster with changes.
      *
-     * @param say sets the properties to change
+     * @param settings sets the properties to change
      * @throws InvalidClusterException if the new definition has errors; the exception lists all of them
      */
     @CheckReturnValue
-    public Cluster with(Consumer<? super Builder> say) {
-        var built = Given.changed(new Builder(draft), say).build(wording);
+    public Cluster with(Consumer<? super Builder> settings) {
+        var built = Given.changed(new Builder(draft), settings).build(wording);
         // The copy still knows the names of its secrets, whether its definition was trusted, and what it was built
         // with.
         var copy = new Cluster(built.draft, built.warnings, Map.of(), wording, sources.afterChange());
@@ -315,7 +315,8 @@ public final class Cluster implements JsonDocument {
     }
 
     /**
-     * Builds a {@link Cluster}. A setter replaces the earlier value, and one that takes a function changes it. Not thread-safe.
+     * Builds a {@link Cluster}. A setter replaces the earlier value, and one that takes a function changes it. A plan warns if a list, such as
+     * that of the workers, has both lost entries and got new ones in one call. Not thread-safe.
      *
      * <p>Methods such as {@link #retire} change single hosts and keep all others. They find a host by its name or address, also in pools. For
      * an unknown host or pool they throw an {@link IllegalArgumentException} that lists the known ones, and change nothing.
