@@ -3,6 +3,7 @@ package io.kha;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import io.kha.internal.util.Shown;
 import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,12 +47,11 @@ public record Fix(String text, @OptionalKey List<String> lines, List<Action> act
         return new Fix(text, lines, actions);
     }
 
-    /** Gives hosts to advice that is only text. */
+    /** Gives hosts to advice that begins with work for a person. */
     Fix about(List<String> hosts) {
         var work = Action.of(Action.MANUAL, "manual", hosts, Map.of());
-        return actions.equals(of(text, List.of()).actions)
-                ? of(text, List.of(work)).withLines(lines())
-                : this;
+        var all = new ArrayList<>(actions);
+return all.set(0, work).equals(of(text, List.of()).actions.getFirst()) ? of(text, all).withLines(lines()) : this;
     }
 
     Fix redacted(UnaryOperator<String> mask) {

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.definition.NormalForm;
 import io.kha.internal.document.Estimate;
 import io.kha.internal.document.HighlightsText;
@@ -323,11 +324,11 @@ public final class Plan implements JsonDocument {
     public Plan orThrow() {
         var found = errors();
         if (!found.isEmpty()) {
-            var stale = Diagnostics.error(
+            var stale = Retry.now(Diagnostics.error(
                     ErrorCode.STALE_PLAN,
                     "plan",
                     "the plan had errors when it was saved, and a saved plan keeps its errors even if their cause is gone",
-                    "plan again");
+                    "plan again"));
             boolean lasts = parts.saved && Diagnostics.code(found).retryable();
             throw KhaException.listing(
                     "the plan has errors, so nothing was changed", lasts ? Lists.concat(List.of(stale), found) : found);

@@ -1,5 +1,6 @@
 package io.kha;
 
+import io.kha.internal.remedy.Remedies;
 import io.kha.internal.checks.Validation;
 import io.kha.internal.definition.Sources;
 import io.kha.internal.model.Draft;
@@ -108,9 +109,7 @@ final class Resolution {
         for (var host : named(cluster)) {
             var address = addresses.getOrDefault(host.address(), "");
             if (Ip.address(address).isEmpty() && !address.equals(host.address())) {
-                throw ErrorCode.OTHER_DEFINITION.exception(
-                        "the plan has no address for " + host.address(),
-                        "use the cluster that it was made for, or plan again");
+                throw Remedies.either("use the cluster that it was made for", Remedy.PLAN.as("plan again")).exception(ErrorCode.OTHER_DEFINITION, Wording.JAVA, "the plan has no address for " + host.address());
             }
         }
         return with(cluster, addresses);

@@ -1,5 +1,7 @@
 package io.kha.internal.checks;
 
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.Authority;
 import io.kha.Binaries;
 import io.kha.Pki;
@@ -122,7 +124,7 @@ final class PkiCheck implements Check {
             findings.error(
                     where,
                     "signedIn says that an external CA signs the certificates, but pki also gives kha a CA",
-                    "remove signedIn, or the CAs in pki");
+                    Remedies.either(KeyEdits.remove("signedIn", "binaries.signedIn"), "the CAs in pki"));
         }
         var keys = new HashMap<PublicKey, String>();
         for (var authority : SignedFolder.AUTHORITIES) {

@@ -1,5 +1,7 @@
 package io.kha.internal.engine;
 
+import io.kha.Wording;
+import io.kha.internal.remedy.Remedy;
 import io.kha.Cancellation;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
@@ -90,12 +92,11 @@ final class ClosingTime {
                 .map(PlannedStep::host)
                 .distinct()
                 .toList();
-        var why = Diagnostic.warning(
+        var why = Remedy.APPLY.as("apply again in the next window").to(Diagnostic.warning(
                         Diagnostics.WINDOW_PLACE,
                         "the window " + window.orElseThrow()
                                 + (end.equals(Instant.MIN) ? " is not open" : " has closed")
-                                + (nodes.isEmpty() ? "" : "; nodes that remain: " + Lists.few(nodes)),
-                        "apply again in the next window")
+                                + (nodes.isEmpty() ? "" : "; nodes that remain: " + Lists.few(nodes)), ""), Wording.JAVA)
                 .withCode(ErrorCode.WINDOW_CLOSED);
         return PlanInternals.changed(
                 rest,

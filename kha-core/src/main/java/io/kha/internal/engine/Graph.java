@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.ErrorCode;
 import io.kha.Host;
@@ -97,12 +98,12 @@ final class Graph {
                             Redactor.of(fleet.cluster()).clean(trace.toString()));
                 }
                 var what = e instanceof KhaException ? e.getMessage() : e.toString();
-                return ErrorCodes.refused(
+                return Retry.after(ErrorCodes.refused(
                         Diagnostics.code(e, Harmless.isOwn(step) ? ErrorCode.UNKNOWN : ErrorCode.CUSTOM),
                         host.name(),
                         "step " + step.id() + " could not decide: " + what,
                         "fix what the message names, then plan again"
-                                + (Harmless.isOwn(step) ? "; otherwise report a bug with the DEBUG log" : ""));
+                                + (Harmless.isOwn(step) ? "; otherwise report a bug with the DEBUG log" : "")));
             }
         }
 

@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Loss;
@@ -51,7 +52,7 @@ final class LossBounds {
                     first.host(),
                     first.step(),
                     "the Kubernetes API does not answer, so kha cannot check that the plan names all pods and local data that are lost on this node",
-                    Remedies.manual("apply the plan again when the API answers")
+                    Retry.after("apply the plan again when the API answers")
                             .orAfter(", ", "or ", Remedy.RETRY, " and review the new plan"),
                     plan.cluster().wording()));
         }

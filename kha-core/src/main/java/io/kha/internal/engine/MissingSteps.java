@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Plan;
@@ -18,7 +19,7 @@ final class MissingSteps {
         var missing = plan.steps().stream().filter(known.negate()).toList();
         return missing.stream()
                 .findFirst()
-                .map(first -> Failures.of(
+                .map(first -> Retry.after(Failures.of(
                         ErrorCode.INVALID_RECIPE,
                         first.host(),
                         first.id(),
@@ -27,6 +28,6 @@ final class MissingSteps {
                                         .map(PlannedStep::id)
                                         .distinct()
                                         .collect(Collectors.joining(", ")),
-                        "apply the plan with the recipe that made it (Kha.Builder.recipe), or plan again"));
+                        "apply the plan with the recipe that made it (Kha.Builder.recipe), or plan again")));
     }
 }

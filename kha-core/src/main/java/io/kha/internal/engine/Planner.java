@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
@@ -165,7 +166,7 @@ final class Planner {
     }
 
     private static Diagnostic unread(Graph.Node node, String intro, UnknownRead u) {
-        return Diagnostic.error(where(node), intro + u.getMessage(), FailureRemedies.of(u) + ", then plan again");
+        return Retry.after(Diagnostic.error(where(node), intro + u.getMessage(), FailureRemedies.of(u) + ", then plan again"));
     }
 
     private List<Diagnostic> diagnostics() {
@@ -278,12 +279,12 @@ final class Planner {
             } else {
                 add(
                         u.code(),
-                        Diagnostic.error(
+                        Retry.after(Diagnostic.error(
                                 where(node),
                                 "the step cannot be planned: " + u.getMessage(),
                                 u.why() == UnknownRead.Why.UNSETTLED
                                         ? "change the step's Java method bound(..), which lists what the step may do: it must not need data that is only known after an apply"
-                                        : FailureRemedies.of(u) + ", then plan again"));
+                                        : FailureRemedies.of(u) + ", then plan again")));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.Plan;
 import io.kha.internal.document.PlanInternals;
@@ -48,10 +49,10 @@ final class Postponements {
     /** When it is resumed after its hosts have joined, a saved plan still leaves out the same work, and changes by hand alone. */
     static Postponements resuming(Plan plan) {
         var it = new Postponements();
-        var cause = Diagnostics.postponed(Diagnostic.warning(
+        var cause = Diagnostics.postponed(Retry.after(Diagnostic.warning(
                 "",
                 "the saved plan does not revert manual changes to an add-on's objects",
-                "to keep the changes, put them into the add-on; to revert them, plan again, and confirm that loss"));
+                "to keep the changes, put them into the add-on; to revert them, plan again, and confirm that loss")));
         PlanInternals.origin(plan).agenda().postponedSteps().stream()
                 .filter(Agenda::undoesChangesByHand)
                 .forEach(step -> it.saved.put(step, cause));

@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Highlight;
@@ -58,7 +59,7 @@ final class SavedPlanCheck {
     static Optional<Diagnostic> stale(Plan saved, Plan now, Planner planner, Supplier<List<Highlight>> edits) {
         if (saved.isForAnotherDefinition()) {
             return Optional.of(
-                    Failures.of(
+                    Retry.after(Failures.of(
                             ErrorCode.OTHER_DEFINITION,
                             saved.cluster().name(),
                             "plan",
@@ -67,7 +68,7 @@ final class SavedPlanCheck {
                                             saved,
                                             edits.get()), // Always said, because builds without a commit cannot be
                             // told apart.
-                            "plan again with this definition. If it is unchanged, another version of kha read its files differently, such as their CRLF line endings"));
+                            "plan again with this definition. If it is unchanged, another version of kha read its files differently, such as their CRLF line endings")));
         }
         var missing = MissingSteps.refusal(saved, step -> planner.ops(step).isPresent());
         if (missing.isPresent()) {

@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.model.ReadName;
@@ -49,13 +50,13 @@ final class UnansweredReads {
 
     private static Diagnostic problem(Set<Host> hosts, List<UnknownRead> reads) {
         var told = reads.stream().filter(u -> !u.words().isEmpty()).findFirst(); // one cause is enough to begin with
-        return Diagnostic.error(
+        return Retry.after(Diagnostic.error(
                 Lists.first(NAMED, hosts.stream().map(Host::name).toList()),
                 "cannot read "
                         + Lists.first(
                                 NAMED,
                                 reads.stream().map(u -> ReadName.of(u.read())).toList())
                         + told.map(u -> ": " + u.words()).orElse(""),
-                FailureRemedies.of(told.orElse(reads.getFirst())) + ", then plan again");
+                FailureRemedies.of(told.orElse(reads.getFirst())) + ", then plan again"));
     }
 }

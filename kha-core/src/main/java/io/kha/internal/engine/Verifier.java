@@ -1,5 +1,6 @@
 package io.kha.internal.engine;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.ClusterStatus;
 import io.kha.Diagnostic;
@@ -157,8 +158,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
         var repair = Remedies.alternative("; ", "during a long repair, list it in ", Remedy.OUT_FOR_REPAIR.on(host));
         var symptom = new Symptom(what.withCheck(ANSWERS))
                 .helped(
-                        remedy.and(
-                                ", then verify again",
+                        remedy.and(", then verify again",
                                 repair.and(FailureRemedies.ifLost(host, cluster))
                                         .when(canLeave)),
                         cluster.wording());
@@ -201,12 +201,7 @@ record Verifier(Cluster cluster, Facts facts, Survey survey, Inventory inventory
 
     /** The finding for a check that throws an exception. The other checks still run. */
     private static Diagnostic broken(Check check, RuntimeException e) {
-        return Diagnostic.finding(
-                Diagnostic.Severity.ERROR,
-                check.id(),
-                "",
-                "the check itself failed: " + e,
-                "fix the check, then verify again");
+        return Retry.after(Diagnostic.finding(Diagnostic.Severity.ERROR, check.id(), "", "the check itself failed: " + e, "fix the check, then verify again"));
     }
 
     /** Asks a check for its findings, and reads what it needs but has not announced. */

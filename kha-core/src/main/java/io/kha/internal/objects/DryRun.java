@@ -1,5 +1,6 @@
 package io.kha.internal.objects;
 
+import io.kha.internal.remedy.Retry;
 import static io.kha.internal.util.JsonTrees.asText;
 import static io.kha.internal.util.JsonTrees.orMissing;
 
@@ -68,10 +69,10 @@ public record DryRun(String target, String contentType, String body) {
                         : "delete the object if it holds no data";
         return fields.isEmpty()
                 ? Optional.empty()
-                : Optional.of(Decision.refused(
+                : Optional.of(Retry.after(Decision.refused(
                         "add-on " + addon,
                         object + " would get new values in " + Lists.few(fields) + ", but these fields are immutable",
-                        "revert that change; or " + remedy + ", then plan again"));
+                        "revert that change; or " + remedy + ", then plan again")));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.kha.internal.operations;
 
+import io.kha.Wording;
+import io.kha.internal.remedy.Retry;
 import static io.kha.internal.operations.ProbeFindings.CLEANUP;
 import static io.kha.internal.operations.ProbeFindings.PODS;
 import static io.kha.internal.util.JsonTrees.asText;
@@ -44,7 +46,7 @@ public final class DeepVerification {
     private static final Duration START = Duration.ofMinutes(2);
     private static final Duration STOP = Duration.ofSeconds(45);
     private static final Duration TURN = Duration.ofSeconds(1);
-    private static final String AGAIN = "fix that cause, then verify again";
+    private static final Remedies AGAIN = Retry.after("fix that cause, then verify again");
 
     private record Running(ProbePod pod, List<String> addresses) {}
 
@@ -68,7 +70,7 @@ public final class DeepVerification {
             deep.run();
         } catch (KhaException | UnknownRead e) {
             var what = "the checks with pods could not be made: " + e.getMessage();
-            stopped = List.of(new Symptom(Diagnostic.finding(Diagnostic.Severity.ERROR, PODS, "", what, AGAIN))
+            stopped = List.of(new Symptom(AGAIN.to(Diagnostic.finding(Diagnostic.Severity.ERROR, PODS, "", what, ""), Wording.JAVA))
                     .coded(Diagnostics.code(e, ErrorCode.UNKNOWN)));
         }
         return Reports.plus(plain, ProbeFindings.CHECKS, Lists.concat(deep.findings.all(), stopped), deep.cluster);
@@ -168,7 +170,7 @@ public final class DeepVerification {
                         PODS,
                         pod.node().name(),
                         "the node has reached its kubelet's pod limit, so it was not tested",
-                        "move a pod to another node, then verify again");
+                        Retry.after("move a pod to another node, then verify again"));
             } else {
                 notTried(pod.node(), cause(status, objects.warning(pod.name())));
             }

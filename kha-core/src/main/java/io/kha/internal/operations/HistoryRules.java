@@ -1,5 +1,6 @@
 package io.kha.internal.operations;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Host;
@@ -154,12 +155,12 @@ record HistoryRules(Recipe recipe, Inventory inventory) {
                         .filter(op -> hasDigest ? SENDS.contains(op.kind()) : !WAITS.contains(op.kind()))
                         .anyMatch(op -> !needed.contains(List.of(step.id(), Rewrite.comparable(op)))))
                 .findFirst()
-                .map(step -> Failures.of(
+                .map(step -> Retry.after(Failures.of(
                         ErrorCode.STALE_PLAN,
                         step.host(),
                         step.id(),
                         "the plan has never run, but one of this step's changes is not needed in the cluster's current state. The plan may be for another definition, or for other secrets or files",
-                        "apply it with the definition that it was made for, or plan again with this one"));
+                        "apply it with the definition that it was made for, or plan again with this one")));
     }
 
     /** See {@link Job#isInForce}. A saved plan does not have its definition, but the record of its run does. */

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Downloads;
@@ -125,7 +126,7 @@ public final class NeededFiles {
                                     "the hosts need files for "
                                             + lacking.getFirst().architecture() + ", which the bundle does not have",
                                     "create a bundle for all of the hosts' architectures")
-                            : Diagnostic.error(LACKING, "kha has not downloaded " + listed(lacking), "plan again"));
+                            : Retry.now(Diagnostic.error(LACKING, "kha has not downloaded " + listed(lacking), "plan again")));
             return problems;
         }
         if (artifacts.contains(Artifact.ETCD) && EarlierEtcd.applies(fleet.cluster())) {

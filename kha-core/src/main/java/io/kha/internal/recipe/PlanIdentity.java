@@ -1,5 +1,6 @@
 package io.kha.internal.recipe;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.ErrorCode;
 import io.kha.Loss;
@@ -72,12 +73,12 @@ public final class PlanIdentity {
                                     && Stream.concat(now.names(), now.authorities().stream())
                                             .noneMatch(planned::contains);
                 })
-                .map(host -> Failures.of(
+                .map(host -> Retry.after(Failures.of(
                         ErrorCode.OTHER_CLUSTER,
                         host.name(),
                         "plan",
                         "the plan was not made for the cluster that the hosts have now (" + ownership.of(host)
                                 + "), although the name is the same",
-                        "plan again, and read the new plan before you apply it"));
+                        "plan again, and read the new plan before you apply it")));
     }
 }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.addons;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Chart;
 import io.kha.Loss;
 import io.kha.Plan;
@@ -69,10 +70,10 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
             return stop(unnamed(fleet));
         }
         if (rendering.isEmpty()) {
-            return Optional.of(Decision.refused(
+            return Optional.of(Retry.after(Decision.refused(
                     "addons",
                     "the chart " + chart.name() + " is not rendered, so kha cannot tell what its upgrade deletes",
-                    "plan again, with the step " + StepId.CHART_RENDERED.ofAddon(chart.name()) + " in the recipe"));
+                    "plan again, with the step " + StepId.CHART_RENDERED.ofAddon(chart.name()) + " in the recipe")));
         }
         return impossible(rendering.get(), now)
                 .or(() -> ChartKinds.refusal(rendering.get(), before.get(), now))
@@ -125,9 +126,7 @@ final class ChartInstalled extends FixedReadsStep implements Destructive {
                 + names.entrySet().stream()
                         .map(it -> it.getValue() + " (" + it.getKey() + ")")
                         .collect(Collectors.joining("; "));
-        var remedy =
-                "check that the charts and their values are complete. If they are, plan again, and the new plan lists these deletions for approval";
-        return unnamed.isEmpty() ? Optional.empty() : Optional.of(Decision.refused("addons", what, remedy));
+        return unnamed.isEmpty() ? Optional.empty() : Optional.of(Retry.after(Decision.refused("addons", what, "check that the charts and their values are complete. If they are, plan again, and the new plan lists these deletions for approval")));
     }
 
     private List<Loss> lost(Fleet now) {

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.addons;
 
+import io.kha.internal.remedy.Retry;
 import static io.kha.internal.util.JsonTrees.JSON;
 
 import io.kha.Addon;
@@ -70,10 +71,10 @@ public final class Purge {
                                     "correct the name before you apply; if the add-on is gone, remove it from " + key
                                             + (key.equals("purge") ? LATE : "")))));
         } catch (UnknownRead u) {
-            warnings.add(Diagnostic.warning(
+            warnings.add(Retry.after(Diagnostic.warning(
                     "addons",
                     "the names in keep and purge are not checked: " + u.getMessage(),
-                    "plan again when the API answers"));
+                    "plan again when the API answers")));
         }
         return warnings;
     }

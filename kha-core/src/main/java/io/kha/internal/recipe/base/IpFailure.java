@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.base;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.Diagnostic.Severity;
 import io.kha.Host;
@@ -12,7 +13,7 @@ public final class IpFailure {
 
     public static Diagnostic finding(String check, Host host, String what, Read.Command asked, CommandAnswer answer) {
         var said = answer.err().strip().lines().findFirst().map(line -> " (" + line + ")");
-        return Diagnostic.finding(
+        return Retry.after(Diagnostic.finding(
                 Severity.ERROR,
                 check,
                 host.name(),
@@ -20,6 +21,6 @@ public final class IpFailure {
                         + said.orElse(""),
                 answer.exit() == CommandAnswer.NO_PROGRAM
                         ? "install iproute2 on the host, then verify again"
-                        : "run this command on the host to see why it fails, then verify again");
+                        : "run this command on the host to see why it fails, then verify again"));
     }
 }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.binaries;
 
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
@@ -68,7 +69,7 @@ public final class ControllerManagerCheck extends NamedCheck implements NeedsCon
                                     server),
                             "Error from server (Forbidden)",
                             server + "/metrics does not refuse an unauthorized client",
-                            Remedies.of("remove authorization-always-allow-paths from the extraArgs")
+                            KeyEdits.remove("authorization-always-allow-paths from the extraArgs", "kubeadm.extraArgs.controllerManager.authorization-always-allow-paths")
                                     .orAfter(", ", "or ", BINDINGS)));
                 });
         return all;

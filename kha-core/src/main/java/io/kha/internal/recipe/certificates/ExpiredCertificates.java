@@ -50,7 +50,7 @@ public final class ExpiredCertificates {
                                 Remedies.of(
                                         "the cause may be the expired certificates: ",
                                         CertificatesCheck.renewal(cluster),
-                                        " first, then verify again"),
+                                        Remedy.RETRY.as(" first, then verify again")),
                                 cluster.wording())
                         : symptom);
         var what = expired.size() == 1 ? expired.getFirst().what() : expired.size() + " certificates have expired";

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.certificates;
 
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.Cluster;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Settled;
@@ -131,7 +132,7 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
         var ops = new ArrayList<Op>();
         for (var home : homes(seen, fleet, ours)) {
             if (!home.exists()) {
-                return noUser(home, seen);
+                return noUser(home, seen, fleet);
             }
             if (home.isPrivate()
                     && !home.fields().hasSeveralAdministrators(ours.authorities())
@@ -177,7 +178,7 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
         var ops = new ArrayList<Op>();
         for (var home : homes(seen, fleet, ours)) {
             if (!home.exists()) {
-                return noUser(home, seen);
+                return noUser(home, seen, fleet);
             }
             if (home.isDenied()) {
                 return denied(home, seen);
@@ -232,7 +233,7 @@ public final class KubectlUsers extends NamedStep implements Unrepaired.Renewing
                 seen.host().name(),
                 "the user " + home.user()
                         + " should get a kubeconfig, but does not exist on the host or has no home directory",
-                "create the user, or remove the name from the definition's kubectlUsers");
+                Remedies.either("create the user", KeyEdits.remove("the name from the definition's kubectlUsers", "kubeadm.kubectlUsers[" + fleet.cluster().kubeadm().kubectlUsers().indexOf(home.user()) + "]")));
     }
 
     private static Decision denied(UserHome home, Seen seen) {

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Host;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.model.ReadyWorkloads;
@@ -98,12 +99,12 @@ public final class DeadMembersRemoved extends NamedStep implements MaintenanceSt
         for (var master : bare) {
             var former = list.otherUrls().get(master.name());
             if (former != null && ReadyWorkloads.isReady(Repairs.node(master, fleet))) {
-                return Decision.refused(
+                return Retry.after(Decision.refused(
                         master.name(),
                         "the host at " + master.address()
                                 + " has nothing of the cluster installed, but a master of that name is Ready, with its etcd member at "
                                 + former,
-                        "correct the address; or switch the former host off, and plan again after a minute");
+                        "correct the address; or switch the former host off, and plan again after a minute"));
             }
             Optional.ofNullable(former).ifPresent(url -> dead.putIfAbsent(url, master));
         }

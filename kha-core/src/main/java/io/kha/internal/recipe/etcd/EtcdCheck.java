@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
@@ -130,11 +131,11 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                             "make a backup and restore it, which gives all members a new raft state")));
             if (RaftSnapshot.isUnreadable(member, status, seen)) {
                 findings.add(
-                        warning(
+                        Retry.now(warning(
                                 host.name(),
                                 "the newest raft snapshot in " + member.data()
                                         + "/snap cannot be read, so the voting etcd members that it lists were not checked",
-                                "verify again, since etcd may have been writing it; if the warning stays, check the host's disk"));
+                                "verify again, since etcd may have been writing it; if the warning stays, check the host's disk")));
             }
             for (var stranger : EtcdPart.ofUnread(host, fleet).entrySet()) {
                 if (seen.get(stranger.getValue()).ok()) {
@@ -154,10 +155,10 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
                 }
             }
             if (status.leader().isEmpty()) {
-                findings.add(error(
+                findings.add(Retry.now(error(
                         host.name(),
                         "the etcd member reports no leader",
-                        "verify again; if the error stays, read the member's log on the host"));
+                        "verify again; if the error stays, read the member's log on the host")));
             } else {
                 leaders.add(status.leader());
             }
@@ -167,10 +168,10 @@ public final class EtcdCheck extends NamedCheck implements SymptomCheck, NeedsCo
             unhealthy.forEach((host, cause) -> findings.add(unhealthy(host, cause, fleet)));
         }
         if (leaders.size() > 1) {
-            findings.add(error(
+            findings.add(Retry.now(error(
                     "",
                     "the etcd members do not agree on a leader: " + leaders,
-                    "verify again; if the error stays, check the network between the members"));
+                    "verify again; if the error stays, check the network between the members")));
         }
         findings.addAll(alarms.findings(ID, fleet));
         var symptoms = new ArrayList<Symptom>();

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Version;
@@ -134,7 +135,7 @@ public final class EtcdFlagsKnown extends NamedStep {
                                                             .extraArgs()
                                                             .keySet()
                                                             .containsAll(gone)
-                                                    ? "remove them from etcd's extraArgs. After the upgrade, add the new forms that `etcd --help` lists"
+                                                    ? KeyEdits.removeAll("them from etcd's extraArgs. After the upgrade, add the new forms that `etcd --help` lists", gone.stream().map("extraArgs."::concat).toArray(String[]::new))
                                                     : "a flanneld before 0.18 needs enable-v2: use etcd 3.5, or a later flanneld")));
         });
     }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Host;
 import io.kha.internal.recipe.etcdmember.EtcdMember;
 import io.kha.internal.recipe.pki.CaFiles;
@@ -90,7 +91,7 @@ public final class EtcdRenewed extends NamedStep {
                                 "which waits until all other members are healthy, but these"
                                         + Repairs.silence(absent, fleet) + ": " + absent),
                 Repairs.regainAccess(absent, fleet)
-                        .orElseGet(() -> Remedies.of("make these members reachable or replace them, then plan again")));
+                        .orElseGet(() -> Retry.after("make these members reachable or replace them, then plan again")));
     }
 
     /** Certificates that this plan makes are new and need no renewal. */

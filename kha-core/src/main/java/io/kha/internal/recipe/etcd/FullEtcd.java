@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.internal.remedy.Retry;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Cluster;
@@ -167,12 +168,12 @@ public final class FullEtcd {
         return members(fleet).stream()
                 .filter(host -> !status(host, fleet).full().isEmpty())
                 .findFirst()
-                .map(host -> Decision.refused(
+                .map(host -> Retry.after(Decision.refused(
                         "etcd",
                         "etcd's database has reached its quota (alarm NOSPACE), and the adoption has to write to the API",
                         "on " + host + ", run `etcdctl compact "
                                 + status(host, fleet).revision()
                                 + "`, `etcdctl defrag --cluster --command-timeout=5m` and `etcdctl alarm disarm` in etcd's container, with the certificates in "
-                                + PkiFiles.ETCD_FOLDER + ". Then plan again"));
+                                + PkiFiles.ETCD_FOLDER + ". Then plan again")));
     }
 }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.etcd;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.adoption.StaticPod;
 import io.kha.internal.recipe.base.Names;
 import io.kha.internal.recipe.base.Notes;
@@ -73,10 +74,10 @@ public final class StackedEtcdKept extends FixedReadsStep implements Maintenance
                 && !servers.isEmpty()
                 && !servers.contains(own)
                 && StaticPod.of(seen, "etcd").flags().isEmpty()) {
-            return Decision.refused(
+            return Retry.after(Decision.refused(
                     seen.host().name(),
                     StackedEtcd.MANIFEST.path() + " defines no etcd, and the cluster's etcd is not stacked",
-                    "delete the file, and plan again");
+                    "delete the file, and plan again"));
         }
         return etcd.isStacked() ? Decision.satisfied() : otherKind(seen, fleet, "stacked");
     }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.etcdmember;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.render.EtcdUnit;
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
 
 /** Tells a member that is still starting after a boot from one that needs a repair. */
 public final class StartingMember {
-    public static final Remedies WAIT = Remedies.manual("wait a minute, and verify again");
+    public static final Remedies WAIT = Retry.after("wait a minute, and verify again");
 
     private static final Read.Command UPTIME = Read.passing("cat", "/proc/uptime");
     private static final Read.Command INIT = Read.passing("cat", "/proc/1/stat");

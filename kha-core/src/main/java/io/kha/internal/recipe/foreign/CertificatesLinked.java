@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.foreign;
 
+import io.kha.internal.step.Reported;
+import io.kha.internal.remedy.Remedies;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.recipe.base.NeededOps;
@@ -42,12 +44,9 @@ public final class CertificatesLinked extends FixedReadsStep implements Maintena
             return Decision.satisfied();
         }
         if (usual.exists()) {
-            return Decision.refused(
-                    seen.host().name(),
-                    USUAL.path() + " is not a link to the definition's certificatesDir " + folder,
+            return Reported.refused(fleet, seen.host().name(), USUAL.path() + " is not a link to the definition's certificatesDir " + folder,
                     seen.get(Roles.KUBELET).exists()
-                            ? "remove certificatesDir from the definition, because it cannot be added or changed in a running cluster"
-                            : "remove " + USUAL.path() + " from the host, if nobody needs it");
+                            ? Remedies.remove("kubeadm.certificatesDir").as("remove certificatesDir from the definition, because it cannot be added or changed in a running cluster") : Remedies.manual("remove " + USUAL.path() + " from the host, if nobody needs it"));
         }
         var link = new FileState(FileState.Kind.LINK, "0777", NeededOps.ROOT, 0, folder, null, null);
         return Decision.change(

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.hardening;
 
+import io.kha.internal.remedy.Retry;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Addon;
@@ -100,11 +101,11 @@ final class RefusedWorkloads {
             lists.forEach((kind, objects) -> objects.forEach(object -> add(kind, object, "default", false)));
         });
         if (running.isEmpty() && all) {
-            warnings.add(Diagnostic.warning(
+            warnings.add(Retry.after(Diagnostic.warning(
                     cluster.name(),
                     "the Kubernetes API does not answer, so the plan cannot name the workloads that violate the pod security standard "
                             + cluster.hardening().orElseThrow().podSecurity(),
-                    "plan again when it answers"));
+                    "plan again when it answers")));
         }
         for (var addon : applied) {
             ManifestSecrets.eachObject(

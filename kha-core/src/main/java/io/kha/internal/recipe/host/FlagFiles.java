@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.host;
 
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
@@ -47,7 +48,13 @@ public final class FlagFiles {
             return component == Component.KUBELET ? name : "kube-" + name;
         }
 
-        String words() {
+        /** The flag's key in the definition. Any pool may give it to the kubelet instead. */
+String key(Cluster cluster) {
+var ofAll = "kubeadm.extraArgs." + component.name().toLowerCase(Locale.ROOT);
+return (cluster.kubeadm().extraArgs(component).containsKey(flag) ? ofAll : "pools.*.kubeletArgs") + "." + flag;
+}
+
+String words() {
             return program() + "'s flag " + flag + " names " + path;
         }
     }
@@ -109,10 +116,8 @@ public final class FlagFiles {
                         file.words() + ", but its pod does not see that file of the host",
                         Remedies.of("mount the file into the pod with ", Remedy.EXTRA_VOLUMES)));
             } else if (path != null && !seen.get(Read.file(path)).exists() && !coming.test(path)) {
-                problems.add(Diagnostic.error(
-                        seen.host().name(),
-                        file.words() + ", but the host has no " + (path.equals(file.path()) ? "such file" : path),
-                        "put the file on the host, or remove the flag from the definition"));
+                problems.add(Reported.error(fleet, seen.host().name(), file.words() + ", but the host has no " + (path.equals(file.path()) ? "such file" : path),
+                        Remedies.either("put the file on the host", KeyEdits.remove("the flag from the definition", file.key(fleet.cluster())))));
             }
         }
         return problems;

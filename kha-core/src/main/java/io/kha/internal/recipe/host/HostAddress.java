@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.host;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
@@ -96,13 +97,13 @@ public final class HostAddress extends NamedStep {
                 .flatMap(flag -> Ip.address(flag.group(1)).stream())
                 .filter(former -> !former.isZero() && !addresses.has(former))
                 .findFirst()
-                .map(former -> Decision.refused(
+                .map(former -> Retry.after(Decision.refused(
                         master.host().name(),
                         "the master's address was " + former + " and is now "
                                 + master.host().address() + ", but a master cannot change its address",
                         "give the host its former address again, also in the definition or in DNS; to move a master, replace it"
                                 + ". If " + Apiservers.MANIFEST.path()
-                                + " is a copy of another master's, delete it instead, and apply"))
+                                + " is a copy of another master's, delete it instead, and apply")))
                 .orElseGet(Decision::satisfied);
     }
 

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.identity;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.internal.recipe.base.Known;
 import io.kha.internal.recipe.base.Where;
 import io.kha.internal.recipe.pki.CaFiles;
@@ -54,7 +55,7 @@ public final class FoundingAllowed extends FixedReadsStep {
         var others =
                 nodes.stream().filter(host -> !Ownership.isOurs(host, fleet)).toList();
         var back = existing
-                ? Remedies.of("put your copy of " + PkiFiles.FOLDER
+                ? Retry.after("put your copy of " + PkiFiles.FOLDER
                         + " on one master, and plan again: etcd still has the cluster")
                 : Remedies.of("bring the cluster back by ", Remedy.RESTORE, ", which keeps the pods running");
         return Reported.refused(

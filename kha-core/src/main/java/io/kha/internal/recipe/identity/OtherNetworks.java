@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.identity;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Cni;
 import io.kha.Host;
 import io.kha.internal.model.NetworkAddons;
@@ -57,10 +58,10 @@ public final class OtherNetworks {
                                         .equals(ClusterIdentity.of(left, Stream.of())
                                                 .id()))
                 ? Optional.empty()
-                : Optional.of(Decision.refused(
+                : Optional.of(Retry.after(Decision.refused(
                         seen.host().name(),
                         "parts of an earlier cluster's network are still in the kernel, where they can misdirect the traffic of pods and Services",
-                        "reboot the host, then plan again"));
+                        "reboot the host, then plan again")));
     }
 
     /** On a host that is no node yet: configurations that the runtime would take, for good or until the network has written its own. */

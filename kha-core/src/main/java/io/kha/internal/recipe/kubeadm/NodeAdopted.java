@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.kubeadm;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.PlannedStep;
@@ -84,10 +85,10 @@ public final class NodeAdopted extends NamedStep implements MaintenanceStep {
             return Decision.satisfied(); // the claim refuses a node of another cluster
         }
         if (!ControlPlane.allAnswer(fleet) || !fleet.answers(Fleet.API)) {
-            return Decision.refused(
+            return Retry.after(Decision.refused(
                     host.name(),
                     "the node is to be adopted, but kha cannot access a master or the API",
-                    "repair the cluster, then plan again");
+                    "repair the cluster, then plan again"));
         }
         var master = cluster.masters().contains(host);
         var existing = cluster.masters().stream()

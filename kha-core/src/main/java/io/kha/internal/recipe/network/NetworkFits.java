@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.network;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.recipe.base.HostAddresses;
@@ -80,10 +81,10 @@ public final class NetworkFits extends NamedStep implements Reviewer {
             if (u.why() == UnknownRead.Why.UNASKED && u.host().equals(Fleet.API)) {
                 throw u;
             }
-            return List.of(Diagnostic.warning(
+            return List.of(Retry.now(Diagnostic.warning(
                     u.host().name(),
                     "the hosts' networks and name servers were not checked: " + u.getMessage(),
-                    "plan again"));
+                    "plan again")));
         }
     }
 

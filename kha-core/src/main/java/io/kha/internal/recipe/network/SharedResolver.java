@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.network;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
@@ -52,12 +53,12 @@ public final class SharedResolver {
         var name = Release.of(cluster).kubeletConfigMap();
         return Known.asked(() -> ApiLists.value(PlannedFleet.advisory(fleet), ApiLists.configMap(name), "kubelet"))
                 .filter(fields -> fields.lines().anyMatch(FIELD::equals))
-                .map(_ -> List.of(Diagnostic.error(
+                .map(_ -> List.of(Retry.after(Diagnostic.error(
                         NetworkFits.names(lacking),
                         "systemd-resolved does not run there, but the kubelets' ConfigMap has `" + FIELD
                                 + "`, so no pod would start",
                         "remove that line with `kubectl -n kube-system edit configmap " + name
-                                + "`, which changes no running node, and plan again")))
+                                + "`, which changes no running node, and plan again"))))
                 .orElse(List.of());
     }
 

@@ -1,5 +1,9 @@
 package io.kha.internal.recipe.runtime;
 
+import io.kha.internal.step.Reported;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
+import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.internal.nodes.Runtimes;
 import io.kha.internal.recipe.base.Distribution;
@@ -106,11 +110,11 @@ public final class ImageMirrors extends NamedStep {
             return Decision.satisfied();
         }
         return now.isEmpty() && !used.isEmpty()
-                ? Decision.refused(
+                ? Retry.after(Decision.refused(
                         seen.host().name(),
                         "Docker has the mirrors " + String.join(", ", used) + " from a flag, and would not start if "
                                 + DockerSettings.PATH + " had some too",
-                        "remove --registry-mirror from Docker's unit or its environment file, restart Docker, and plan again")
+                        "remove --registry-mirror from Docker's unit or its environment file, restart Docker, and plan again"))
                 : Decision.change(
                         "the mirrors are missing or differ",
                         NeededOps.rewritten(
@@ -119,11 +123,11 @@ public final class ImageMirrors extends NamedStep {
 
     /** The refusal to change settings that cannot be read whole. */
     public static Decision notJson(Seen seen) {
-        return Decision.refused(
+        return Retry.after(Decision.refused(
                 seen.host().name(),
                 DockerSettings.PATH + " is not valid JSON, so kha cannot edit it, and Docker may not start with it",
                 "correct the file at or before line " + DockerSettings.faultyLine(seen.text(DockerSettings.PATH))
-                        + ", then plan again");
+                        + ", then plan again"));
     }
 
     /** A node that had all these mirrors before kha came keeps them in its own way, which needs no restart. */
@@ -148,12 +152,10 @@ public final class ImageMirrors extends NamedStep {
         var old = (effective.isEmpty() && Distribution.of(seen).isDebianUpTo(11))
                 || (effective.contains("io.containerd.grpc.v1.cri") && !effective.contains("config_path"));
         if (old && !ContainerdNeed.isFromKha(seen, cluster)) {
-            return Decision.refused(
-                    seen.host().name(),
-                    (effective.isEmpty() ? "the distribution's containerd" : "containerd")
+            return Reported.refused(fleet, seen.host().name(), (effective.isEmpty() ? "the distribution's containerd" : "containerd")
                             + " is older than 1.5, the first version that reads mirrors from "
                             + ContainerdRegistries.FOLDER,
-                    "install containerd 1.5 or later on the host, or remove the mirrors from the definition");
+                    Remedies.either("install containerd 1.5 or later on the host", KeyEdits.remove("the mirrors from the definition", "images.mirror")));
         }
         var ops = new ArrayList<Op>();
         var named = ContainerdRegistries.folder(text).or(() -> ContainerdRegistries.folder(effective));

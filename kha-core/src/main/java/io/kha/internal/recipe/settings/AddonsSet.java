@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.settings;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.adoption.AddonEdits;
@@ -80,10 +81,10 @@ public final class AddonsSet extends SettingsStep implements Reviewer {
         }
         return Optional.of(
                 wanted
-                        ? Decision.refused(
+                        ? Retry.after(Decision.refused(
                                 "serviceProxy",
                                 "the cluster runs without kube-proxy, and kha does not install it in a running cluster",
-                                "keep serviceProxy none; or install the DaemonSet kube-proxy yourself, then plan again")
+                                "keep serviceProxy none; or install the DaemonSet kube-proxy yourself, then plan again"))
                         : kubeProxyRuns(fleet));
     }
 

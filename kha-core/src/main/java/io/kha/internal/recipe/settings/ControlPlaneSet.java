@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.settings;
 
+import io.kha.internal.step.Reported;
+import io.kha.internal.remedy.Remedies;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.Kubeadm;
@@ -165,10 +167,8 @@ public final class ControlPlaneSet extends SettingsStep implements Disruptive, D
                 .extraArgs(Kubeadm.Component.APISERVER)
                 .getOrDefault("secure-port", port)
                 .equals(port)) {
-            return Optional.of(Decision.refused(
-                    "kubeadm",
-                    "the apiserver's flag secure-port differs from bindPort, which cannot change in a running cluster",
-                    "remove the flag"));
+            return Optional.of(Reported.refused(fleet, "kubeadm", "the apiserver's flag secure-port differs from bindPort, which cannot change in a running cluster",
+                    Remedies.remove("kubeadm.extraArgs.apiserver.secure-port").as("remove the flag")));
         }
         var kept = KubeadmDocuments.flags(fleet.cluster(), seen.host(), Kubeadm.Component.APISERVER)
                 .containsKey(EncryptionConfig.FLAG);

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.settings;
 
+import io.kha.internal.remedy.Retry;
 import static io.kha.internal.recipe.pki.EncryptionFile.REWRITE;
 
 import io.kha.Cluster;
@@ -177,10 +178,10 @@ public enum EncryptionStage implements MaintenanceStep, Disruptive {
                 && Settled.unlessPending(
                                 () -> EncryptionFile.inUse(seen, cluster).isEmpty())
                         .orElse(false)) {
-            return Decision.refused(
+            return Retry.after(Decision.refused(
                     seen.host().name(),
                     "the apiserver cannot be given the keys, because its settings are unknown",
-                    "plan again when the API answers and no upgrade is due");
+                    "plan again when the API answers and no upgrade is due"));
         }
         ops.addFirst(REWRITE.begin());
         return Decision.change(

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.state;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Host;
@@ -81,26 +82,26 @@ public record ResetScope(Host host, List<String> lines) {
     public Optional<Decision> refusal() {
         return paths("mount")
                 .map(
-                        paths -> Decision.refused(
+                        paths -> Retry.after(Decision.refused(
                                 host.name(),
                                 "the reset would delete files on the file system mounted at " + paths,
-                                "unmount it on the host (umount --lazy, if it is in use), then plan again. All files on it stay, including the cluster's files"))
+                                "unmount it on the host (umount --lazy, if it is in use), then plan again. All files on it stay, including the cluster's files")))
                 .or(
                         () -> paths("through")
                                 .map(
-                                        link -> Decision.refused(
+                                        link -> Retry.after(Decision.refused(
                                                 host.name(),
                                                 "the reset would delete files on another mount, to which the link "
                                                         + link + " leads",
-                                                "remove the link on the host, then plan again. The cluster's keys stay on that mount until you delete them")))
+                                                "remove the link on the host, then plan again. The cluster's keys stay on that mount until you delete them"))))
                 .or(
                         () -> unmounted()
                                 .map(
-                                        paths -> Decision.refused(
+                                        paths -> Retry.after(Decision.refused(
                                                 host.name(),
                                                 "the reset cannot delete etcd's data, because the disk that /etc/fstab has for "
                                                         + paths + " is not mounted",
-                                                "mount the disk, then plan again; if the disk is lost or is to keep the data, remove its line from /etc/fstab instead")));
+                                                "mount the disk, then plan again; if the disk is lost or is to keep the data, remove its line from /etc/fstab instead"))));
     }
 
     /** Warns of what the planned resets leave on their hosts. */
@@ -118,7 +119,7 @@ public record ResetScope(Host host, List<String> lines) {
                                         fleet,
                                         host.name(),
                                         "etcd's data is not in " + folder + ", so the reset does not delete it",
-                                        Remedies.of(
+                                        Retry.after(
                                                 "if there is such a disk, mount it and plan again, or erase it yourself, because it contains the cluster's Secrets"))
                                 .withDetail("; ", "it may be on a disk that is not mounted")));
                 KubeletState.otherRoot(fleet.cluster())

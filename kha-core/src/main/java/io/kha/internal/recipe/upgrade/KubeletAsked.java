@@ -1,5 +1,7 @@
 package io.kha.internal.recipe.upgrade;
 
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedy;
 import io.kha.Kubeadm;
 import io.kha.internal.adoption.NodeFiles;
 import io.kha.internal.recipe.base.Distribution;
@@ -89,7 +91,7 @@ public final class KubeletAsked extends FixedReadsStep implements MaintenanceSte
                 String.join(", ", removed),
                 Remedies.of(
                         removed.stream().anyMatch(defined::containsKey)
-                                ? "remove them from the definition's extraArgs, and apply that with the running version first"
+                                ? Remedies.of(removed.stream().map(flag -> Remedies.of(KeyEdits.remove("", "kubeadm.extraArgs.kubelet." + flag), KeyEdits.remove("", "pools.*.kubeletArgs." + flag))).toArray()).and(Remedy.WITHOUT_CHANGE).as("remove them from the definition's extraArgs, and apply that with the running version first")
                                 : "remove them from " + String.join(" and ", new NodeFiles(seen).placesOf(removed))
                                         + " on the node")));
     }

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.workloads;
 
+import io.kha.internal.remedy.Retry;
 import static io.kha.internal.util.JsonTrees.asText;
 
 import io.kha.Cluster;
@@ -106,10 +107,10 @@ final class Forecast {
                 ? first
                 : Lists.with(
                         first,
-                        Diagnostic.warning(
+                        Retry.after(Diagnostic.warning(
                                 WHERE,
                                 "further " + kind + ": " + rest,
-                                "fix the problems above first, then plan again to see the details of these"));
+                                "fix the problems above first, then plan again to see the details of these")));
     }
 
     private boolean isEvicted(Pod pod) {

@@ -1,5 +1,6 @@
 package io.kha.internal.recipe.workloads;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Diagnostic;
 import io.kha.Host;
 import io.kha.internal.model.ObjectConditions;
@@ -90,10 +91,10 @@ public record PlannedDrains(
                                 .isEmpty())
                         .toList());
             }
-            return List.of(Diagnostic.warning(
+            return List.of(Retry.now(Diagnostic.warning(
                     "drain",
                     "kha cannot predict how the drains affect workloads: " + u.getMessage(),
-                    "plan again, or look at `kubectl get pdb -A` before the apply"));
+                    "plan again, or look at `kubectl get pdb -A` before the apply")));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Host;
 import io.kha.Loss;
 import io.kha.internal.nodes.NetworkAgents;
@@ -45,7 +46,7 @@ final class DaemonSets {
                 continue;
             }
             if (rolling) {
-                findings.warning(node.name(), name + " is restarting on this node", "verify again in a minute");
+                findings.warning(node.name(), name + " is restarting on this node", Retry.after("verify again in a minute"));
             } else {
                 findings.error(node.name(), "no " + name + " pod is ready on this node", remedy);
             }

@@ -1,5 +1,9 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.Wording;
+import io.kha.internal.remedy.Retry;
+import io.kha.internal.remedy.KeyEdits;
+import io.kha.internal.remedy.Remedies;
 import io.kha.Cluster;
 import io.kha.Diagnostic;
 import io.kha.Dns;
@@ -67,7 +71,7 @@ final class DnsChanges {
         corefile = found;
         if (!container.has()) {
             if (!dns.equals(Dns.defaults())) {
-                obstacle("dns", absence(api), "remove dns from the definition, or install CoreDNS as kubeadm does");
+                obstacle("dns", absence(api), Remedies.either(KeyEdits.remove("dns from the definition"), "install CoreDNS as kubeadm does"));
             }
             return;
         }
@@ -140,15 +144,15 @@ final class DnsChanges {
         if (has.equals(servers)) {
             return;
         }
-        var edit = "with `kubectl -n kube-system edit configmap coredns`, then plan again";
+        var edit = Retry.after("with `kubectl -n kube-system edit configmap coredns`, then plan again");
         if (!corefile.has(Corefile.ROOT)) {
-            obstacle("dns." + name, "the Corefile of CoreDNS has no block .:53", "give it one " + edit);
+            obstacle("dns." + name, "the Corefile of CoreDNS has no block .:53", Remedies.of("give it one ", edit));
         } else if (corefile.shares(zone)) {
             obstacle(
                     "dns." + name,
                     "the Corefile of CoreDNS has " + zone
                             + " in one block with other zones or ports, which would change too",
-                    "give the zone a separate block " + edit);
+                    Remedies.of("give the zone a separate block ", edit));
         } else if (differs(name, has, servers)) {
             corefile =
                     servers.isEmpty() ? corefile.without(zone) : corefile.forwarding(zone, List.of(servers.split(" ")));
@@ -211,8 +215,8 @@ final class DnsChanges {
         return TextDigest.of(text).substring(0, 16);
     }
 
-    private void obstacle(String where, String what, String remedy) {
-        obstacles.add(Diagnostic.error(where, what, remedy));
+    private void obstacle(String where, String what, Object remedy) {
+obstacles.add(Remedies.of(remedy).to(Diagnostic.error(where, what, ""), Wording.JAVA));
     }
 
     /** Each difference in words. */

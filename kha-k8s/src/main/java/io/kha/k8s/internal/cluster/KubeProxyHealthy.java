@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.remedy.KeyEdits;
 import io.kha.internal.objects.Doc;
 import io.kha.internal.remedy.Remedies;
 import io.kha.internal.remedy.Remedy;
@@ -40,7 +41,7 @@ final class KubeProxyHealthy extends ApiCheck {
             findings.warning(
                     "",
                     "the cluster has no kube-proxy",
-                    Remedies.of("if the network replaces it, set serviceProxy none in the definition")
+                    KeyEdits.set("serviceProxy", "none").as("if the network replaces it, set serviceProxy none in the definition")
                             .or(
                                     "otherwise ",
                                     installing(

@@ -1,5 +1,6 @@
 package io.kha.k8s.internal.cluster;
 
+import io.kha.internal.remedy.Retry;
 import io.kha.Cluster;
 import io.kha.Host;
 import io.kha.internal.nodes.InitializedNodes;
@@ -80,7 +81,7 @@ final class NodesAsDefined extends ApiCheck {
             findings.warning(
                     "",
                     "an apply that drains nodes has not finished, so evicted pods may be missing",
-                    "if it has stopped, plan again: the plan's diff names the nodes and gates (the maintenance checks around each drain) that remain, and the workloads that are less ready than before");
+                    Retry.after("if it has stopped, plan again: the plan's diff names the nodes and gates (the maintenance checks around each drain) that remain, and the workloads that are less ready than before"));
         }
     }
 
